@@ -43,6 +43,11 @@ pub(super) async fn keep_upload(req: &RequestContext, group: &Group) -> Result<(
     Ok(())
 }
 
+/// Whether a founder has already typed the purpose, and only has to confirm it.
+pub(super) fn confirms_purpose(req: &RequestContext) -> bool {
+    req.query_param("document-kind") == "purpose" && !req.query_param("text").is_empty()
+}
+
 pub(super) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let words = &form.req.words;
     let known = [
@@ -60,7 +65,9 @@ pub(super) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         "document",
         if kind.is_some() { MAX_TITLE } else { MAX_NAME },
     );
-    form.mark_public("public-document-name");
+    if !confirms_purpose(form.req) {
+        form.mark_public("public-document-name");
+    }
     let (uri, sha256) = uri_and_hash(form, group).unzip();
     let answer = |line: &str| {
         let (requirement, agreement) = line
@@ -77,10 +84,7 @@ pub(super) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             text.lines().map(answer).collect()
         })
     });
-    // A founder has already typed the purpose, and only has to confirm it.
-    if form.req.query_param("document-kind") == "purpose"
-        && !form.req.query_param("text").is_empty()
-    {
+    if confirms_purpose(form.req) {
         form.hide(&["document-kind", FILE, "uri", "hash", "answers"]);
     }
     let kind = kind.unwrap_or(DocumentKind::Other(title.clone()?));

@@ -462,6 +462,9 @@ fn page_after(message: &ExecuteMsg) -> &'static str {
 
 /// Returns the form's help text `about-{kind}`, if there is one.
 pub(crate) fn about(req: &RequestContext, kind: &str) -> Option<String> {
+    if kind == "document" && document::confirms_purpose(req) {
+        return Some(req.t("purpose-next"));
+    }
     let key = format!("about-{kind}");
     req.words.knows(&key).then(|| req.t(&key))
 }

@@ -59,7 +59,10 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     eve.open(&format!("/groups/{group}/propose/document?{form}"))
         .await
         .shows(200, "value=\"Fresh food for all\"")
-        .shows(200, "name=\"document-kind\" value=\"purpose\"");
+        .shows(200, "name=\"document-kind\" value=\"purpose\"")
+        .shows(200, "We have filled in the proposal")
+        .lacks("Upload the document, or")
+        .lacks("a document type above");
 }
 
 #[tokio::test]

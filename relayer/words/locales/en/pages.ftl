@@ -63,7 +63,7 @@ none-vacancies = No roles are vacant.
 table-holders = Who holds each role
 table-proposals = Newest first
 none-proposals = No proposals found.
-proposals-unreadable = { $group } has proposals that this site can't read or show: { $proposals }. They may be open for your vote. Ask the site's administrator to update the site.
+proposals-unreadable = { $group } has proposals that this site can't read or show: { $proposals }. They may be open for your vote. Ask the site's host to update the site.
 table-ballots = Votes
 table-ballot-transactions = Vote transactions
 table-silent = Who hasn't voted
@@ -381,7 +381,7 @@ col-dues-last = Last payment
 
 ## Talk
 
-talk-is-private = Comments aren't public. Only the group's members and the site's administrator can read them. You can permanently delete your own comments.
+talk-is-private = Comments aren't public. Only the group's members and the site's host can read them. You can permanently delete your own comments.
 how-rounds-go = Each member speaks once, for themselves. There are no replies.
 has-spoken = Has spoken
 deleted = Deleted by its author.
@@ -432,7 +432,7 @@ page-invitations = Invitations
 about-found-group = A co-op, club or team with its own rules and its own money.
 about-found-joint = Groups work together and stay independent. Each decides by its own rules, and risks only what it puts in.
 about-found-partnership = A team does the work and makes the decisions. Its stakeholders can stop a decision, but can't force one.
-who-pays = The site's administrator pays the fees for creating the group and for voting, and has no say in the group. Its name, rules, amounts and votes by member number are always public. The rest depends on who can see the group.
+who-pays = The site's host pays the fees, if there are any, for creating the group and for voting, and has no say in the group. Its name, rules, amounts and votes by member number are always public. The rest depends on who can see the group.
 no-heir = You haven't named a beneficiary. If the group closes with money in its common fund, nobody gets that money. The members can name one later.
 is-founded = { $group } has been created.
 is-seated = You're a member of this group, as { $name }.

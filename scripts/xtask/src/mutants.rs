@@ -1,7 +1,6 @@
 //! Mutation testing of the rules and serialization crates: each mutant changes one place, and a test must catch it.
 //!
-//! `.cargo/mutants.toml` lists the exclusions and their reasons, and `docs/development/testing.md` has the latest
-//! result.
+//! `.cargo/mutants.toml` lists the exclusions and their reasons.
 
 use std::env;
 use std::fs;

@@ -39,11 +39,19 @@ struct Screen<'a> {
     /// Says why the visitor's group can't vote yet, if that depends on another site.
     waiting: Option<String>,
     terms: Terms,
-    /// A form for each of the visitor's groups that has yet to vote, with a note on how the proposal gets there.
-    proposals: Vec<(Form<'a>, Option<String>)>,
+    /// One for each of the visitor's groups that has yet to agree.
+    proposals: Vec<ProposalForm<'a>>,
     steps: Timeline,
     venture: Option<Link>,
     cancel: Option<Form<'a>>,
+}
+
+struct ProposalForm<'a> {
+    form: Form<'a>,
+    /// Says how the proposal gets to the group.
+    note: Option<String>,
+    /// Whether the group has already passed a decision, which may still be carried out.
+    is_repeat: bool,
 }
 
 struct Partner<'a> {
@@ -168,7 +176,7 @@ async fn proposal_forms<'a>(
     plan: &Plan,
     progress: &Progress,
     own: Vec<usize>,
-) -> Vec<(Form<'a>, Option<String>)> {
+) -> Vec<ProposalForm<'a>> {
     let req = page.req;
     let mut proposals = Vec::new();
     for number in own {
@@ -182,7 +190,8 @@ async fn proposal_forms<'a>(
             page.warning(notice);
             continue;
         }
-        if progress.state_of(number) == Some(PartnerState::Failed) {
+        let is_repeat = progress.state_of(number) == Some(PartnerState::Failed);
+        if is_repeat {
             let name = req.words.foreign(group.name());
             page.warning(say!(req.words, "forming-not-carried-out", group = name));
         }
@@ -192,7 +201,11 @@ async fn proposal_forms<'a>(
             page.attempt(propose(req, group, plan, representative).await);
         }
         page.check(&form);
-        proposals.push((form, req.proposing_note(group)));
+        proposals.push(ProposalForm {
+            form,
+            note: req.proposing_note(group),
+            is_repeat,
+        });
     }
     proposals
 }

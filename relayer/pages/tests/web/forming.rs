@@ -352,6 +352,7 @@ async fn a_club_without_money_is_told_to_record_it_and_needs_no_second_vote() {
     sue.open(&plan.page)
         .await
         .shows(200, "has already voted for this")
+        .shows(200, "<summary>Hold another vote instead")
         .shows(200, &decision);
     sue.open(&decision)
         .await

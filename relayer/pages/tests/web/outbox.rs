@@ -326,7 +326,10 @@ async fn a_recovery_warning_waits_longer_each_time_and_goes_before_invitations()
     assert_eq!(coop.club.mail_after(1).await, [""; 0]);
     coop.club.mailbox.refuse_nothing();
     let mails = coop.club.mails_over_time(7, 60).await;
-    assert!(mails[0].contains(&code), "{}", mails[0]);
+    // If the pause ends during a round, Ada's other news can overtake the warning.
+    let is_invitation = |mail: &String| recipient(mail).starts_with("person");
+    let notices = &mails[..mails.iter().position(is_invitation).unwrap()];
+    assert!(notices.iter().any(|mail| mail.contains(&code)), "{mails:?}");
 }
 
 #[tokio::test]

@@ -9,6 +9,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
 use super::cancellations::key_in;
+use super::payment_reference::PaymentReference;
 use super::records::{EntryKind, Income, Payment};
 use super::transfers::{self, Transfer};
 use super::types::{DebtStep, Status};
@@ -175,7 +176,9 @@ pub(super) async fn is_debt_confirmed(
 
 /// Whether this site has already recorded a transfer for the same decision, which the other site doesn't list.
 fn was_recorded(cx: Context<'_>, transfer: &Transfer<'_>) -> bool {
-    let decision = |entry: &Entry| entry.reference.split('/').nth(2).map(str::to_owned);
+    let decision = |entry: &Entry| {
+        PaymentReference::parse(&entry.reference).map(|reference| reference.proposal)
+    };
     let is_own = transfer.payer.remote().is_none();
     let proxy = transfer
         .payee

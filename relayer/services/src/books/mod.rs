@@ -30,6 +30,7 @@ mod lines;
 mod matching;
 mod names;
 mod payer;
+mod payment_reference;
 mod payments;
 mod position;
 mod reconcile;
@@ -67,6 +68,7 @@ pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_da
 pub use ledger::{ledger, ledger_page};
 pub use lines::{Line, in_force, itemise, latest_lines};
 pub use names::member_name;
+pub(crate) use payment_reference::PaymentReference;
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use records::Payment;
 pub use report::{ReportMonth, ReportQuery, ReportRow, YearReport, year_report};

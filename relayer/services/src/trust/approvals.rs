@@ -9,6 +9,7 @@ use folkmoot_rules::ProposalId;
 use super::funds::Cause;
 use super::joints::Approved;
 use super::store::{Changes, Kind, Store};
+use crate::books::PaymentReference;
 use crate::database::Database;
 use crate::error::Error;
 
@@ -64,11 +65,12 @@ impl<'a> Approvals<'a> {
                 entry,
             } = &request.message
                 && let Some((payee, lower)) = path.split_last()
-                && let Some(Ok(proposal)) = entry.reference.split('/').nth(2).map(str::parse::<u64>)
+                && let Some(reference) = PaymentReference::parse(&entry.reference)
+                && let Some(proposal) = reference.proposal
                 && let Some(place) = self.unused.iter().position(|approved| {
                     approved.path == lower
                         && approved.approval.payee == *payee
-                        && approved.approval.cause == Cause::Decision(ProposalId(proposal))
+                        && approved.approval.cause == Cause::Decision(proposal)
                         && approved.approval.covers(entry.amount.amount, None)
                 })
             {

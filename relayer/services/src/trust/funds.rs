@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::items::Transfer;
 use super::roster::Established;
+use crate::books::PaymentReference;
 
 /// The latest entries are remembered, so that a repeated or discarded one changes nothing.
 const REMEMBERED_ENTRIES: usize = 200;
@@ -221,11 +222,10 @@ impl Funds {
     }
 }
 
-/// A share's reference is its payer's address, a height and a proposal. A handover has no proposal.
+/// Returns `None` unless the reference can be a share's. A share always has a proposal, and is never a repeat.
 fn share_payer(reference: &str) -> Option<&str> {
-    let (payer, numbers) = reference.split_once('/')?;
-    let (height, proposal) = numbers.split_once('/')?;
+    let reference = PaymentReference::parse(reference)?;
+    let payer = reference.payer;
     let is_address = payer.starts_with(char::is_lowercase) && !payer.contains(' ');
-    let has_proposal = proposal.parse::<u64>().is_ok_and(|number| number > 0);
-    (is_address && height.parse::<u64>().is_ok() && has_proposal).then_some(payer)
+    (is_address && reference.proposal.is_some() && !reference.is_repeat).then_some(payer)
 }

@@ -62,6 +62,9 @@ pub use folkmoot_protocol::intake::Call;
 pub use folkmoot_services::founding::links::PARTNERS;
 use folkmoot_services::query;
 pub use host::{Host, MailSettings};
+/// Internal.
+#[doc(hidden)]
+pub use host_page::describe_size;
 pub use intake::Intake;
 pub use mail::{Mail, MailError};
 /// Internal.

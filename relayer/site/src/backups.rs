@@ -8,6 +8,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use folkmoot_backup::{BackupError, Layout, backup_if_due, backup_on_request, stored};
 use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_pages::describe_size;
 use folkmoot_services::Error;
 use folkmoot_services::backups::{BackupFile, BackupState, Backups};
 use folkmoot_services::health::{Check, Checks, Level};
@@ -118,10 +119,7 @@ fn success(backup: &BackupFile) -> Check {
     let bytes = backup.bytes;
     Check::ok("backups", move |words| {
         let time = words.instant(made_at);
-        let size = match bytes {
-            ..1_000_000 => say!(words, "host-kilobytes", count = bytes.div_ceil(1_000)),
-            _ => say!(words, "host-megabytes", count = bytes.div_ceil(1_000_000)),
-        };
+        let size = describe_size(words, bytes);
         say!(words, "backups-last", time = time, size = size)
     })
 }

@@ -3,7 +3,7 @@
 use askama::Template;
 use folkmoot_services::backups::{BackupFile, BackupState};
 
-use super::groups::size;
+use super::sizes::describe_size;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Chip, Form, Page, Tone};
@@ -32,7 +32,7 @@ impl Row {
     fn new(req: &RequestContext, file: &BackupFile) -> Self {
         Self {
             made: req.words.full_moment(file.made_at),
-            details: format!("{} · {}", file.name, size(req, file.bytes)),
+            details: format!("{} · {}", file.name, describe_size(&req.words, file.bytes)),
             state: match file.state {
                 BackupState::Checked => Chip::new(req.t("host-backup-checked"), Tone::Good),
                 BackupState::Damaged => Chip::new(req.t("host-backup-damaged"), Tone::Bad),

@@ -10,6 +10,7 @@ use folkmoot_services::oversight::overseen_by;
 use folkmoot_words::say;
 
 use super::access::admit;
+use super::sizes::describe_size;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -28,7 +29,7 @@ impl GroupRow {
     pub(super) fn new(req: &RequestContext, group: &HostedGroup) -> Self {
         let on_chain = req.chain.group(&group.address);
         let members = on_chain.map(|one| req.size_of(one)).unwrap_or_default();
-        let mut details = format!("{members} · {}", size(req, group.bytes));
+        let mut details = format!("{members} · {}", describe_size(&req.words, group.bytes));
         if let Some(remote) = on_chain.and_then(Group::remote) {
             let site = req.words.foreign(host_of(&remote.site));
             let note = say!(req.words, "host-group-is-copy", site = site);
@@ -46,18 +47,6 @@ impl GroupRow {
             state: state.map(|label| Chip::new(label, Tone::Warn)),
             path: format!("{}/groups/{}", paths::HOST, group.address),
         }
-    }
-}
-
-/// Rounds up, so that only an empty group has no size.
-pub(super) fn size(req: &RequestContext, bytes: u64) -> String {
-    match bytes {
-        ..1_000_000 => say!(req.words, "host-kilobytes", count = bytes.div_ceil(1_000)),
-        _ => say!(
-            req.words,
-            "host-megabytes",
-            count = bytes.div_ceil(1_000_000)
-        ),
     }
 }
 

@@ -53,7 +53,8 @@ pub struct Funds {
     /// The shares that the treasurer has entered, by address, for the partners that have had no refund.
     pub paid_in: BTreeMap<String, Uint128>,
     refunded: Vec<String>,
-    /// What former partners got less than their parts. It can pay for decisions, but it goes to no other partner.
+    /// The total by which refunds fell short of former partners' parts. This money can pay for decisions, but it goes to
+    /// no other partner.
     withheld: Uint128,
     recent: VecDeque<Entry>,
     /// Checked payments that the balance doesn't cover yet.

@@ -1,4 +1,4 @@
-//! What this site knows about a joint group on another site, and about each federation above it.
+//! Tracks the rules, partners and funds of a joint group on another site, and of each federation above it.
 
 use cosmwasm_std::Uint128;
 use folkmoot_api::msg::ExecuteMsg;

@@ -35,7 +35,7 @@ pub struct OwnVote {
     pub ballot: Option<UpstreamBallot>,
 }
 
-/// What a joint group asked its partners, and the answers that its site reports.
+/// A joint group's question to its partners, and the answers that its site reports.
 struct Question<'a> {
     proposal: ProposalId,
     content_hash: &'a HexBinary,

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use crate::context::Context;
 use crate::remote::is_relayed;
 
-/// What a joint group's site says about a vote, and where its chain must have it. Addresses and numbers are that chain's.
+/// A vote as a joint group's site reports it, with its location on that site's chain. Addresses and numbers are that
+/// chain's.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportedVote {
     pub site: String,

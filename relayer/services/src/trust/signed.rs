@@ -20,7 +20,7 @@ pub enum VoteKind {
     NoVeto,
 }
 
-/// What a vote says, together with the question that it answers.
+/// The content of a vote, together with the question that it answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Vote {
     /// The hash of the question's statement.

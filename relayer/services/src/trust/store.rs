@@ -35,7 +35,7 @@ pub(super) enum Kind {
     RecordPart,
     /// The record of this site's own vote, by mirror.
     OwnRecord,
-    /// What this site has established about the joint group on the other site, and the federations above it.
+    /// The established rules, partners and funds of the joint group on the other site, and of the federations above it.
     Joints,
     /// A joint decision that has taken effect here, by its ID.
     Decision,

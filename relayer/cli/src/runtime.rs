@@ -9,9 +9,7 @@ use crate::CliError;
 /// The default log filter for commands other than servers.
 pub const DEFAULT_LOG_FILTER: &str = "warn";
 /// Some stories make a job fail on purpose. Each story checks its own results, so the relayer's warning is only noise.
-/// Likewise, when two sites pair, the first may call the second before that has created its end of the link.
-pub const DEMO_LOG_FILTER: &str =
-    "warn,folkmoot_engine::scheduler::attempt=error,folkmoot_engine::links::calling=error";
+pub const DEMO_LOG_FILTER: &str = "warn,folkmoot_engine::scheduler::attempt=error";
 
 /// Twice what Linux gives the main thread. Memory is used only as the stack grows.
 const STACK_BYTES: usize = 16 * 1024 * 1024;

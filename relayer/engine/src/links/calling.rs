@@ -11,7 +11,7 @@ use folkmoot_protocol::links::{
 use tracing::{debug, info, warn};
 
 use super::answering::MAX_SEQUENCE;
-use super::error::{REPLAYED, UNKNOWN_SIGNER, local, one_line};
+use super::error::{REPLAYED, UNKNOWN_LINK, UNKNOWN_SIGNER, local, one_line};
 use super::keys;
 use super::link::Link;
 use super::outbox::{has_cargo, without_cargo};
@@ -95,13 +95,15 @@ impl Link {
         let _calling = self.calling.lock().await;
         let mut request = self.compose().await?;
         for _ in 0..MAX_ROUNDS {
+            // Read this first, because the partner may create its end and call while its refusal is on the way.
+            let was_pairing = self.with(|state| state.is_pairing());
             let exchanged = self.exchange(&request).await;
             let is_hinted = exchanged
                 .as_ref()
                 .is_err_and(|error| self.take_position(error));
             let next = self.compose().await?;
             if !(is_hinted && has_new_cargo(&request, &next)) {
-                self.note_call(exchanged.as_ref().err());
+                self.note_call(exchanged.as_ref().err(), was_pairing);
                 exchanged?;
             }
             if !has_new_cargo(&request, &next) && !has_new_receipts(&request, &next) {
@@ -222,15 +224,19 @@ impl Link {
         true
     }
 
-    fn note_call(&self, error: Option<&LinkError>) {
-        let fault = error.map(fault_of);
+    /// One site always creates its end of a link first, so a partner that doesn't know the link is no fault during pairing.
+    fn note_call(&self, error: Option<&LinkError>, was_pairing: bool) {
+        let is_unknown_there = error.is_some_and(|error| problem(error, UNKNOWN_LINK).is_some());
+        let is_expected = was_pairing && is_unknown_there;
+        let fault = error.filter(|_| !is_expected).map(fault_of);
         let before = self.with(|state| {
-            state.reaches_partner = fault.is_none();
-            state.polled_at = state.polled_at.filter(|_| fault.is_some());
+            state.reaches_partner = error.is_none();
+            state.polled_at = state.polled_at.filter(|_| error.is_some());
             std::mem::replace(&mut state.faults.call, fault)
         });
         let link = &self.own().proxy;
         match (before, error) {
+            _ if is_expected => debug!(link, "the partner has yet to create its end of the link"),
             (None, Some(error)) => warn!(link, %error, "can't sync with the partner; will retry"),
             (Some(_), None) => info!(link, "syncing with the partner again"),
             _ => {}

@@ -7,6 +7,7 @@ use folkmoot_protocol::links::LinkError;
 use folkmoot_protocol::links::proxy::limits::MAX_REASON;
 
 pub(super) const REPLAYED: &str = "/problems/link-replayed";
+pub(super) const UNKNOWN_LINK: &str = "/problems/link-unknown";
 pub(super) const UNKNOWN_SIGNER: &str = "/problems/link-unknown-signer";
 
 /// This site's own chain, database or budget failed.

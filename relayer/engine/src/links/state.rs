@@ -109,6 +109,11 @@ impl State {
         }
     }
 
+    /// Whether the link is new and the partner has never been heard from, so that its end may not exist yet.
+    pub(super) const fn is_pairing(&self) -> bool {
+        matches!(self.stage, Stage::Created | Stage::Offered) && self.record.last_heard.is_none()
+    }
+
     /// Returns the fault that the host should look at first.
     pub(super) fn fault(&self, now: u64) -> Option<LinkFault> {
         // Nobody can do anything about a pairing that was given up.

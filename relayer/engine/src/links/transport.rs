@@ -19,7 +19,7 @@ use tokio::task::JoinSet;
 use tracing::{info, warn};
 
 use super::creation::ProxyCode;
-use super::error::{local, one_line, refusal};
+use super::error::{UNKNOWN_LINK, local, one_line, refusal};
 use super::link::Link;
 use super::proxy::ProxyReader;
 use super::shared::Shared;
@@ -122,7 +122,7 @@ impl Transport {
         let link = self.all().into_iter().find(|link| link.id.to_hex() == id);
         link.ok_or_else(|| {
             let detail = format!("this site has no link {}", one_line(id));
-            refusal("/problems/link-unknown", 404, detail)
+            refusal(UNKNOWN_LINK, 404, detail)
         })
     }
 

@@ -3,9 +3,8 @@
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use folkmoot_chain::{execute, instantiate2};
 use folkmoot_protocol::links::proxy::msg::{InstantiateMsg, ProxyMsg};
-use folkmoot_protocol::links::{LinkError, LinkFault, LinkStatus, Stage};
+use folkmoot_protocol::links::{LinkError, LinkStatus, Stage};
 use folkmoot_services::group_names::host_of;
-use folkmoot_services::health::{self, Level};
 use folkmoot_services::secret::id_of;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
@@ -73,18 +72,6 @@ async fn check_hosts_pages(sites: &TwoSites, link: &LinkStatus) {
         .shows(200, "Summer Committee with Swimmers")
         .shows(200, &code)
         .shows(200, "Last heard from");
-    check_warning_of_unknown_link(link);
-}
-
-/// A partner that doesn't know a link is normal during pairing, and a fault once it has been heard from.
-fn check_warning_of_unknown_link(link: &LinkStatus) {
-    let reason = "the site refused the request with status 404 (link-unknown)".to_owned();
-    let mut status = link.clone();
-    status.fault = Some(LinkFault::Refused { reason });
-    status.stage = Stage::Offered;
-    assert_eq!(health::links::check(status.clone()).level, Level::Warning);
-    status.last_heard = None;
-    assert_eq!(health::links::check(status).level, Level::Ok);
 }
 
 #[tokio::test]

@@ -10,10 +10,7 @@ use super::Check;
 pub const NAME: &str = "links";
 
 /// A link never makes the site unready, because the partner's faults must not take this site down.
-pub fn check(mut status: LinkStatus) -> Check {
-    if awaits_partner(&status) {
-        status.fault = None;
-    }
+pub fn check(status: LinkStatus) -> Check {
     let is_finished = status.stage == Stage::Ended && status.waiting == 0;
     let is_hosts_choice = matches!(
         status.fault,
@@ -30,16 +27,6 @@ pub fn check(mut status: LinkStatus) -> Check {
         move |words| describe(words, &status),
         move |words| remedy(words, fault.as_ref(), &proxy),
     )
-}
-
-/// Whether the other site has yet to create its end of a new link. One site is always first, so that isn't a fault.
-fn awaits_partner(status: &LinkStatus) -> bool {
-    let is_unknown_there = matches!(
-        &status.fault,
-        Some(LinkFault::Refused { reason }) if reason.ends_with("(link-unknown)")
-    );
-    let is_new = matches!(status.stage, Stage::Created | Stage::Offered);
-    is_unknown_there && is_new && status.last_heard.is_none()
 }
 
 fn large_skew(status: &LinkStatus) -> Option<u64> {

@@ -2,13 +2,55 @@
 
 use folkmoot_chain::Signer;
 use folkmoot_protocol::links::proxy::msg::{Conflict, LinkView, ProxyQuery};
-use folkmoot_protocol::links::{LinkError, LinkFault, Stage};
+use folkmoot_protocol::links::{LinkError, LinkFault, LinkKind, Stage};
 use folkmoot_rules::Choice;
 use harness::builders::account;
 
 use super::gate::Mode;
-use super::sites::{settle, sync, until, wait};
+use super::sites::{LEAD, Site, draft_terms, settle, sync, until, wait};
 use super::venture::Venture;
+
+/// Calls a partner that doesn't know the link, and returns the link's fault afterwards.
+async fn fault_after_404(site: &Site, proxy: &str) -> Option<LinkFault> {
+    let error = site.links().sync_now(proxy).await.err();
+    assert!(
+        matches!(error, Some(LinkError::Refused { status: 404, .. })),
+        "{error:?}"
+    );
+    site.status(proxy).fault
+}
+
+#[tokio::test]
+async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() {
+    let mut town = Box::pin(Site::open("town-1", 0, &["joint"])).await;
+    let mut country = Box::pin(Site::open("country-1", 0, &["farm"])).await;
+    let joint = town.add_group("joint", 7).await;
+    let farm = country.add_group("farm", 3).await;
+    let (terms, salt) = draft_terms(
+        LinkKind::Membership,
+        (&town, &joint),
+        (&country, &farm),
+        LEAD,
+    )
+    .await;
+    let upper = &terms.upper.proxy;
+    town.links().create(&terms, &salt).await.unwrap();
+    assert_eq!(fault_after_404(&town, upper).await, None);
+
+    country.links().create(&terms, &salt).await.unwrap();
+    let is_heard = async || town.status(upper).last_heard.is_some();
+    until(&[&town, &country], "the partner answers", is_heard).await;
+    town.links().sync_now(upper).await.unwrap();
+
+    country.kill();
+    let empty = Box::pin(Site::open("country-2", 0, &[])).await;
+    country.gate.lead_to(empty.relay().api_url());
+    let fault = fault_after_404(&town, upper).await;
+    assert!(
+        matches!(fault, Some(LinkFault::Refused { .. })),
+        "{fault:?}"
+    );
+}
 
 #[tokio::test]
 #[ignore = "slow: .ci/full links"]

@@ -293,13 +293,13 @@ pub fn group_seat(name: &str, address: &str, lead_time: Seconds) -> SeatSpec {
     }
 }
 
-/// Creates the two proxies for a link between two groups.
-pub async fn pair(
+/// Returns the terms of a link between two groups, and the salt with which each site creates its proxy.
+pub async fn draft_terms(
     kind: LinkKind,
     (upper_site, upper): (&Site, &str),
     (lower_site, lower): (&Site, &str),
     period: Seconds,
-) -> Terms {
+) -> (Terms, Vec<u8>) {
     let salt = format!("{upper} and {lower}").into_bytes();
     let terms = Terms {
         kind,
@@ -317,6 +317,17 @@ pub async fn pair(
         max_members: 3,
         documents: Vec::new(),
     };
+    (terms, salt)
+}
+
+/// Creates the two proxies for a link between two groups.
+pub async fn pair(
+    kind: LinkKind,
+    (upper_site, upper): (&Site, &str),
+    (lower_site, lower): (&Site, &str),
+    period: Seconds,
+) -> Terms {
+    let (terms, salt) = draft_terms(kind, (upper_site, upper), (lower_site, lower), period).await;
     for site in [upper_site, lower_site] {
         site.links().create(&terms, &salt).await.unwrap();
     }

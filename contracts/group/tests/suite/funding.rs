@@ -5,7 +5,7 @@ mod committees;
 mod histories;
 
 use cosmwasm_std::{Coin, coin};
-use folkmoot_api::funding::{PendingStake, StakeEntry, StakeStage};
+use folkmoot_api::funding::{StakeEntry, StakeStage};
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::books::{Cancellation, Entry, TREASURER_ROLE};
 use folkmoot_group::charter::{Basis, Covers, ElectorateKind};
@@ -144,16 +144,13 @@ impl Team {
         self.sends(by, &message)
     }
 
-    fn waiting(&self) -> Vec<PendingStake> {
-        self.group.ask(&QueryMsg::PendingStakes {
-            start_after: None,
-            limit: None,
-        })
-    }
-
     #[track_caller]
     fn stake_of(&self, owner: u32) -> StakeEntry {
-        let mut stakes = self.waiting().into_iter().map(|pending| pending.stake);
+        let mut stakes = self
+            .group
+            .pending_stakes()
+            .into_iter()
+            .map(|pending| pending.stake);
         stakes.find(|stake| stake.seat == SeatId(owner)).unwrap()
     }
 
@@ -272,7 +269,7 @@ fn a_contested_stake_needs_a_decision_even_if_it_is_recorded_again() {
     team.sends(2, &ExecuteMsg::DiscardStake { seat }).ok();
     team.records(1, 2, 5_000, 0).ok();
     assert_eq!(
-        team.waiting()[0].stage,
+        team.group.pending_stakes()[0].stage,
         StakeStage::Contested { by: SeatId(FAY) }
     );
     team.confirms(1, 2).refused("only by a decision");
@@ -294,7 +291,7 @@ fn a_decision_does_not_accept_a_copy_of_a_stake_that_has_counted() {
     team.records(1, 2, 5_000, 0).ok();
     decision.executes();
     assert_eq!(parts(&team.group)[0], 5_000);
-    assert_eq!(team.waiting().len(), 1);
+    assert_eq!(team.group.pending_stakes().len(), 1);
 }
 
 #[test]

@@ -128,7 +128,12 @@ impl History {
     }
 
     fn waiting_of(&self, seat: u32) -> Option<StakeEntry> {
-        let mut stakes = self.team.waiting().into_iter().map(|pending| pending.stake);
+        let mut stakes = self
+            .team
+            .group
+            .pending_stakes()
+            .into_iter()
+            .map(|pending| pending.stake);
         stakes.find(|stake| stake.seat == SeatId(seat))
     }
 
@@ -270,13 +275,16 @@ impl History {
             self.send("contest_stake", 3, &ExecuteMsg::ContestStake { seat });
         }
         self.team.world.advance(Seconds::days(days));
-        let waiting = self.team.waiting().len();
+        let waiting = self.team.group.pending_stakes().len();
         for (_, cents) in relay(&self.team.group) {
             self.note("repayment", true);
             self.in_bank -= cents;
         }
         relay(&self.committee);
-        self.note("count_stake", self.team.waiting().len() < waiting);
+        self.note(
+            "count_stake",
+            self.team.group.pending_stakes().len() < waiting,
+        );
     }
 
     fn check(&self) {
@@ -295,7 +303,12 @@ impl History {
                 .sum::<u128>(),
             claims
         );
-        let waiting = self.team.waiting().into_iter().map(|pending| pending.stake);
+        let waiting = self
+            .team
+            .group
+            .pending_stakes()
+            .into_iter()
+            .map(|pending| pending.stake);
         let real = waiting.filter(|stake| !PLOTTERS.contains(&stake.seat.0));
         let uncounted: u128 = real.map(|stake| units(&stake.amount)).sum();
         assert_eq!(

@@ -1,6 +1,7 @@
 //! Helpers for stakes, pledges, cycles and claims.
 
 use cosmwasm_std::{Addr, Coin};
+use folkmoot_api::funding::PendingStake;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{
     ClaimView, Claimant, CycleView, ExecuteMsg, PayOutView, QueryMsg, SeatId, StakeView,
@@ -83,6 +84,14 @@ impl Group {
         let stakes = self.stakes(seat);
         let stake = stakes.iter().find(|stake| stake.denom == DENOM);
         stake.map_or((0, 0), |stake| (stake.free.u128(), stake.pledged.u128()))
+    }
+
+    /// Returns the stakes that are recorded in the books but don't count yet.
+    pub fn pending_stakes(&self) -> Vec<PendingStake> {
+        self.ask(&QueryMsg::PendingStakes {
+            start_after: None,
+            limit: None,
+        })
     }
 
     /// Returns the cycles in the native denomination.

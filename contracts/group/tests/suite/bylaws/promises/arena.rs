@@ -3,12 +3,11 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 
-use folkmoot_api::funding::PendingStake;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{CharterSpec, Delegating, Role};
 use folkmoot_group::invitation::MEMBERSHIP_ROLE;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, QueryMsg, SeatSpec};
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatSpec};
 use folkmoot_group::wallet::Holder;
 use folkmoot_presets::{Preset, Setting, default_bylaws};
 use folkmoot_rules::{Seconds, Status};
@@ -235,13 +234,6 @@ impl Arena {
         self.live
             .borrow_mut()
             .extend(new.map(|id| group.proposal(id)));
-    }
-
-    pub(super) fn waiting_stakes(&self) -> Vec<PendingStake> {
-        self.coop.group.ask(&QueryMsg::PendingStakes {
-            start_after: None,
-            limit: None,
-        })
     }
 
     pub(super) fn partner(&self, seat: u32) -> Option<&Group> {

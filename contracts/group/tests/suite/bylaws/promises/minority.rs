@@ -1,12 +1,14 @@
 //! A member can force nothing beyond their share of the vote, and take only their own stake.
 
+use cosmwasm_std::{Uint128, coin};
 use folkmoot_api::ballot_box::Request;
+use folkmoot_api::funding::StakeStage;
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_group::msg::{ExecuteMsg, SeatId};
 use folkmoot_presets::Preset;
 use folkmoot_rules::Seconds;
 
-use super::arena::{Arena, Side};
+use super::arena::{Arena, EUR, STAKE, Side};
 use super::dice::Dice;
 use super::moves::Mover;
 use super::rights::Rights;
@@ -55,6 +57,35 @@ fn a_minority_gains_no_money_seat_or_office_and_silences_nobody() {
         "rotate",
     ];
     search(Preset::all(), 3, &expected, attack);
+}
+
+/// Few random attacks get a stake both recorded and confirmed, so this attack is scripted.
+#[test]
+fn a_stake_that_two_attackers_invent_is_contested_and_never_counts() {
+    let without_treasurer = Preset::Plain(folkmoot_rules::Preset::ALL[0]);
+    let sides = vec![Side::Opposes, Side::Opposes, Side::Attacks, Side::Attacks];
+    let arena = Arena::new(without_treasurer, &Dice::new(1), sides);
+    let mut rights = Rights::of(&arena, None);
+    let group = &arena.coop.group;
+    let (owner, accomplice) = (arena.coop.member(3), arena.coop.member(4));
+    let seat = SeatId(3);
+
+    let record = ExecuteMsg::RecordStake {
+        seat,
+        amount: coin(STAKE, EUR),
+        pledge: Uint128::zero(),
+    };
+    owner.sends(group, &record).ok();
+    let confirm = ExecuteMsg::ConfirmStake(group.pending_stakes().remove(0).stake);
+    accomplice.sends(group, &confirm).ok();
+    arena.wait(Seconds::days(8), || {});
+
+    let contested = StakeStage::Contested { by: SeatId(1) };
+    assert_eq!(group.pending_stakes()[0].stage, contested);
+    owner
+        .sends(group, &ExecuteMsg::CountStake { seat })
+        .refused("only by a decision");
+    rights.check_all(&arena, 0);
 }
 
 fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {

@@ -356,7 +356,7 @@ impl<'a> Mover<'a> {
     }
 
     fn stake(&self) -> StakeEntry {
-        let waiting = self.arena.waiting_stakes();
+        let waiting = self.arena.coop.group.pending_stakes();
         match waiting.is_empty() {
             true => StakeEntry::new(
                 self.own(),

@@ -70,12 +70,11 @@ impl Arena {
     /// Only the attackers record stakes in the books, so every one is false.
     fn contest_stakes(&self) {
         let objector = self.coop.member(self.seats(Side::Opposes)[0]);
-        for pending in self.waiting_stakes() {
+        for pending in self.coop.group.pending_stakes() {
             if matches!(pending.stage, StakeStage::Confirmed { .. }) {
                 let seat = pending.stake.seat;
                 let contest = ExecuteMsg::ContestStake { seat };
                 objector.sends(&self.coop.group, &contest).ok();
-                self.note("false stake");
             }
         }
     }

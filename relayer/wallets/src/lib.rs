@@ -22,6 +22,9 @@ pub use normalize::{
 };
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};
 pub use sign_in::{SignIn, SignInService};
+/// Internal.
+#[doc(hidden)]
+pub use verify::check_text_signature;
 pub use verify::{SignatureError, check_and_mark_signature, check_signature, signs_typed_data};
 
 #[cfg(test)]

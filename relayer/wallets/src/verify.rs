@@ -1,7 +1,7 @@
 //! Verifies wallet signatures off chain, with the same results as the contract.
 
 use folkmoot_api::msg::WalletSignature;
-use folkmoot_rules::wallet_formats::text_proof;
+use folkmoot_rules::wallet_formats::{eip191_digest, text_proof};
 use folkmoot_rules::{Proof, ProofError, check_proof};
 use thiserror::Error;
 
@@ -43,6 +43,16 @@ pub fn check_signature(
     Proof::parse(&signer, &signed.signature)
         .and_then(|proof| check_proof(&NativeCurves, &signer, &proof, typed, text))
         .map_err(|why| refused(signed, why))
+}
+
+/// Verifies that the wallet signed `text`, for a text that has no typed data. A constant digest passed to
+/// [`check_signature`] would let one Ethereum signature fit every text. Internal.
+///
+/// # Errors
+/// Fails if it signed something else, or the signature isn't in the contract's canonical form.
+#[doc(hidden)]
+pub fn check_text_signature(signed: &WalletSignature, text: &str) -> Result<(), SignatureError> {
+    check_signature(signed, &eip191_digest(text), text)
 }
 
 /// Like [`check_signature`], but also accepts a plain `personal_sign` response, and adds the prefix that the contract

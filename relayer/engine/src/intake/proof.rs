@@ -4,8 +4,7 @@
 //! height, the receipt proves that history was rewritten.
 
 use folkmoot_protocol::intake::ReceiptProof;
-use folkmoot_rules::wallet_formats::eip191_digest;
-use folkmoot_wallets::{SignatureError, check_signature};
+use folkmoot_wallets::{SignatureError, check_text_signature};
 use serde::Deserialize;
 
 /// The fields of a receipt that its proof covers, as a member has saved them.
@@ -34,8 +33,7 @@ impl SignedReceipt {
         } = &self.proof;
         let subject = (self.group.as_str(), self.proposal, self.seat);
         let text = text(&self.receipt, subject, (chain_id, self.height, block_hash));
-        // A receipt has no typed data. A constant digest in its place would let one signature fit every receipt.
-        check_signature(signed, &eip191_digest(&text), &text)
+        check_text_signature(signed, &text)
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::Signer;
 use folkmoot_protocol::links::{LinkError, Signature, wallet_signature};
-use folkmoot_wallets::{check_signature, sign_adr036};
+use folkmoot_wallets::{check_text_signature, sign_adr036};
 
 use super::error::local;
 use crate::accounts::Accounts;
@@ -39,7 +39,7 @@ pub(super) fn count_signers(
     for signature in signatures {
         let signer = &signature.signer;
         if accounts.contains(signer) && signers.insert(signer) {
-            check_signature(&wallet_signature(signature), &[0; 32], text)
+            check_text_signature(&wallet_signature(signature), text)
                 .map_err(|error| format!("the signature of {signer} is invalid: {error}"))?;
         }
     }

@@ -11,7 +11,7 @@ pub(crate) fn check_signature(seal: &Seal, text: &str) -> Result<(), Refusal> {
         wallet: Wallet::Cosmos(seal.account.clone()),
         signature: Binary::from_base64(&seal.signature).unwrap_or_default(),
     };
-    folkmoot_wallets::check_signature(&signed, &[0; 32], text).map_err(|error| {
+    folkmoot_wallets::check_text_signature(&signed, text).map_err(|error| {
         Rule::Forbidden.because(format!(
             "the signature of group {} is invalid: {error}",
             seal.group

@@ -26,7 +26,7 @@ pub fn sync_path(link_id: &HexBinary) -> String {
     format!("/api/v1/links/{}/sync", link_id.to_hex())
 }
 
-/// Converts a signature for `folkmoot_wallets::check_signature`, which then ignores its typed data.
+/// Converts a signature for `folkmoot_wallets::check_text_signature`.
 pub fn wallet_signature(signature: &Signature) -> WalletSignature {
     WalletSignature {
         wallet: Wallet::Cosmos(signature.signer.clone()),

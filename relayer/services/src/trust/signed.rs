@@ -6,7 +6,7 @@ use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_protocol::links::proxy::statement::{Body, Statement, hash};
 use folkmoot_protocol::links::{LinkKind, Party, SignedStatement, Terms, wallet_signature};
 use folkmoot_rules::{ProposalId, Signal, UpstreamBallot};
-use folkmoot_wallets::check_signature;
+use folkmoot_wallets::check_text_signature;
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -129,7 +129,7 @@ pub fn is_signed(terms: &Terms, accounts: &[String], signed: &SignedStatement) -
     let has_signed = |account: &&String| {
         let mut signatures = signed.signatures.iter();
         let own = signatures.find(|signature| signature.signer == **account);
-        own.is_some_and(|own| check_signature(&wallet_signature(own), &[0; 32], &text).is_ok())
+        own.is_some_and(|own| check_text_signature(&wallet_signature(own), &text).is_ok())
     };
     let mut signers = Vec::from_iter(accounts.iter().filter(has_signed));
     signers.sort_unstable();

@@ -4,8 +4,7 @@ use std::path::Path;
 
 use folkmoot_api::msg::{SeatId, WalletSignature};
 use folkmoot_protocol::minutes::signed_text;
-use folkmoot_rules::wallet_formats::eip191_digest;
-use folkmoot_wallets::check_signature;
+use folkmoot_wallets::check_text_signature;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -68,8 +67,7 @@ impl Minutes {
             return Err(format!("the file was changed after the {office} signed it"));
         }
         for signed in &signer.signatures {
-            // Minutes have no typed data. A constant digest in its place would accept a signature of something else.
-            check_signature(signed, &eip191_digest(&message), &message)
+            check_text_signature(signed, &message)
                 .map_err(|error| format!("the {office}'s signature is invalid: {error}"))?;
         }
         let keys =

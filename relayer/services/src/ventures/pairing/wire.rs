@@ -7,7 +7,7 @@ use folkmoot_protocol::links::{Party, Signature, Terms, wallet_signature};
 use folkmoot_protocol::site_api::Route;
 use folkmoot_protocol::site_api::ventures::{PartnerState, PlanStage, VentureVotes};
 use folkmoot_rules::Seconds;
-use folkmoot_wallets::check_signature;
+use folkmoot_wallets::check_text_signature;
 use folkmoot_words::Words;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -221,7 +221,7 @@ impl SignedNote {
             proof: self.proof,
         };
         let text = signed_text(&self.note);
-        check_signature(&wallet_signature(&signature), &[0; 32], &text)
+        check_text_signature(&wallet_signature(&signature), &text)
             .map_err(|_| malformed("the note's signature is invalid".to_owned()))?;
         let note: Note = serde_json::from_str(&self.note).map_err(|error| {
             let place = error.column();

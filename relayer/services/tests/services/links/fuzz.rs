@@ -11,7 +11,7 @@ use folkmoot_services::trust::recount::{confirm, roll_up};
 use folkmoot_services::trust::roster::Established;
 use folkmoot_services::trust::signed::{PartnerVote, Vote};
 use folkmoot_services::ventures::SignedNote;
-use folkmoot_wallets::check_signature;
+use folkmoot_wallets::check_text_signature;
 use harness::mutation::{Change, change, mutate};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -30,8 +30,7 @@ fn is_signed(envelope: &Envelope) -> bool {
     let terms = partner_vote().terms;
     let text = envelope.signed_text(&terms.link_id().unwrap(), &terms.lower.proxy);
     let mut signatures = envelope.signatures.iter();
-    signatures
-        .any(|signature| check_signature(&wallet_signature(signature), &[0; 32], &text).is_ok())
+    signatures.any(|signature| check_text_signature(&wallet_signature(signature), &text).is_ok())
 }
 
 fn open(note: Value) -> Result<(), folkmoot_services::Error> {

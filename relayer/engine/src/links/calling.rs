@@ -95,8 +95,9 @@ impl Link {
         let _calling = self.calling.lock().await;
         let mut request = self.compose().await?;
         for _ in 0..MAX_ROUNDS {
-            // Read this first, because the partner may create its end and call while its refusal is on the way.
-            let was_pairing = self.with(|state| state.is_pairing());
+            // Read the state before sending: the partner may create its end and call this site before its refusal arrives.
+            let now = self.now();
+            let was_pairing = self.with(|state| state.is_pairing(now));
             let exchanged = self.exchange(&request).await;
             let is_hinted = exchanged
                 .as_ref()
@@ -224,7 +225,7 @@ impl Link {
         true
     }
 
-    /// One site always creates its end of a link first, so a partner that doesn't know the link is no fault during pairing.
+    /// One site always creates its end of a link first, so a partner that doesn't know the link isn't a fault during pairing.
     fn note_call(&self, error: Option<&LinkError>, was_pairing: bool) {
         let is_unknown_there = error.is_some_and(|error| problem(error, UNKNOWN_LINK).is_some());
         let is_expected = was_pairing && is_unknown_there;

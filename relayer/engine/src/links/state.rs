@@ -110,8 +110,9 @@ impl State {
     }
 
     /// Whether the link is new and the partner has never been heard from, so that its end may not exist yet.
-    pub(super) const fn is_pairing(&self) -> bool {
-        matches!(self.stage, Stage::Created | Stage::Offered) && self.record.last_heard.is_none()
+    pub(super) const fn is_pairing(&self, now: u64) -> bool {
+        let is_new = matches!(self.stage, Stage::Created | Stage::Offered) && self.is_active(now);
+        is_new && self.record.last_heard.is_none()
     }
 
     /// Returns the fault that the host should look at first.

@@ -8,7 +8,7 @@ use harness::builders::account;
 
 use super::gate::Mode;
 use super::sites::{LEAD, Site, draft_terms, settle, sync, until, wait};
-use super::venture::Venture;
+use super::venture::{Venture, join};
 
 /// Calls a partner that doesn't know the link, and returns the link's fault afterwards.
 async fn fault_after_404(site: &Site, proxy: &str) -> Option<LinkFault> {
@@ -46,6 +46,34 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
     let empty = Box::pin(Site::open("country-2", 0, &[])).await;
     country.gate.lead_to(empty.relay().api_url());
     let fault = fault_after_404(&town, upper).await;
+    assert!(
+        matches!(fault, Some(LinkFault::Refused { .. })),
+        "{fault:?}"
+    );
+}
+
+#[tokio::test]
+async fn an_offer_that_the_partner_never_learns_of_becomes_a_fault() {
+    let mut town = Box::pin(Site::open("town-1", 0, &["joint"])).await;
+    let mut country = Box::pin(Site::open("country-1", 0, &["farm"])).await;
+    let joint = town.add_group("joint", 7).await;
+    let farm = country.add_group("farm", 3).await;
+    let (terms, salt) = draft_terms(
+        LinkKind::Membership,
+        (&town, &joint),
+        (&country, &farm),
+        LEAD,
+    )
+    .await;
+    let lower = &terms.lower.proxy;
+    country.links().create(&terms, &salt).await.unwrap();
+    country.pass(&farm, join(lower)).await;
+    settle(&[&country]).await;
+    assert_eq!(country.status(lower).stage, Stage::Offered);
+    assert_eq!(fault_after_404(&country, lower).await, None);
+
+    wait(&[&town, &country], 61).await;
+    let fault = fault_after_404(&country, lower).await;
     assert!(
         matches!(fault, Some(LinkFault::Refused { .. })),
         "{fault:?}"

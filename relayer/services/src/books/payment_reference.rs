@@ -2,7 +2,8 @@
 
 use folkmoot_rules::ProposalId;
 
-/// The parts of `PAYER/HEIGHT/PROPOSAL`, as [`folkmoot_api::joint_books::payment_reference`] writes it.
+/// The parts of `PAYER/HEIGHT/PROPOSAL[/REPEAT]`. [`folkmoot_api::joint_books::payment_reference`] writes the first
+/// three, and `Transfer::of` adds the fourth.
 pub(crate) struct PaymentReference<'a> {
     /// Any text. The parser doesn't check that it is an address.
     pub(crate) payer: &'a str,

@@ -47,7 +47,7 @@ fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, Stri
 impl Minutes {
     fn check(&self) -> Result<String, String> {
         let mut lines = vec![
-            format!("Minutes of group {}.", self.group),
+            self.heading(),
             self.check_signer("chair", self.chair.as_ref())?,
             self.check_signer("secretary", self.secretary.as_ref())?,
             "Anyone can make a key: check that these keys belonged to the chair and the secretary."
@@ -55,6 +55,20 @@ impl Minutes {
         ];
         lines.extend(self.text.lines().map(|line| format!("> {line}")));
         Ok(Vec::from_iter(lines.iter().map(|line| display::line(line))).join("\n"))
+    }
+
+    /// Each signature covers the signer's own group. In a joint meeting, that can be a partner, and `group` could then
+    /// be changed unnoticed.
+    fn heading(&self) -> String {
+        let group = &self.group;
+        let mut signers = self.chair.iter().chain(&self.secretary);
+        if signers.all(|signer| signer.home.as_ref().unwrap_or(group) == group) {
+            format!("Minutes of group {group}.")
+        } else {
+            format!(
+                "The file names group {group}, but the signatures don't prove that, because a signer belongs to another group."
+            )
+        }
     }
 
     fn check_signer(&self, office: &str, signer: Option<&Signer>) -> Result<String, String> {

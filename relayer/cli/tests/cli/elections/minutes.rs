@@ -81,3 +81,21 @@ fn a_joint_meetings_chair_can_belong_to_another_group() {
     assert_eq!(output.code, 1);
     assert_has(&output.stdout, &["was changed"]);
 }
+
+#[test]
+fn the_group_of_joint_minutes_is_not_reported_as_signed() {
+    let mut file = minutes("We share a van");
+    assert_has(&verify(&file).text(), &["Minutes of group wasm1shop."]);
+    for (office, home) in [("chair", "wasm1farm"), ("secretary", "wasm1mill")] {
+        file[office] = signer(home, 1, office, "We share a van");
+        file[office]["home"] = json!(home);
+    }
+
+    for group in ["wasm1shop", "wasm1farm", "wasm1other"] {
+        file["group"] = json!(group);
+        let report = verify(&file).text();
+        let caveat = format!("names group {group}, but the signatures don't prove that");
+        assert_has(&report, &[&caveat]);
+        assert!(!report.contains("Minutes of group"), "{report}");
+    }
+}

@@ -9,7 +9,9 @@ use crate::CliError;
 /// The default log filter for commands other than servers.
 pub const DEFAULT_LOG_FILTER: &str = "warn";
 /// Some stories make a job fail on purpose. Each story checks its own results, so the relayer's warning is only noise.
-pub const DEMO_LOG_FILTER: &str = "warn,folkmoot_engine::scheduler::attempt=error";
+/// The advice to move files to PostgreSQL is hidden too, because a demo's files are temporary.
+pub const DEMO_LOG_FILTER: &str =
+    "warn,folkmoot_engine::scheduler::attempt=error,folkmoot_daemon::relay::storage=error";
 
 /// Twice what Linux gives the main thread. Memory is used only as the stack grows.
 const STACK_BYTES: usize = 16 * 1024 * 1024;

@@ -106,7 +106,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if let Some(form) = detour(req, group, kind).await? {
         return Ok(form);
     }
-    let mut page = Page::new(req, words.term("propose", kind));
+    let mut page = Page::new(req, proposal_heading(req, kind));
     let mut form = Form::new(req, "review").prefilled();
     let wallet = req.wallet.as_ref();
     if wallet.is_some_and(|wallet| crate::demo::key_of(req, wallet).is_some()) {
@@ -149,6 +149,13 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     screen.tabs = tabs(req, group, kind);
     screen.show_on(&mut page);
     page.finish()
+}
+
+fn proposal_heading(req: &RequestContext, kind: &str) -> String {
+    if kind == "document" && document::confirms_purpose(req) {
+        return req.t("purpose-propose");
+    }
+    req.words.term("propose", kind)
 }
 
 fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> {

@@ -61,6 +61,7 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
         .shows(200, "value=\"Fresh food for all\"")
         .shows(200, "name=\"document-kind\" value=\"purpose\"")
         .shows(200, "We have filled in the proposal")
+        .shows(200, "<h1>Propose the purpose</h1>")
         .lacks("Upload the document, or")
         .lacks("a document type above");
 }

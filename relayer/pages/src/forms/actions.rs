@@ -115,11 +115,12 @@ pub(super) fn proposal(
 
 /// A choice among the decisions that a house is reviewing.
 pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, ProposalId)> {
-    let (req, open) = (
-        form.req,
-        house.state.notices.iter().filter(|one| one.is_open()),
-    );
-    let options = open.map(|one| {
+    let req = form.req;
+    // A link that names a decision also fills in a title, which would be false for any other.
+    let linked = req.query_param("notice");
+    let open = house.state.notices.iter().filter(|one| one.is_open());
+    let offered = open.filter(|one| linked.is_empty() || notice_key(one) == linked);
+    let options = offered.map(|one| {
         let title = (req.model.group(&one.view.group))
             .and_then(|group| Some(req.proposal_title(group, group.proposal(one.view.proposal)?)));
         let label = format!(

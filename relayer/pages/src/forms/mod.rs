@@ -162,7 +162,10 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
     let caution = Update::of_kind(kind).and_then(|update| update.caution(req, group));
     let caution = caution.or_else(|| committee::caution(req, group, kind));
     let caution = caution.or_else(|| keys::caution(req, group, kind));
-    about(req, kind).into_iter().chain(caution).collect()
+    about(req, group.address(), kind)
+        .into_iter()
+        .chain(caution)
+        .collect()
 }
 
 /// Whether sending this kind of form may upload a contract, at the host's expense.
@@ -423,7 +426,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     if kind == "leave" {
         crate::books::funding::warn_before_leaving(&mut page, group).await;
     }
-    let mut screen = FormScreen::new(form).intro(about(req, kind));
+    let mut screen = FormScreen::new(form).intro(about(req, group.address(), kind));
     if kind == "delegate" {
         screen = screen.intro(crate::views::delegations::cap_in_words(req, group));
     } else if kind == "add-wallet" {
@@ -468,10 +471,10 @@ fn page_after(message: &ExecuteMsg) -> &'static str {
 }
 
 /// Returns the form's help text `about-{kind}`, if there is one.
-pub(crate) fn about(req: &RequestContext, kind: &str) -> Option<String> {
+pub(crate) fn about(req: &RequestContext, group: &str, kind: &str) -> Option<String> {
     if kind == "document" && document::confirms_purpose(req) {
         return Some(req.t("purpose-next"));
     }
-    let key = format!("about-{kind}");
+    let key = req.key_for(group, &format!("about-{kind}"));
     req.words.knows(&key).then(|| req.t(&key))
 }

@@ -73,7 +73,7 @@ pub(super) fn summarise<'v>(
             let (facts, preview) = describe_order(req, request, order, summary)?;
             Summary {
                 subject: Some(req.t(name)),
-                about: crate::forms::about(req, name.trim_start_matches("act-")),
+                about: crate::forms::about(req, &request.group, name.trim_start_matches("act-")),
                 facts,
                 preview,
                 warnings: explain(req, warnings),

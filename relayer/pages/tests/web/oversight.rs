@@ -282,6 +282,46 @@ async fn a_refusal_changes_no_rules_and_a_second_plan_replaces_the_first() {
 }
 
 #[tokio::test]
+async fn a_concern_about_a_private_team_is_not_called_public() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    site.pay_supplier(&site.hikers, &mut team, "A hot tub", "80")
+        .await;
+    let number = site.view(&site.hikers).await.proposals;
+    let notice = format!("{}-{number}", site.hikers);
+    overseers[0]
+        .open(&at(&site.swimmers, "do/concern"))
+        .await
+        .shows(200, "can extend the review")
+        .lacks("Concerns are public")
+        .send("review", &[("notice", &notice), ("concern", "Too big")])
+        .await
+        .shows(200, "can extend the review")
+        .lacks("Concerns are public");
+}
+
+#[tokio::test]
+async fn a_veto_that_is_titled_for_one_decision_offers_no_other() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    for title in ["Seeds", "A hot tub"] {
+        site.pay_supplier(&site.hikers, &mut team, title, "80")
+            .await;
+    }
+    let form = at(&site.swimmers, "propose/veto");
+    overseers[0]
+        .open(&form)
+        .await
+        .shows(200, "Seeds")
+        .shows(200, "A hot tub");
+
+    let tub = site.view(&site.hikers).await.proposals;
+    overseers[0]
+        .open(&format!("{form}?notice={}-{tub}&title=Stop", site.hikers))
+        .await
+        .shows(200, "A hot tub")
+        .lacks("Seeds");
+}
+
+#[tokio::test]
 async fn both_groups_discuss_a_reviewed_payment_and_nothing_else() {
     let (site, mut team, mut overseers) = Venture::overseen().await;
     let own = site

@@ -331,7 +331,7 @@ problem-erase-during-recovery = Your data can't be erased while your membership 
 hint-text-private = Only members can read this.
 vote-public-final-private = Members see your vote, and the public record has it under your member number. You can't change it.
 vote-public-changeable-private = Members see your vote, and the public record has it under your member number. You can change it until voting closes.
-about-concern-private = A concern doesn't stop the decision, but it can extend the review. The members of both groups can read it.
+about-concern-private = A concern doesn't stop the decision, but it can extend the review.
 vote-may-change-private = Only members see your name and your reason. You can change your vote until voting closes.
 vote-is-final-private = Only members see your name and your reason. You can't change your vote afterwards.
 

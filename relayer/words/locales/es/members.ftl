@@ -331,7 +331,7 @@ problem-erase-during-recovery = No se pueden borrar tus datos mientras se recupe
 hint-text-private = Solo los miembros pueden leerlo.
 vote-public-final-private = Los miembros ven tu voto, y el registro público lo guarda con tu número de miembro. No podrás cambiarlo.
 vote-public-changeable-private = Los miembros ven tu voto, y el registro público lo guarda con tu número de miembro. Puedes cambiarlo hasta el cierre.
-about-concern-private = Una inquietud no detiene la decisión, pero puede ampliar la revisión. Los miembros de ambos grupos pueden leerla.
+about-concern-private = Una inquietud no detiene la decisión, pero puede ampliar la revisión.
 vote-may-change-private = Solo los miembros ven tu nombre y tu motivo. Puedes cambiar tu voto hasta que se cierre la votación.
 vote-is-final-private = Solo los miembros ven tu nombre y tu motivo. Después no podrás cambiar tu voto.
 

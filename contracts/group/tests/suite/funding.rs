@@ -144,14 +144,15 @@ impl Team {
         self.sends(by, &message)
     }
 
+    fn waiting_of(&self, owner: u32) -> Option<StakeEntry> {
+        let pending = self.group.pending_stakes();
+        let mut stakes = pending.into_iter().map(|pending| pending.stake);
+        stakes.find(|stake| stake.seat == SeatId(owner))
+    }
+
     #[track_caller]
     fn stake_of(&self, owner: u32) -> StakeEntry {
-        let mut stakes = self
-            .group
-            .pending_stakes()
-            .into_iter()
-            .map(|pending| pending.stake);
-        stakes.find(|stake| stake.seat == SeatId(owner)).unwrap()
+        self.waiting_of(owner).unwrap()
     }
 
     fn confirms(&self, by: u32, owner: u32) -> Attempt {

@@ -127,23 +127,13 @@ impl History {
         self.note(what, is_done)
     }
 
-    fn waiting_of(&self, seat: u32) -> Option<StakeEntry> {
-        let mut stakes = self
-            .team
-            .group
-            .pending_stakes()
-            .into_iter()
-            .map(|pending| pending.stake);
-        stakes.find(|stake| stake.seat == SeatId(seat))
-    }
-
     fn take(&mut self, step: Step, choice: usize, cents: u128) {
         let owner = [1, 2, FAY, GUS][choice % 4];
         let amount = usd(cents);
         match step {
             Step::PayIn => self.pay_in(owner, cents),
             Step::Accept => {
-                if let Some(stake) = self.waiting_of(owner) {
+                if let Some(stake) = self.team.waiting_of(owner) {
                     self.decide("accept_stake", Action::AcceptStake(stake.into()));
                 }
             }
@@ -240,7 +230,7 @@ impl History {
         let helper = PLOTTERS[1 - choice % 2];
         let seat = SeatId(owner);
         let amount = usd(cents);
-        let Some(stake) = self.waiting_of(owner) else {
+        let Some(stake) = self.team.waiting_of(owner) else {
             drop(match cents % 2 {
                 0 => self.team.records(helper, owner, cents, 0).outcome(),
                 _ => self.team.records(owner, owner, cents, cents).outcome(),

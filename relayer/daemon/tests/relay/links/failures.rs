@@ -2,13 +2,45 @@
 
 use folkmoot_chain::Signer;
 use folkmoot_protocol::links::proxy::msg::{Conflict, LinkView, ProxyQuery};
-use folkmoot_protocol::links::{LinkError, LinkFault, LinkKind, Stage};
+use folkmoot_protocol::links::{LinkError, LinkFault, LinkKind, Stage, Terms};
 use folkmoot_rules::Choice;
 use harness::builders::account;
 
 use super::gate::Mode;
 use super::sites::{LEAD, Site, draft_terms, settle, sync, until, wait};
 use super::venture::{Venture, join};
+
+/// Two sites with the terms of a link, for which neither has created its proxy.
+struct Unpaired {
+    town: Site,
+    country: Site,
+    farm: String,
+    terms: Terms,
+    salt: Vec<u8>,
+}
+
+impl Unpaired {
+    async fn open() -> Self {
+        let mut town = Box::pin(Site::open("town-1", 0, &["joint"])).await;
+        let mut country = Box::pin(Site::open("country-1", 0, &["farm"])).await;
+        let joint = town.add_group("joint", 7).await;
+        let farm = country.add_group("farm", 3).await;
+        let (terms, salt) = draft_terms(
+            LinkKind::Membership,
+            (&town, &joint),
+            (&country, &farm),
+            LEAD,
+        )
+        .await;
+        Self {
+            town,
+            country,
+            farm,
+            terms,
+            salt,
+        }
+    }
+}
 
 /// Calls a partner that doesn't know the link, and returns the link's fault afterwards.
 async fn fault_after_404(site: &Site, proxy: &str) -> Option<LinkFault> {
@@ -22,17 +54,13 @@ async fn fault_after_404(site: &Site, proxy: &str) -> Option<LinkFault> {
 
 #[tokio::test]
 async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() {
-    let mut town = Box::pin(Site::open("town-1", 0, &["joint"])).await;
-    let mut country = Box::pin(Site::open("country-1", 0, &["farm"])).await;
-    let joint = town.add_group("joint", 7).await;
-    let farm = country.add_group("farm", 3).await;
-    let (terms, salt) = draft_terms(
-        LinkKind::Membership,
-        (&town, &joint),
-        (&country, &farm),
-        LEAD,
-    )
-    .await;
+    let Unpaired {
+        town,
+        mut country,
+        terms,
+        salt,
+        ..
+    } = Unpaired::open().await;
     let upper = &terms.upper.proxy;
     town.links().create(&terms, &salt).await.unwrap();
     assert_eq!(fault_after_404(&town, upper).await, None);
@@ -54,17 +82,13 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
 
 #[tokio::test]
 async fn an_offer_that_the_partner_never_learns_of_becomes_a_fault() {
-    let mut town = Box::pin(Site::open("town-1", 0, &["joint"])).await;
-    let mut country = Box::pin(Site::open("country-1", 0, &["farm"])).await;
-    let joint = town.add_group("joint", 7).await;
-    let farm = country.add_group("farm", 3).await;
-    let (terms, salt) = draft_terms(
-        LinkKind::Membership,
-        (&town, &joint),
-        (&country, &farm),
-        LEAD,
-    )
-    .await;
+    let Unpaired {
+        town,
+        country,
+        farm,
+        terms,
+        salt,
+    } = Unpaired::open().await;
     let lower = &terms.lower.proxy;
     country.links().create(&terms, &salt).await.unwrap();
     country.pass(&farm, join(lower)).await;

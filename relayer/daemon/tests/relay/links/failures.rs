@@ -4,6 +4,7 @@ use folkmoot_chain::Signer;
 use folkmoot_protocol::links::proxy::msg::{Conflict, LinkView, ProxyQuery};
 use folkmoot_protocol::links::{LinkError, LinkFault, LinkKind, Stage, Terms};
 use folkmoot_rules::Choice;
+use folkmoot_services::health::{self, Level};
 use harness::builders::account;
 
 use super::gate::Mode;
@@ -64,6 +65,8 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
     let upper = &terms.upper.proxy;
     town.links().create(&terms, &salt).await.unwrap();
     assert_eq!(fault_after_404(&town, upper).await, None);
+    let health = || health::links::check(town.status(upper)).level;
+    assert_eq!(health(), Level::Ok);
 
     country.links().create(&terms, &salt).await.unwrap();
     let is_heard = async || town.status(upper).last_heard.is_some();
@@ -78,6 +81,7 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
         matches!(fault, Some(LinkFault::Refused { .. })),
         "{fault:?}"
     );
+    assert_eq!(health(), Level::Warning);
 }
 
 #[tokio::test]

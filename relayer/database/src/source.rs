@@ -14,6 +14,8 @@ use crate::pooler_check;
 
 /// How long to wait for a connection before failing, so that the caller can retry.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+/// The same for SQLite, where a wait means a queue of writers and not an outage. A web request may take this long.
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The location of a database.
 #[derive(Debug, Clone)]
@@ -96,6 +98,7 @@ impl Source {
         if self.dialect() == Dialect::Sqlite {
             // A file can't disconnect, and a database in memory would be lost with its connection.
             pool = pool
+                .acquire_timeout(QUEUE_TIMEOUT)
                 .test_before_acquire(false)
                 .idle_timeout(None)
                 .max_lifetime(None);

@@ -2,6 +2,7 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 use std::path::Path;
+use std::time::Duration;
 
 use folkmoot_database::{Database, Schema, Source, execute, is_transient};
 use sqlx::migrate::Migrator;
@@ -60,4 +61,18 @@ async fn an_unusable_file_fails_at_once_with_its_cause() {
         assert!(error.to_string().contains(cause), "{error}");
         assert!(!is_transient(&error), "{error}");
     }
+}
+
+#[tokio::test]
+async fn a_writer_keeps_its_place_in_a_long_queue() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = open(&folder.path().join("db")).await.unwrap();
+    let first = database.begin_write().await.unwrap();
+    let mut second = Box::pin(database.begin_write());
+    tokio::time::pause();
+    let waited = tokio::time::timeout(Duration::from_secs(15), &mut second).await;
+    assert!(waited.is_err(), "the second writer gave up");
+    tokio::time::resume();
+    first.commit().await.unwrap();
+    second.await.unwrap().commit().await.unwrap();
 }

@@ -12,8 +12,9 @@ use super::error::DatabaseError;
 use super::sql::ColumnType;
 use super::transaction::Transaction;
 
-/// `secure_delete` keeps erased keys out of free pages. The cache is small because a commit may walk all of it.
-const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
+/// `secure_delete` keeps erased keys out of free pages. The cache is small because a commit may walk all of it. On a busy
+/// machine, another process can hold the write lock for longer than the driver's five seconds.
+const PRAGMAS: &str = "PRAGMA busy_timeout = 25000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
 
 /// Every commit empties a reader's cache, so a large one would only take memory.
 const READER_CACHE: &str = "PRAGMA cache_size = -500";
@@ -210,9 +211,8 @@ impl Database {
         if self.is_postgres {
             return Ok(true);
         }
-        // This holds the write connection, so wait only briefly. Then restore sqlx's default of five seconds.
-        let statements =
-            "PRAGMA busy_timeout = 50; PRAGMA wal_checkpoint(TRUNCATE); PRAGMA busy_timeout = 5000";
+        // This holds the write connection, so wait only briefly. Then restore the timeout in `PRAGMAS`.
+        let statements = "PRAGMA busy_timeout = 50; PRAGMA wal_checkpoint(TRUNCATE); PRAGMA busy_timeout = 25000";
         let rows = sqlx::raw_sql(statements)
             .fetch_all(self.pool(Service::Identity))
             .await?;

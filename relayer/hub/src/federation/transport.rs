@@ -64,7 +64,12 @@ impl Peers {
 
         let url = format!("{server}/api/v1/federation/{endpoint}");
         let body = serde_json::to_vec(body).map_err(|error| unreachable(&error))?;
-        let response = self.http.post(&url, &[], body).await.map_err(refusal)?;
+        let mut response = self.http.post(&url, &[], body.clone()).await;
+        // The peer may have just closed a connection that was kept for reuse. Every endpoint is idempotent.
+        if matches!(response, Err(Error::Unreachable { .. })) {
+            response = self.http.post(&url, &[], body).await;
+        }
+        let response = response.map_err(refusal)?;
         if response.status.is_success() {
             return serde_json::from_slice(&response.body).map_err(|error| unreachable(&error));
         }

@@ -547,3 +547,21 @@ async fn an_event_with_an_unknown_reference_becomes_a_dispute_after_an_hour() {
     );
     assert_eq!(cluster.status(0, id), "open");
 }
+
+#[tokio::test]
+async fn a_booking_on_another_server_survives_a_connection_that_closes() {
+    let cluster = Cluster::of(2, 2, |_| {}).await;
+    let van = cluster.offer(1, "Van", "open").await;
+    cluster.settle().await;
+    cluster.partition(&[0]).await;
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    cluster.servers[1]
+        .line
+        .send_replace(listener.local_addr().ok());
+    let close_first_connection = async {
+        let (_connection, _) = listener.accept().await.unwrap();
+        cluster.reconnect(1);
+    };
+    let (booking, ()) = tokio::join!(cluster.book(0, van, 0), close_first_connection);
+    assert!(cluster.get(1, booking.unwrap()).is_some());
+}

@@ -173,6 +173,25 @@ async fn one_of_two_hundred_competing_bookings_wins_across_two_processes() {
 }
 
 #[tokio::test]
+async fn a_booking_waits_for_another_process_that_is_slow_to_commit() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let van = cluster.offer(1, "Van", "open").await;
+    let mut db = cluster.database(0).await;
+    let lock = match cluster.servers[0].config.postgres {
+        Some(_) => "BEGIN; LOCK log IN SHARE MODE",
+        None => "BEGIN IMMEDIATE",
+    };
+    run(&mut db, lock).await.unwrap();
+    let slow_commit = async {
+        // SQLite waits in real time, by default for five seconds.
+        tokio::time::sleep(std::time::Duration::from_secs(6)).await;
+        run(&mut db, "COMMIT").await.unwrap();
+    };
+    let (booking, ()) = tokio::join!(cluster.book(0, van, 0), slow_commit);
+    assert!(cluster.get(1, booking.unwrap()).is_some());
+}
+
+#[tokio::test]
 async fn idempotency_survives_a_restart_and_a_series_is_atomic() {
     let mut cluster = Cluster::shared().await;
     let (van, baker) = (

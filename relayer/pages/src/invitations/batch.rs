@@ -178,19 +178,6 @@ fn about(req: &RequestContext, view: &BatchView<'_>) -> String {
     say!(req.words, "batch-open", inviter = inviter, day = day)
 }
 
-/// Counts the people in an open batch whose invitation was neither mailed nor printed.
-pub(crate) async fn count_undelivered(
-    req: &RequestContext,
-    group: &Group,
-    batch: &Batch,
-) -> Result<usize, Refusal> {
-    if batch.revision == 0 {
-        return Ok(batch.spec.count as usize);
-    }
-    let view = BatchView::load(req.services(), group, batch.batch).await?;
-    Ok(view.counts().undelivered)
-}
-
 pub(super) fn progress(req: &RequestContext, batch: &Batch) -> String {
     say!(
         req.words,

@@ -12,7 +12,7 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::Status;
 use folkmoot_services::discussion::attendee;
-use folkmoot_services::invitations::requests;
+use folkmoot_services::invitations::{count_undelivered, requests};
 use folkmoot_services::meetings;
 use folkmoot_services::membership::Membership;
 use folkmoot_services::oversight::overseen_by;
@@ -195,7 +195,7 @@ async fn admissions(
         .filter(|batch| batch.spec.inviter == seat.seat);
     let mut all = Vec::new();
     for batch in own.filter(|batch| group.is_open(batch, req.now())) {
-        let count = invitations::batch::count_undelivered(req, group, batch).await?;
+        let count = count_undelivered(req.services(), group, batch).await?;
         if count > 0 {
             let link = people(count, invitations::batch::path(group, batch));
             all.push(Item::chore(req, group, "send-invitations", "", link));

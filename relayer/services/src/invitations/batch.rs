@@ -77,6 +77,26 @@ pub fn cancel(cx: Context<'_>, group: &Group, number: u32) -> Result<ExecuteMsg,
     Ok(ExecuteMsg::Propose { proposal })
 }
 
+/// Counts the people in an open batch whose invitation was neither mailed nor printed. Unlike a [`BatchView`], it reads
+/// no names.
+pub async fn count_undelivered(
+    cx: Context<'_>,
+    group: &Group,
+    batch: &Batch,
+) -> Result<usize, Error> {
+    if batch.revision == 0 {
+        return Ok(batch.spec.count as usize);
+    }
+    cx.require(group, Operation::ReadInvitations)?;
+    let on_chain = cx.chain.groups.get(group.address());
+    let on_chain = on_chain.ok_or_else(Error::try_later)?;
+    // Read first, as in `BatchView::load`.
+    let running = cx.invitations.mailings.running(cx.db, cx.clock).await?;
+    let totals = cx.invitations.totals(cx.db, on_chain, batch).await?;
+    let is_open = group.is_open(batch, cx.now());
+    Ok(totals.counts(is_open, cx.now(), &running).undelivered)
+}
+
 impl<'a> BatchView<'a> {
     pub async fn load(cx: Context<'a>, group: &'a Group, number: u32) -> Result<Self, Error> {
         cx.require(group, Operation::ReadInvitations)?;
@@ -116,26 +136,8 @@ impl<'a> BatchView<'a> {
     }
 
     pub fn counts(&self) -> BatchCounts {
-        let mut counts = BatchCounts::default();
-        for (entry, count) in &self.progress.unclaimed {
-            let status = entry
-                .link
-                .status(self.is_open, self.cx.now(), &self.running);
-            if status.needs_link() {
-                counts.need_link += count;
-                counts.need_link_with_email += if entry.has_email { *count } else { 0 };
-            }
-            match status {
-                InvitationStatus::NotSent | InvitationStatus::Failed => counts.undelivered += count,
-                InvitationStatus::Sending => counts.sending += count,
-                InvitationStatus::Waiting => {
-                    counts.undelivered += count;
-                    counts.waiting += count;
-                }
-                _ => {}
-            }
-        }
-        counts
+        self.progress
+            .counts(self.is_open, self.cx.now(), &self.running)
     }
 
     /// Returns why the batch's mail is waiting. Only the inviter is told.

@@ -6,7 +6,7 @@ use folkmoot_api::invitation::Batch;
 use folkmoot_journal::Group;
 use hashlink::LinkedHashMap;
 
-use super::invitee::{Invitee, version};
+use super::invitee::{Dispatch, Invitee, version};
 use super::keys::{Leaves, Proofs};
 use super::mailings::Mailings;
 use super::roster::{Claims, Progress, Roster, Stamp};
@@ -23,6 +23,8 @@ pub struct InvitationCache {
     /// Each with the state of the group that it was read from.
     claims: PerBatch<(Weak<Group>, Arc<Claims>)>,
     progress: PerBatch<Arc<Progress>>,
+    /// With [unsorted](Roster::unsorted) rosters.
+    totals: PerBatch<Arc<Progress>>,
 }
 
 /// The most recently used values, by the group's address and the batch's number.
@@ -53,6 +55,39 @@ impl<V: Clone> PerBatch<V> {
     }
 }
 
+impl PerBatch<Arc<Progress>> {
+    /// Returns `None` if the roster must be loaded.
+    fn reuse(
+        &self,
+        group: &Group,
+        batch: &Batch,
+        stamp: &Stamp,
+        claims: &Arc<Claims>,
+    ) -> Option<Arc<Progress>> {
+        let cached = self.get(group, batch);
+        let cached = cached.filter(|cached| cached.roster.stamp == *stamp)?;
+        if Arc::ptr_eq(&cached.claims, claims) {
+            return Some(cached);
+        }
+        Some(self.store(group, batch, Arc::clone(&cached.roster), Arc::clone(claims)))
+    }
+
+    fn store(
+        &self,
+        group: &Group,
+        batch: &Batch,
+        roster: Arc<Roster>,
+        claims: Arc<Claims>,
+    ) -> Arc<Progress> {
+        let progress = Arc::new(Progress::new(roster, claims));
+        // A list that this site lacks can still arrive in the group's archive.
+        if !progress.roster.entries.is_empty() {
+            self.insert(group, batch, Arc::clone(&progress));
+        }
+        progress
+    }
+}
+
 impl InvitationCache {
     /// Returns the invitations that the chain accepts now, if this site has them.
     pub(super) async fn proofs(
@@ -80,7 +115,14 @@ impl InvitationCache {
         let source = Arc::downgrade(group);
         let claims = match self.claims.get(group, batch) {
             Some((cached_source, claims)) if cached_source.ptr_eq(&source) => return claims,
-            _ => Arc::new(group.claims(batch.batch)),
+            cached => {
+                // Most changes to a group admit nobody. The same pointer then saves counting the list again.
+                let current = Arc::new(group.claims(batch.batch));
+                let earlier = cached.map(|(_, claims)| claims);
+                earlier
+                    .filter(|earlier| *earlier == current)
+                    .unwrap_or(current)
+            }
         };
         self.claims
             .insert(group, batch, (source, Arc::clone(&claims)));
@@ -95,30 +137,46 @@ impl InvitationCache {
         batch: &Batch,
         sort_key: impl FnMut(&Invitee) -> String,
     ) -> Result<Arc<Progress>, sqlx::Error> {
-        let list = batch.spec.list.to_hex();
-        // The version is read before the rows, so that a change in between causes another reload.
-        let stamp = Stamp {
-            list: batch.spec.list.clone(),
-            version: version(db, group.address(), &list).await?,
-            root: batch.root.clone(),
-            is_root_valid: group.has_valid_root(batch),
-        };
+        let stamp = stamp(db, group, batch).await?;
         let claims = self.claims(group, batch);
-        let cached = self.progress.get(group, batch);
-        let roster = match cached.filter(|cached| cached.roster.stamp == stamp) {
-            Some(cached) if Arc::ptr_eq(&cached.claims, &claims) => return Ok(cached),
-            Some(cached) => Arc::clone(&cached.roster),
-            None => {
-                let invitees = Invitee::of_list(db, group.address(), &list).await?;
-                let leaves = Leaves::current(db, group, batch, &invitees).await?;
-                Arc::new(Roster::new(stamp, invitees, &leaves, sort_key))
-            }
-        };
-        let progress = Arc::new(Progress::new(roster, claims));
-        // A list that this site lacks can still arrive in the group's archive.
-        if !progress.roster.entries.is_empty() {
-            self.progress.insert(group, batch, Arc::clone(&progress));
+        if let Some(progress) = self.progress.reuse(group, batch, &stamp, &claims) {
+            return Ok(progress);
         }
-        Ok(progress)
+        let invitees = Invitee::of_list(db, group.address(), &stamp.list.to_hex()).await?;
+        let leaves = Leaves::current(db, group, batch, &invitees).await?;
+        let roster = Roster::new(stamp, invitees, &leaves, sort_key);
+        Ok(self.progress.store(group, batch, Arc::new(roster), claims))
     }
+
+    /// Like [`Self::progress`], but only for counting. Each mailed link changes the list, so loading it must be cheap.
+    pub(super) async fn totals(
+        &self,
+        db: &Database,
+        group: &Arc<Group>,
+        batch: &Batch,
+    ) -> Result<Arc<Progress>, sqlx::Error> {
+        let stamp = stamp(db, group, batch).await?;
+        let claims = self.claims(group, batch);
+        for cache in [&self.progress, &self.totals] {
+            if let Some(progress) = cache.reuse(group, batch, &stamp, &claims) {
+                return Ok(progress);
+            }
+        }
+        let lines = Dispatch::lines(db, group.address(), &stamp.list.to_hex()).await?;
+        let leaves = Leaves::unchecked(db, group, batch).await?;
+        let leaves = leaves.filter(|_| stamp.is_root_valid).unwrap_or_default();
+        let invitees = lines.lines().filter_map(Dispatch::from_line);
+        let roster = Roster::unsorted(stamp, invitees, &leaves);
+        Ok(self.totals.store(group, batch, Arc::new(roster), claims))
+    }
+}
+
+/// Call this before reading the rows, so that a change in between causes another reload.
+async fn stamp(db: &Database, group: &Group, batch: &Batch) -> Result<Stamp, sqlx::Error> {
+    Ok(Stamp {
+        list: batch.spec.list.clone(),
+        version: version(db, group.address(), &batch.spec.list.to_hex()).await?,
+        root: batch.root.clone(),
+        is_root_valid: group.has_valid_root(batch),
+    })
 }

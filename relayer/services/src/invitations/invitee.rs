@@ -61,6 +61,49 @@ impl Outcome {
     }
 }
 
+/// The part of an invitee's row that says how their link was sent.
+pub(super) struct Dispatch<'a> {
+    pub(super) place: u32,
+    pub(super) has_email: bool,
+    delivery: &'a str,
+    delivered_key: &'a str,
+}
+
+impl<'a> Dispatch<'a> {
+    /// Returns a whole list as one text, with a line for each invitee. The driver's cost per row would otherwise dominate.
+    pub(super) async fn lines(
+        db: &Database,
+        group: &str,
+        list: &str,
+    ) -> Result<String, sqlx::Error> {
+        sqlx::query_scalar(
+            "SELECT coalesce(string_agg(place || ' ' || length(email) || ' ' || delivery || ' ' || delivered_key, '\n'), '') \
+             FROM invitees WHERE grp = $1 AND list = $2",
+        )
+        .bind(group)
+        .bind(list)
+        .fetch_one(db.readers())
+        .await
+    }
+
+    pub(super) fn from_line(line: &'a str) -> Option<Self> {
+        let mut columns = line.split(' ');
+        Some(Self {
+            place: columns.next()?.parse().ok()?,
+            has_email: columns.next()? != "0",
+            delivery: columns.next()?,
+            delivered_key: columns.next()?,
+        })
+    }
+
+    /// Returns what became of the link with this public key.
+    pub(super) fn outcome_of(&self, key: &[u8]) -> Option<Outcome> {
+        let mut all = Outcome::ALL.into_iter();
+        all.find(|outcome| outcome.as_str() == self.delivery)
+            .filter(|_| self.delivered_key == hex::encode(key))
+    }
+}
+
 impl Invitee {
     pub(super) fn standing(&self) -> Standing {
         let mut others = [Standing::Contributor, Standing::Observer].into_iter();
@@ -71,9 +114,16 @@ impl Invitee {
 
     /// Returns what became of the link with this public key.
     pub(super) fn outcome_of(&self, key: &[u8]) -> Option<Outcome> {
-        let mut all = Outcome::ALL.into_iter();
-        all.find(|outcome| outcome.as_str() == self.delivery)
-            .filter(|_| self.delivered_key == hex::encode(key))
+        self.dispatch().outcome_of(key)
+    }
+
+    pub(super) fn dispatch(&self) -> Dispatch<'_> {
+        Dispatch {
+            place: self.place,
+            has_email: !self.email.is_empty(),
+            delivery: &self.delivery,
+            delivered_key: &self.delivered_key,
+        }
     }
 
     pub(super) async fn of_token(db: &Database, token: &str) -> Result<Option<Self>, sqlx::Error> {

@@ -88,7 +88,8 @@ impl Leaves {
         Ok(leaves.filter(is_genuine).unwrap_or_default())
     }
 
-    async fn unchecked(
+    /// Like [`Self::current`], without the cost of hashing. Never have anybody sign these leaves.
+    pub(super) async fn unchecked(
         db: &Database,
         group: &Group,
         batch: &Batch,

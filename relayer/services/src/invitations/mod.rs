@@ -19,7 +19,7 @@ mod review;
 mod roster;
 pub mod routes;
 
-pub use batch::{BatchView, batches, cancel};
+pub use batch::{BatchView, batches, cancel, count_undelivered};
 pub use cache::InvitationCache;
 pub use claim::{Opened, Usability, is_usable, open};
 pub(crate) use invitee::raise_version;

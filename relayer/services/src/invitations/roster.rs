@@ -7,10 +7,10 @@ use std::time::Duration;
 use cosmwasm_std::HexBinary;
 use folkmoot_rules::SeatId;
 
-use super::invitee::{Invitee, Outcome};
+use super::invitee::{Dispatch, Invitee, Outcome};
 use super::keys::{Leaf, Leaves};
 use super::mailings::Running;
-use super::routes::InvitationStatus;
+use super::routes::{BatchCounts, InvitationStatus};
 use crate::mail::Pause;
 
 /// How long the secrets of links that are to be mailed are held in memory for the inviter to sign.
@@ -42,7 +42,7 @@ pub(super) enum Delivery {
 }
 
 impl Link {
-    fn of(invitee: &Invitee, leaves: &Leaves) -> Self {
+    fn of(invitee: &Dispatch<'_>, leaves: &Leaves) -> Self {
         match leaves.0.get(&invitee.place) {
             None => Self::Missing,
             Some(Leaf::Revoked) => Self::Revoked,
@@ -151,19 +151,31 @@ impl Roster {
         leaves: &Leaves,
         sort_key: impl FnMut(&Invitee) -> String,
     ) -> Self {
-        let entry = |invitee: &Invitee| {
-            let entry = Entry {
-                link: Link::of(invitee, leaves),
-                has_email: !invitee.email.is_empty(),
-            };
-            (invitee.place, entry)
-        };
-        let entries = invitees.iter().map(entry).collect();
+        let roster = Self::unsorted(stamp, invitees.iter().map(Invitee::dispatch), leaves);
         invitees.sort_by_cached_key(sort_key);
         Self {
-            stamp,
             by_name: invitees.iter().map(|invitee| invitee.place).collect(),
-            entries,
+            ..roster
+        }
+    }
+
+    /// Builds a roster that is only for counting. Its `by_name` is empty.
+    pub(super) fn unsorted<'a>(
+        stamp: Stamp,
+        invitees: impl Iterator<Item = Dispatch<'a>>,
+        leaves: &Leaves,
+    ) -> Self {
+        let entries = invitees.map(|invitee| {
+            let entry = Entry {
+                link: Link::of(&invitee, leaves),
+                has_email: invitee.has_email,
+            };
+            (invitee.place, entry)
+        });
+        Self {
+            stamp,
+            by_name: Vec::new(),
+            entries: entries.collect(),
         }
     }
 }
@@ -189,5 +201,26 @@ impl Progress {
             claims,
             unclaimed,
         }
+    }
+
+    pub(super) fn counts(&self, is_batch_open: bool, now: u64, running: &Running) -> BatchCounts {
+        let mut counts = BatchCounts::default();
+        for (entry, count) in &self.unclaimed {
+            let status = entry.link.status(is_batch_open, now, running);
+            if status.needs_link() {
+                counts.need_link += count;
+                counts.need_link_with_email += if entry.has_email { *count } else { 0 };
+            }
+            match status {
+                InvitationStatus::NotSent | InvitationStatus::Failed => counts.undelivered += count,
+                InvitationStatus::Sending => counts.sending += count,
+                InvitationStatus::Waiting => {
+                    counts.undelivered += count;
+                    counts.waiting += count;
+                }
+                _ => {}
+            }
+        }
+        counts
     }
 }

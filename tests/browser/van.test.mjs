@@ -126,7 +126,8 @@ step('both books are right, the cost shows as paid, and nothing is left to do', 
 step('the van, its driver and the payment come back from a backup', async () => {
   await host.restore();
   await maya.opens(host.site);
-  await maya.follows('Sign in to see', 'Sign in with a passkey', 'Shared resources', /^Costs$/);
+  await maya.sees('been signed out');
+  await maya.follows(/^Sign in$/, 'Sign in with a passkey', 'Shared resources', /^Costs$/);
   await maya.waitsFor(VAN, '#paid');
   await maya.follows(VAN);
   await maya.sees(`${kim.name} (${SWIMMERS})`, 'Settled');

@@ -49,6 +49,18 @@ impl Refusal {
         self.slug == MEMBERS_ONLY
     }
 
+    /// Whether the request might have succeeded for a member who had signed in.
+    pub(crate) fn needs_member(&self) -> bool {
+        matches!(
+            self.slug.as_str(),
+            MEMBERS_ONLY | "not-a-member" | "signed-out"
+        )
+    }
+
+    pub(crate) fn code(&self) -> &str {
+        &self.slug
+    }
+
     pub(crate) fn has_code(&self, code: &str) -> bool {
         self.slug == code
     }

@@ -9,8 +9,10 @@ use crate::error::Refusal;
 use crate::token::{Expiring, Tokens, id_of};
 use crate::user_agent::UserAgent;
 
-/// How long a sign-in with a passkey or a wallet lasts.
+/// How long a sign-in with a passkey or a wallet lasts, from its start or its last renewal.
 pub(crate) const SESSION_LIFETIME: Seconds = Seconds::days(30);
+/// Opening a page renews a session at most this often, because a renewal writes to the database.
+const RENEWAL_INTERVAL: Seconds = Seconds::days(1);
 /// A voting card is used on other people's devices, so its session ends soon even if nobody signs out.
 pub(crate) const CARD_LIFETIME: Seconds = Seconds::minutes(15);
 /// An account's session is short, because the identity provider doesn't report that it has disabled an account.
@@ -37,6 +39,9 @@ pub(crate) struct Device {
     pub(crate) agent: UserAgent,
     /// The relayer's wall clock, in Unix seconds.
     pub(crate) signed_in_at: u64,
+    /// Like `signed_in_at`. `None` until the first renewal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    renewed_at: Option<u64>,
     /// The groups in which the wallet had a seat at `height`. Empty if it hasn't had one since it signed in.
     groups: Vec<String>,
     height: u64,
@@ -67,6 +72,21 @@ impl Expiring for Session {
 }
 
 impl Session {
+    /// Returns the session to store in place of this one, if a renewal is due. Cards and accounts are never renewed.
+    pub(crate) fn renewed(&self, now: u64) -> Option<Self> {
+        let Self::Device(device) = self else {
+            return None;
+        };
+        let started_at = device.renewed_at.unwrap_or(device.signed_in_at);
+        if device.is_card || now < RENEWAL_INTERVAL.after(started_at) {
+            return None;
+        }
+        Some(Self::Device(Device {
+            renewed_at: Some(now),
+            ..device.clone()
+        }))
+    }
+
     /// Returns the wallet that signed in, or `None` for an account.
     pub(crate) fn wallet(&self) -> Option<&str> {
         match self {
@@ -82,6 +102,7 @@ impl Device {
             wallet: wallet.to_owned(),
             agent,
             signed_in_at: now,
+            renewed_at: None,
             groups: groups_of(model, wallet),
             height: model.now.height.0,
             is_card: false,
@@ -118,7 +139,7 @@ impl Tokens {
         Ok(is_valid.then_some(session))
     }
 
-    /// Returns a wallet's sessions with their IDs, newest first.
+    /// Returns a wallet's sessions with their IDs, most recently started or renewed first.
     pub(crate) async fn sessions_of(
         &self,
         wallet: &str,

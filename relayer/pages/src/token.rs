@@ -79,6 +79,15 @@ impl Tokens {
         Ok(self.0.replace(id, value).await?)
     }
 
+    pub(crate) async fn renew(
+        &self,
+        id: &str,
+        value: &impl Expiring,
+        now: u64,
+    ) -> Result<bool, Refusal> {
+        Ok(self.0.renew(id, value, now).await?)
+    }
+
     pub(crate) async fn remove(&self, id: &str) -> Result<bool, Refusal> {
         Ok(self.0.remove(id).await?)
     }

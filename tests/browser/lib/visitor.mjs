@@ -125,7 +125,7 @@ export class Visitor {
     await this.presses('Join with a passkey', 'You have joined');
   }
 
-  /** A session ends after 30 days. */
+  /** A session ends after 30 days without a visit. */
   async signsIn() {
     await this.opens(`${this.person.site}/wallet`);
     await this.follows('Sign in with a passkey');

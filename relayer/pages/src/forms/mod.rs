@@ -121,7 +121,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     add_meeting_field(&mut form, group).await;
     let mut intro = introduction(req, group, kind);
     if req.proposer_in(group).is_err() {
-        signing::ask_for_wallet(&mut page);
+        signing::keep_form_and_ask_for_wallet(&mut page).await;
         return page.finish();
     }
     if may_deploy(group, kind) && signing::require_sign_in(&mut page).await.is_none() {
@@ -393,7 +393,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         req.wallet.clone()
     };
     if seat.is_none() && kind != "confirm-wallet" {
-        signing::ask_for_wallet(&mut page);
+        signing::keep_form_and_ask_for_wallet(&mut page).await;
         return page.finish();
     }
     if is_call && signing::require_sign_in(&mut page).await.is_none() {

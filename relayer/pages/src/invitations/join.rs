@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::invitation::Invitation;
 use folkmoot_services::invitations::{self, Opened, Usability};
+use folkmoot_services::subscriptions::mail;
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -81,7 +82,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
                 let claimed = claim(req, &opened, req.form_value("signature")).await;
                 page.attempt(claimed.map(|()| welcome(&opened)));
             }
-            Step::Open(Box::new(offer(req, &opened, invitation)))
+            let mail_note = mail_note(req, &opened).await?;
+            let mut offer = offer(req, &opened, invitation);
+            offer.notes.extend(mail_note);
+            Step::Open(Box::new(offer))
         }
     };
     page.screen(&Screen {
@@ -102,6 +106,21 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 fn welcome(opened: &Opened<'_>) -> Answer {
     // An empty fragment replaces the secret in the address bar.
     Answer::redirect(paths::below(opened.group.address(), "backup?joined=yes#"))
+}
+
+/// Says that joining turns on mail. A member who gets mail already is shown its address, which may not be the invited one.
+async fn mail_note(req: &RequestContext, opened: &Opened<'_>) -> Result<Option<String>, Refusal> {
+    if !opened.was_mailed() {
+        return Ok(None);
+    }
+    if let Some(wallet) = req.signed_in()
+        && let Some(subscription) = mail::of_wallet(&req.site.db, wallet).await?
+        && subscription.since.is_some()
+    {
+        let note = say!(req.words, "join-mail-to", address = subscription.address);
+        return Ok(Some(note));
+    }
+    Ok(Some(req.t("join-mail")))
 }
 
 fn offer<'r>(req: &'r RequestContext, opened: &Opened<'_>, invitation: &Invitation) -> Offer<'r> {
@@ -127,7 +146,6 @@ fn offer<'r>(req: &'r RequestContext, opened: &Opened<'_>, invitation: &Invitati
         req.site
             .is_chain_closed()
             .then_some("public-on-closed-chain"),
-        opened.was_mailed().then_some("join-mail"),
     ];
     Offer {
         name: say!(req.words, "join-as", name = req.words.foreign(&opened.name)),
@@ -153,14 +171,9 @@ pub(crate) async fn claim(
     let height = site.intake.claim_invitation(group, claim).await?;
     site.model_at(height).await;
     joined::notify(req, opened).await;
-    opened.finish().await?;
     if opened.was_mailed() {
-        let email = &opened.invitee.email;
         // The member has joined either way, and can subscribe later.
-        drop(
-            site.subscribe_invitee(wallet.key(), email, group, &req.words)
-                .await,
-        );
+        drop(mail::subscribe_invitee(req.services(), &opened.invitee.email, group).await);
     }
-    Ok(())
+    Ok(opened.finish().await?)
 }

@@ -39,7 +39,7 @@ pub(crate) fn check(outbox: &Outbox) -> Check {
         };
     }
     let refused = schedule.refused_in_a_row;
-    if refused > MAX_REFUSED_IN_A_ROW {
+    if refused > MAX_REFUSED_IN_A_ROW || schedule.is_sender_blamed {
         let found = move |words: &Words| {
             let detail = words.foreign(&detail);
             let found = say!(words, "outbox-refusing", count = refused, detail = detail);

@@ -3,8 +3,25 @@
 use folkmoot_services::mail::Cause;
 use lettre::transport::smtp::Error as SmtpError;
 
-/// Enhanced status codes (RFC 3463) for a bad sender or a policy, such as a refusal to relay. The host can fix these.
-const HOST_FAULTS: [&str; 3] = ["5.1.7", "5.1.8", "5.7."];
+/// Enhanced status codes (RFC 3463 and RFC 7505) for a recipient who doesn't exist, has moved or is disabled.
+const BAD_RECIPIENT_CODES: [&str; 6] = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"];
+/// How servers word the same, if they send no such code.
+const BAD_RECIPIENT_WORDS: [&str; 5] = [
+    "no such user",
+    "no such mailbox",
+    "unknown user",
+    "unknown recipient",
+    "user unknown",
+];
+/// Exim and Postfix report a bad sender, or a refusal to relay, only in their reply to the recipient.
+const BAD_SENDER_WORDS: [&str; 6] = [
+    "sender",
+    "verification failed",
+    "relay not",
+    "relay access",
+    "relaying",
+    "to relay",
+];
 /// How providers word a limit on the sender, where the code doesn't tell.
 const LIMIT_WORDS: [&str; 6] = [
     "throttl",
@@ -43,6 +60,8 @@ pub(super) struct SendError {
     pub(super) step: Step,
     pub(super) problem: Problem,
     pub(super) code: Option<u16>,
+    /// Whether the reply permanently refuses the sender, or refuses to relay. That may still apply to only one recipient.
+    pub(super) blames_sender: bool,
     /// For the host and the log. It never has a member's address.
     pub(super) detail: String,
 }
@@ -54,6 +73,7 @@ impl SendError {
             step,
             problem,
             code: None,
+            blames_sender: false,
             detail: detail.to_owned(),
         }
     }
@@ -71,9 +91,10 @@ impl SendError {
                 step,
                 problem: reply.problem(step),
                 code: Some(code),
+                blames_sender: reply.blames_sender(),
                 detail: match step < Step::Recipient {
                     true => format!("{code} {text}"),
-                    false => format!("{code} {}", reply.status).trim_end().to_owned(),
+                    false => reply.summary(),
                 },
             }
         }
@@ -116,10 +137,34 @@ impl Reply {
         if let Some(cause) = self.cause(step) {
             return Problem::Server(cause);
         }
-        let is_fixable = HOST_FAULTS.iter().any(|code| self.status.starts_with(code));
-        match step == Step::Recipient && self.code >= 500 && !is_fixable {
+        // The host may be able to fix any other refusal, so the mail waits.
+        match step == Step::Recipient && self.blames_recipient() {
             true => Problem::Rejected,
             false => Problem::Deferred,
+        }
+    }
+
+    fn blames_recipient(&self) -> bool {
+        let has_code = BAD_RECIPIENT_CODES.contains(&self.status.as_str());
+        let has_words = self.status.is_empty() && self.has_any(&BAD_RECIPIENT_WORDS);
+        self.code >= 500 && (has_code || has_words) && !self.blames_sender()
+    }
+
+    fn blames_sender(&self) -> bool {
+        self.code >= 500 && self.has_any(&BAD_SENDER_WORDS)
+    }
+
+    fn has_any(&self, words: &[&str]) -> bool {
+        words.iter().any(|word| self.text.contains(word))
+    }
+
+    /// Describes the reply without its text, which may name a member.
+    fn summary(&self) -> String {
+        let codes = format!("{} {}", self.code, self.status);
+        let codes = codes.trim_end();
+        match self.blames_sender() {
+            true => format!("{codes} (sender or relaying refused)"),
+            false => codes.to_owned(),
         }
     }
 
@@ -158,7 +203,7 @@ impl Reply {
     fn is_rate_limit(&self) -> bool {
         // Postfix also answers 454 when it won't relay to a recipient.
         let has_code = matches!(self.code, 432 | 454) && !self.text.contains("relay");
-        let has_words = LIMIT_WORDS.iter().any(|word| self.text.contains(word));
+        let has_words = self.has_any(&LIMIT_WORDS);
         (has_code || has_words) && !self.is_about_mailbox()
     }
 

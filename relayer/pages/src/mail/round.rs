@@ -24,9 +24,14 @@ impl<'a> Round<'a> {
 
     /// Returns false if the notice must be offered again in the next round.
     pub(crate) async fn send(&mut self, letter: &Letter) -> bool {
+        matches!(self.attempt(letter).await, Ok(()) | Err(Failure::Rejected))
+    }
+
+    /// Like [`Self::send`], for a caller that must tell a sent notice from a rejected one.
+    pub(crate) async fn attempt(&mut self, letter: &Letter) -> Result<(), Failure> {
         let sent = self.outbox.send(letter, Priority::Notice).await;
         self.held += usize::from(matches!(sent, Err(Failure::Paused(_))));
-        matches!(sent, Ok(()) | Err(Failure::Rejected))
+        sent
     }
 
     pub(crate) fn finish(self) {

@@ -101,6 +101,8 @@ pub(super) struct Schedule {
     pub(super) detail: String,
     /// How many messages the server has refused one by one, since it last accepted any.
     pub(super) refused_in_a_row: usize,
+    /// Whether any of those refusals [blamed the sender](SendError::blames_sender).
+    pub(super) is_sender_blamed: bool,
     /// How many notices the last round couldn't send during a pause.
     pub(super) held_notices: usize,
     held_at: u64,
@@ -178,6 +180,7 @@ impl Schedule {
         self.is_checked = true;
         self.outage = None;
         self.refused_in_a_row = 0;
+        self.is_sender_blamed = false;
         self.recipients.remove(to);
         self.sent.push_back(now);
         while self.sent.front().is_some_and(|at| at + DAY <= now) {
@@ -202,6 +205,7 @@ impl Schedule {
         }
         self.record_working();
         self.refused_in_a_row += 1;
+        self.is_sender_blamed |= error.blames_sender;
         if problem == Problem::Rejected {
             self.recipients.remove(to);
             return Failure::Rejected;

@@ -48,6 +48,29 @@ impl Client {
         })
     }
 
+    /// Like [`Self::check`], but also names the sender as a recipient, because some servers judge the sender only then.
+    pub(super) fn check_with_recipient(&mut self) -> Result<(), SendError> {
+        let from = self.mail.from.email.clone();
+        let checked = self.with_connection(|connection| {
+            begin(connection, &from, false)?;
+            let recipient = connection.command(Rcpt::new(from.clone(), Vec::new()));
+            let reset = recipient.and_then(|_| connection.command(Rset));
+            reset.map(drop).map_err(SendError::at(Step::Recipient))
+        });
+        match checked {
+            Err(error) if error.step < Step::Recipient => Err(error),
+            Err(error) if error.problem == Problem::Deferred && error.blames_sender => {
+                Err(SendError {
+                    problem: Problem::Server(Cause::Sender),
+                    ..error
+                })
+            }
+            Err(error) if matches!(error.problem, Problem::Server(_)) => Err(error),
+            // An address that only sends needs no mailbox.
+            _ => Ok(()),
+        }
+    }
+
     pub(super) fn send(&mut self, to: &Address, message: &[u8]) -> Result<(), SendError> {
         let from = self.mail.from.email.clone();
         self.with_connection(|connection| {

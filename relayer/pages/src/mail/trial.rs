@@ -34,7 +34,7 @@ impl Mail {
 
     pub(super) fn trial(&self, origin: &str) -> Result<(), SendError> {
         let mut client = Client::new(self.clone(), origin);
-        let checked = client.check();
+        let checked = client.check_with_recipient();
         client.close();
         match checked.as_ref().map_err(|error| error.problem) {
             // The settings are right, and the outbox will wait.

@@ -1,8 +1,7 @@
 //! Sends confirmation links, and composes the mail to a subscriber.
 
 use axum::http::StatusCode;
-use folkmoot_services::founding::extend_subscription;
-use folkmoot_services::subscriptions::mail::{Subscription, reserve_confirmation};
+use folkmoot_services::subscriptions::mail::{self, Subscription, reserve_confirmation};
 use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
@@ -32,20 +31,6 @@ impl Site {
         Ok(new.store_unconfirmed(&self.db).await?)
     }
 
-    /// Subscribes a wallet to one group without asking for confirmation, because the address has just received its
-    /// invitation. An existing subscription stays as it is.
-    pub(crate) async fn subscribe_invitee(
-        &self,
-        wallet: &str,
-        address: &str,
-        group: &str,
-        words: &Words,
-    ) -> Result<(), Refusal> {
-        let now = self.model.borrow().now.at;
-        let subscription = Subscription::new(wallet, address, group.to_owned().into(), words);
-        Ok(subscription.store_confirmed(&self.db, now).await?)
-    }
-
     /// Subscribes a founder to their new group, and returns whether they were sent a confirmation link. A typed address
     /// needs confirming, because a typing error would send a private group's news to a stranger.
     pub(crate) async fn subscribe_founder(
@@ -55,10 +40,16 @@ impl Site {
         group: &str,
         words: &Words,
     ) -> Result<bool, Refusal> {
-        if !self.outbox.is_enabled() || extend_subscription(&self.db, wallet, group).await? {
+        if !self.outbox.is_enabled() {
             return Ok(false);
         }
-        let subscription = Subscription::new(wallet, address, group.to_owned().into(), words);
+        mail::extend(&self.db, wallet, group).await?;
+        let groups = match mail::of_wallet(&self.db, wallet).await? {
+            Some(earlier) if earlier.since.is_some() => return Ok(false),
+            Some(unconfirmed) => unconfirmed.groups,
+            None => group.to_owned().into(),
+        };
+        let subscription = Subscription::new(wallet, address, groups, words);
         self.subscribe(&subscription).await.map(|()| true)
     }
 

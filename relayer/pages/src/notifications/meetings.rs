@@ -10,7 +10,7 @@ use folkmoot_services::subscriptions::mailed::{self, Mailed};
 
 use crate::discussion::meeting::notice;
 use crate::error::Refusal;
-use crate::mail::Round;
+use crate::mail::{Failure, Round};
 use crate::paths;
 use crate::request::RequestContext;
 use crate::token::random_token;
@@ -48,9 +48,20 @@ pub(super) async fn send_notices(
             .site
             .letter_to(to, &reader.words, subject, &lines)
             .with_id(&id);
-        mailed::mark_pending(db, &to.wallet, &id, &[key], reader.now()).await?;
-        if !round.send(&letter).await {
-            return Ok(false);
+        mailed::mark_pending(
+            db,
+            &to.wallet,
+            &id,
+            std::slice::from_ref(&key),
+            reader.now(),
+        )
+        .await?;
+        match round.attempt(&letter).await {
+            Ok(()) => {}
+            Err(Failure::Rejected) => {
+                mailed::mark_rejected(db, &to.wallet, &key, reader.now()).await?
+            }
+            Err(_) => return Ok(false),
         }
         mailed::mark_sent(db, &to.wallet, &id).await?;
     }

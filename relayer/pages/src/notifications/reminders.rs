@@ -77,6 +77,18 @@ fn due(
         .collect()
 }
 
+/// A step that fails must not keep other members from their mail. The next round tries it again.
+fn log_failure(step: Result<(), impl Into<Refusal>>) {
+    if let Err(error) = step {
+        // The detail can quote a private text.
+        let refusal: Refusal = error.into();
+        tracing::warn!(
+            problem = refusal.code(),
+            "can't prepare an email; will retry"
+        );
+    }
+}
+
 impl Pages {
     /// Sends all mail that is due. Mail that fails is tried again by a later call, after a wait that doubles each time.
     pub async fn send_mail(&self) {
@@ -98,20 +110,20 @@ impl Site {
             return Ok(());
         }
         let mut round = Round::new(&self.outbox);
-        crate::recovery::warn_by_mail(self, &mut round).await?;
+        log_failure(crate::recovery::warn_by_mail(self, &mut round).await);
         let mut warned_at = Instant::now();
-        crate::invitations::joined::send_unsent(self, &mut round).await?;
+        log_failure(crate::invitations::joined::send_unsent(self, &mut round).await);
         // An old task that is still open is then repeated with this round's news, and not in a mail of its own.
         let before = model.now.at.saturating_sub(2 * MAX_NEWS_AGE.0);
-        mailed::prune(&self.db, before).await?;
+        log_failure(mailed::prune(&self.db, before).await);
         for to in mail::confirmed(&self.db).await? {
             if warned_at.elapsed() > RECOVERY_INTERVAL {
-                crate::recovery::warn_by_mail(self, &mut round).await?;
+                log_failure(crate::recovery::warn_by_mail(self, &mut round).await);
                 warned_at = Instant::now();
             }
             match to.has_left(&model) {
-                true => mail::unsubscribe(&self.db, &to.token).await?,
-                false => self.send_due(&to, &mut round).await?,
+                true => log_failure(mail::unsubscribe(&self.db, &to.token).await),
+                false => log_failure(self.send_due(&to, &mut round).await),
             }
         }
         round.finish();

@@ -47,6 +47,8 @@ pub(crate) struct RequestContext {
     pub(crate) wallet: Option<Wallet>,
     /// Set by [`Self::load_session`].
     pub(crate) session: Option<Session>,
+    /// Set by [`Self::renew_session`].
+    pub(super) is_renewed: bool,
     /// Set if a script calls the REST API with a member's token.
     pub(crate) grant: Option<Grant>,
     /// This browser's CSRF token.
@@ -105,6 +107,7 @@ impl RequestContext {
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
             session: None,
+            is_renewed: false,
             grant: None,
             csrf: cookies
                 .get(CSRF)

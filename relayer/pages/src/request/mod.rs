@@ -10,6 +10,7 @@ mod context;
 mod cookies;
 mod extract;
 mod renderer;
+mod renewal;
 mod respond;
 mod routes;
 mod unsent;

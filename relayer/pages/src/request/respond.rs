@@ -8,8 +8,9 @@ use folkmoot_words::say;
 use super::answer::{Answer, Reply};
 use super::compression::{accepts_gzip, gzip};
 use super::context::{CSRF, RequestContext};
+use crate::error::Refusal;
 use crate::paths;
-use crate::signing::ask_member_to_sign_in;
+use crate::signing::{ask_member_to_sign_in, keep_form_and_ask_for_wallet};
 use crate::ui::Page;
 
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; \
@@ -30,6 +31,17 @@ impl RequestContext {
         self.headers
             .get(header::ACCEPT)
             .is_some_and(|kind| kind == PROBLEM_JSON)
+    }
+
+    /// Like [`Self::respond`], but keeps a form that was refused because its sender isn't signed in.
+    pub(super) async fn respond_keeping_form(&self, reply: Reply) -> Response {
+        let needs_member = reply.as_ref().is_err_and(Refusal::needs_member);
+        if !needs_member || !self.has_form_to_keep() {
+            return self.respond(reply);
+        }
+        let mut page = Page::named(self, "sign-in");
+        keep_form_and_ask_for_wallet(&mut page).await;
+        self.respond(page.html())
     }
 
     pub(crate) fn respond(&self, reply: Reply) -> Response {
@@ -85,6 +97,7 @@ impl RequestContext {
         } else {
             "no-store"
         };
+        self.add_renewed_cookies(&mut cookies);
         let cookies = self.cookie_headers(&cookies);
         (
             policy,

@@ -12,7 +12,7 @@ use folkmoot_http::PROBLEM_JSON;
 use folkmoot_services::remote::has_page;
 use futures::future::BoxFuture;
 
-use super::answer::Answer;
+use super::answer::{Answer, Reply};
 use super::client_addr::KnownMember;
 use super::context::RequestContext;
 use super::renderer::poll_on_blocking_threads;
@@ -34,7 +34,7 @@ use crate::{
 const MAX_PROBLEM: usize = 4_096;
 
 /// All pages share this one type, so the code that routes and runs them is compiled once.
-type Handler = fn(RequestContext) -> BoxFuture<'static, Response>;
+type Handler = fn(&RequestContext) -> BoxFuture<'_, Reply>;
 
 fn get_or_post(page: Handler) -> MethodRouter<Pages> {
     on(
@@ -46,7 +46,7 @@ fn get_or_post(page: Handler) -> MethodRouter<Pages> {
 /// Routes both GET and POST to a handler. A page handles its own forms, so errors appear next to the input.
 macro_rules! page {
     ($show:path $(, $wait:tt)?) => {
-        get_or_post(|req| Box::pin(async move { req.respond($show(&req)$(.$wait)?) }))
+        get_or_post(|req| Box::pin(async move { $show(req)$(.$wait)? }))
     };
 }
 
@@ -315,7 +315,8 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
 }
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.
-async fn render(req: RequestContext, page: Handler) -> Response {
+async fn render(mut req: RequestContext, page: Handler) -> Response {
+    req.renew_session().await;
     let is_action = !req.posted.is_empty() && req.form_value("form") != "sign-in";
     if is_action && let Err(error) = req.services().require_active(req.segment("group")) {
         return req.respond(Err(error.into()));
@@ -332,6 +333,10 @@ async fn render(req: RequestContext, page: Handler) -> Response {
             return req.respond(Err(refusal.because(full)));
         }
     };
-    let response = poll_on_blocking_threads(page(req), permits).await;
+    let responding = async move {
+        let reply = page(&req).await;
+        req.respond_keeping_form(reply).await
+    };
+    let response = poll_on_blocking_threads(responding, permits).await;
     response.unwrap_or_else(|| StatusCode::INTERNAL_SERVER_ERROR.into_response())
 }

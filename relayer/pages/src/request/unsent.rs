@@ -26,6 +26,13 @@ impl Expiring for Unsent {
 }
 
 impl RequestContext {
+    /// Whether a person has posted a form without a session. A signature can't be filled in again.
+    pub(crate) fn has_form_to_keep(&self) -> bool {
+        self.signed_in().is_none()
+            && !matches!(self.form_value("form"), "" | "sign" | "sign-in")
+            && !self.wants_problem_details()
+    }
+
     /// Stores the posted form without its file and passwords, and returns the URL at which this page shows it again.
     pub(crate) async fn keep_unsent(&self) -> Result<String, Refusal> {
         let (browser, mut values) = (self.browser_id(), self.posted.clone());

@@ -14,6 +14,30 @@ pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
     link_to_sign_in(page, page.req.local_url());
 }
 
+/// Like [`ask_for_wallet`], on a page whose form should be filled in again afterwards.
+pub(crate) async fn keep_form_and_ask_for_wallet(page: &mut Page<'_>) {
+    if !page.req.has_form_to_keep() {
+        return ask_for_wallet(page);
+    }
+    let back = keep_posted_form(page).await;
+    prompt(page, "sign-in-needed", &back);
+}
+
+/// Asks a member to sign in if some of their groups are hidden until they do. Returns whether it asked.
+pub(crate) fn ask_if_groups_are_hidden(page: &mut Page<'_>) -> bool {
+    let req = page.req;
+    let Some(wallet) = req.wallet.as_ref().filter(|_| req.signed_in().is_none()) else {
+        return false;
+    };
+    // Former seats count too, because a group may still owe money to a member who has left.
+    let mut seats = req.chain.seats_of(wallet.key());
+    let is_hidden = seats.any(|(group, _)| req.model.group(group.address()).is_none());
+    if is_hidden {
+        prompt(page, "session-ended", req.local_url());
+    }
+    is_hidden
+}
+
 /// Turns an error page into a request to sign in as a member.
 pub(crate) fn ask_member_to_sign_in(page: &mut Page<'_>, refusal: &Refusal) {
     let req = page.req;
@@ -52,11 +76,17 @@ fn departure_notice<'v>(req: &RequestContext) -> Option<Notice<'v>> {
 }
 
 fn link_to_sign_in(page: &mut Page<'_>, back: &str) {
-    let req = page.req;
-    let why = req.t(match req.wallet {
+    let reason = match page.req.wallet {
         Some(_) => "problem-not-a-member",
         None => "wallet-needed",
-    });
+    };
+    prompt(page, reason, back);
+}
+
+/// Shows the message with the key `reason`, and a link to the sign-in screen.
+fn prompt(page: &mut Page<'_>, reason: &str, back: &str) {
+    let req = page.req;
+    let why = req.t(reason);
     let link = req.link("choose-wallet", paths::wallet(back));
     page.notice(Notice::Prompt(why, Buttons::new([link]), None));
 }

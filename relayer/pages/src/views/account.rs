@@ -75,8 +75,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let (words, seats) = (&req.words, req.seats());
     let lifetime = match req.has_card_session() {
-        true => CARD_LIFETIME,
-        false => SESSION_LIFETIME,
+        true => say!(words, "devices-about", time = words.time(CARD_LIFETIME)),
+        false => say!(
+            words,
+            "devices-about-renewed",
+            time = words.time(SESSION_LIFETIME)
+        ),
     };
     let screen = AccountScreen {
         req,
@@ -88,7 +92,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }),
         groups: memberships(req),
         devices,
-        lifetime: say!(words, "devices-about", time = words.time(lifetime)),
+        lifetime,
         key: wallet.key(),
     };
     page.screen(&screen);

@@ -26,6 +26,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     groups.sort_by_key(|group| req.seat_in(group).is_none());
     let (groups, pager) = page.paginate("groups", groups);
     export(&mut page);
+    crate::signing::ask_if_groups_are_hidden(&mut page);
     page.screen(&Screen {
         req,
         groups: groups.into_iter().map(|group| card(req, group)).collect(),

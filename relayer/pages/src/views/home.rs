@@ -4,12 +4,14 @@ use std::cmp::Reverse;
 
 use askama::Template;
 use folkmoot_journal::{Group, InboxItem, Proposal};
+use folkmoot_services::subscriptions::mail::omitted_groups;
 use folkmoot_words::say;
 
 use super::holdings::holdings;
 use super::inbox::{Item, Kind};
 use super::{cards, groups, inbox, landing, proposals};
 use crate::books::Unpaid;
+use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
 use crate::{paths, recovery};
@@ -27,6 +29,8 @@ struct Screen<'a> {
     inbox: Vec<ProposalCard>,
     pager: Pager,
     nothing: EmptyState,
+    /// A link to the notification settings for each group that the member's mail leaves out.
+    without_mail: Vec<Link>,
     /// Offered to a member who isn't signed in, because their inbox lacks polls and comments.
     sign_in: Option<Link>,
     /// The key that a visitor without a group must send to one.
@@ -51,6 +55,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     // A private group is missing from the model until its member has signed in.
     let is_member = folkmoot_services::membership::is_site_member(&req.chain, wallet.key());
     let mut page = Page::named(req, "home");
+    if crate::signing::ask_if_groups_are_hidden(&mut page) && seats.is_empty() {
+        page.title = req.t("page-sign-in");
+        export(&mut page, wallet.key(), &items);
+        return page.finish();
+    }
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
     for (group, _) in &seats {
         proposals::unreadable(&mut page, group);
@@ -80,6 +89,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|(group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)))
         .collect();
     export(&mut page, wallet.key(), &items);
+    let without_mail = without_mail(req).await?;
     page.screen(&Screen {
         req,
         greeting: match seats.first() {
@@ -89,11 +99,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         summary,
         inbox,
         pager,
-        nothing: EmptyState {
-            icon: Icon::Inbox,
-            text: req.t("none-needs"),
-            action: None,
-        },
+        nothing: empty_inbox(req),
+        without_mail,
         sign_in: (req.signed_in().is_none() && is_member)
             .then(|| req.nav_link("home-sign-in", paths::wallet("/"))),
         key: (!is_member).then(|| wallet.key()),
@@ -106,6 +113,35 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         groups: own_groups(req),
     });
     page.finish()
+}
+
+/// Without a session, the site doesn't know whether anything is waiting.
+fn empty_inbox(req: &RequestContext) -> EmptyState {
+    match req.signed_in() {
+        Some(_) => EmptyState {
+            icon: Icon::Inbox,
+            text: req.t("none-needs"),
+            action: None,
+        },
+        None => EmptyState {
+            icon: Icon::Key,
+            text: req.t("home-sign-in"),
+            action: Some(req.nav_link("choose-wallet", paths::wallet("/"))),
+        },
+    }
+}
+
+async fn without_mail(req: &RequestContext) -> Result<Vec<Link>, Refusal> {
+    if req.signed_in().is_none() || !req.site.outbox.is_enabled() {
+        return Ok(Vec::new());
+    }
+    let words = &req.words;
+    let groups = omitted_groups(req.services()).await?;
+    let links = groups.into_iter().take(MAX_LISTED).map(|group| Link {
+        label: say!(words, "home-no-mail", group = words.foreign(group.name())),
+        href: "/notifications".to_owned(),
+    });
+    Ok(links.collect())
 }
 
 fn newest(mut updates: Vec<Item>) -> Vec<ProposalCard> {

@@ -66,6 +66,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         true => ("search-prompt", None),
         false => ("search-nothing", None),
     };
+    crate::signing::ask_if_groups_are_hidden(&mut page);
     page.screen(&Screen {
         req,
         sections,

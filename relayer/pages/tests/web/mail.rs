@@ -1,4 +1,4 @@
-//! Mail, as mail servers expect it.
+//! Who gets mail, and how it reaches a mail server.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -6,6 +6,11 @@ use std::time::Duration;
 use harness::browser::{Browser, between};
 
 use super::Club;
+use super::coop::Coop;
+use super::inventory::connect;
+use super::outbox::{eventually, list_of};
+
+const ADA: &str = "Name\tEmail\nAda Quill\tada@example.org";
 
 impl Club {
     /// Returns the confirmation mail.
@@ -155,4 +160,259 @@ async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     let fields = [("mail", "eve@example.org"), ("often", "each")];
     let (page, ()) = tokio::join!(eve.send("subscribe", &fields), probe);
     page.shows(200, "We sent a confirmation link");
+}
+
+#[tokio::test]
+async fn only_a_reply_that_names_the_recipient_drops_a_mail() {
+    let club = Club::with_mail_due().await;
+    for reply in [
+        "550 Sender verify failed",
+        "550-Verification failed for <club@example.org>\r\n550-No such user\r\n550 Sender verify failed",
+        "550 5.1.0 <club@example.org>: Sender address rejected: User unknown in virtual mailbox table",
+        "550 5.1.1 <club@example.org>: Sender address rejected: User unknown",
+        "550 relay not permitted",
+        "554 Your IP address is on a block list",
+    ] {
+        club.mailbox.refuse("RCPT", reply);
+        assert_eq!(club.mail_after(120).await, [""; 0]);
+        assert_eq!(club.mailbox.new_commands("RCPT").len(), 2, "before {reply}");
+        assert_eq!(club.mail_health().await.0, "warning", "{reply}");
+    }
+    club.mailbox.refuse_nothing();
+    assert_eq!(club.mail_after(120).await.len(), 2);
+    assert_eq!(club.mail_health().await.0, "ok");
+}
+
+#[test]
+fn trying_the_settings_finds_a_sender_that_is_refused_late() {
+    let mailbox = harness::browser::Mailbox::open();
+    let mail = folkmoot_pages::Mail::new(&mailbox.url, "club@example.org").unwrap();
+    let words = folkmoot_words::Words::default();
+    for (reply, works) in [
+        ("550 Sender verify failed", false),
+        ("550 relay not permitted", false),
+        // An address that only sends needs no mailbox.
+        ("550 5.1.1 no such user", true),
+        ("450 4.7.1 sender greylisted", true),
+    ] {
+        mailbox.refuse("RCPT", reply);
+        let tried = mail.try_out(&words, "http://localhost");
+        assert_eq!(tried.is_ok(), works, "{reply}: {tried:?}");
+    }
+    assert_eq!(mailbox.new_mail(), [""; 0]);
+}
+
+#[tokio::test]
+async fn a_meetings_notice_names_the_members_whom_it_did_not_reach() {
+    let club = Club::with_mail_due().await;
+    club.mailbox.apply(|line| match line {
+        "RCPT TO:<eve@example.org>" => Some("550 Sender verify failed"),
+        "RCPT TO:<fay@example.org>" => Some("550 5.1.1 no such user"),
+        _ => None,
+    });
+    let mut eve = club.member("Eve").await;
+    let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
+    eve.send("meeting", &meeting).await;
+    assert_eq!(club.mail().await, [""; 0]);
+    let notice = club.at("meetings/1/notice");
+    eve.open(&notice).await.shows(200, "printed copy (3)");
+    assert!(between(&eve.html, "printed copy (3)", "</p>").contains("Fay"));
+    eve.shows(200, "sent yet (1):</strong> Eve");
+
+    club.mailbox.refuse_nothing();
+    assert!(club.mail_after(5).await.concat().contains("Assembly"));
+    eve.open(&notice).await.lacks("sent yet");
+    eve.shows(200, "printed copy (3)");
+    eve.send("send-notice", &[]).await;
+    club.mail().await;
+    eve.open(&notice).await.shows(200, "printed copy (2)");
+}
+
+#[tokio::test]
+async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothing() {
+    let club = Club::on_files().await;
+    club.subscribe("Eve", "eve@example.org").await;
+    club.subscribe("Fay", "fay@example.org").await;
+    club.world.advance(60).await;
+    club.world
+        .propose("Ann", &club.group, "A boat", vec![])
+        .await;
+    let mut db = connect(&club.config.database.with_extension("pages.sqlite")).await;
+    let fault = "CREATE TRIGGER fault BEFORE INSERT ON mailed \
+        WHEN NEW.wallet = (SELECT wallet FROM subscriptions WHERE address = 'eve@example.org') \
+        BEGIN SELECT RAISE(ABORT, 'damaged'); END";
+    for (statement, recipient) in [(fault, "To: fay@"), ("DROP TRIGGER fault", "To: eve@")] {
+        folkmoot_database::execute(&mut db, statement)
+            .await
+            .unwrap();
+        let mails = club.mail().await;
+        assert!(
+            mails.len() == 1 && mails[0].contains(recipient),
+            "{mails:?}"
+        );
+    }
+
+    let before = data_version(&mut db).await;
+    club.world.advance(60).await;
+    assert_eq!(club.mail().await, [""; 0]);
+    club.relay.pages().unwrap().prune_sessions().await;
+    assert_eq!(data_version(&mut db).await, before);
+}
+
+/// Returns a number that changes whenever another connection writes to the SQLite file.
+async fn data_version(db: &mut sqlx::AnyConnection) -> i64 {
+    let version = sqlx::query_scalar("PRAGMA data_version");
+    version.fetch_one(db).await.unwrap()
+}
+
+impl Coop {
+    /// Has Eve create another members-only group, which becomes this co-op's group.
+    async fn found_another(&mut self, name: &str, own_email: &str) {
+        let fields = [
+            ("name", name),
+            ("preset", "association"),
+            ("currency", "EUR"),
+            ("privacy", "members"),
+            ("own-name", "Evelyn Oakes"),
+            ("own-email", own_email),
+            ("members", ADA),
+            ("button", "found"),
+        ];
+        let wizard = self.eve.open("/found/group").await;
+        self.club.while_polling(wizard.send("plan", &fields)).await;
+        self.group = between(&self.eve.shows(200, name).path, "/groups/", "/").to_owned();
+    }
+
+    async fn ada_joins(&mut self) -> Browser {
+        let links = self.mail_invitations(1, &[], 1).await;
+        self.batch_shows(">Sent<").await;
+        let mut ada = self.try_to_join(&links[0], "Ada").await;
+        ada.shows(200, "You have joined");
+        self.club.mails(1).await;
+        ada
+    }
+
+    /// Has Eve open a vote, and returns whether it was mailed to Ada.
+    async fn ada_hears_of(&mut self, group: &str, title: &str) -> bool {
+        self.wait(60).await;
+        let form = format!("/groups/{group}/propose/statement");
+        self.eve
+            .open(&form)
+            .await
+            .send("review", &[("title", title)])
+            .await;
+        self.club.while_polling(self.eve.sign()).await;
+        self.eve.open("/").await.shows(200, title);
+        let mails = self.club.mail().await;
+        mails
+            .iter()
+            .any(|mail| mail.contains("To: ada@") && mail.contains(title))
+    }
+
+    async fn leave(&self, member: &mut Browser, group: &str) {
+        let form = format!("/groups/{group}/do/leave");
+        member.open(&form).await.send("review", &[]).await;
+        self.club.while_polling(member.sign()).await;
+        member
+            .open(&format!("/groups/{group}"))
+            .await
+            .shows(403, "");
+    }
+}
+
+#[tokio::test]
+async fn a_member_hears_from_every_group_that_she_joins_by_email() {
+    let mut coop = Coop::create("members", ADA).await;
+    coop.ada_joins().await;
+    let shop = coop.group.clone();
+    coop.found_another("Choir", "").await;
+    let mut ada = coop.ada_joins().await;
+    let choir = coop.group.clone();
+    assert!(coop.ada_hears_of(&choir, "Robes").await);
+    assert!(coop.ada_hears_of(&shop, "Shelves").await);
+    ada.open("/").await.lacks("no email");
+    coop.leave(&mut ada, &shop).await;
+    assert!(coop.ada_hears_of(&choir, "Piano").await);
+}
+
+#[tokio::test]
+async fn joining_a_group_does_not_undo_an_opt_out_and_leaving_it_keeps_the_address() {
+    let mut coop = Coop::create("members", ADA).await;
+    let mut ada = coop.ada_joins().await;
+    ada.open("/notifications")
+        .await
+        .send("stop-mail", &[])
+        .await;
+    ada.open("/").await.lacks("no email");
+    let shop = coop.group.clone();
+    coop.found_another("Choir", "").await;
+    coop.ada_joins().await;
+    let choir = coop.group.clone();
+    assert!(coop.ada_hears_of(&choir, "Robes").await);
+    coop.leave(&mut ada, &choir).await;
+    assert!(!coop.ada_hears_of(&shop, "Shelves").await);
+    ada.open("/notifications")
+        .await
+        .shows(200, "We send emails to");
+
+    ada.open("/").await.shows(200, "no email about Corner Shop");
+    ada.open("/notifications")
+        .await
+        .send(&format!("tell-too{shop}"), &[])
+        .await;
+    assert!(coop.ada_hears_of(&shop, "Scales").await);
+}
+
+#[tokio::test]
+async fn an_unconfirmed_address_does_not_block_an_invitees_mail() {
+    for (typed, covers_both) in [("Ada@example.org", true), ("typo@example.org", false)] {
+        let mut coop = Coop::create("members", ADA).await;
+        let mut ada = coop.ada_joins().await;
+        let fields = [("mail", typed), ("often", "each")];
+        ada.open("/notifications")
+            .await
+            .send("subscribe", &fields)
+            .await;
+        coop.club.mails(1).await;
+        let shop = coop.group.clone();
+        coop.found_another("Choir", "").await;
+        coop.ada_joins().await;
+        let choir = coop.group.clone();
+        assert!(coop.ada_hears_of(&choir, "Robes").await, "{typed}");
+        assert_eq!(coop.ada_hears_of(&shop, "Shelves").await, covers_both);
+    }
+}
+
+#[tokio::test]
+async fn a_founder_who_confirms_late_hears_from_both_her_groups() {
+    let mut coop = Coop::create("members", ADA).await;
+    coop.found_another("Choir", "eve@example.org").await;
+    let choir = coop.group.clone();
+    coop.found_another("Band", "eve@example.org").await;
+    let mails = coop.club.mails(2).await;
+    let link = format!("/mail/{}/confirm", between(&mails[1], "/mail/", ">"));
+    coop.eve.open(&link).await.send("confirm-mail", &[]).await;
+    let settings = coop.eve.open("/notifications").await;
+    settings.shows(200, "We send emails to");
+    settings.lacks(&choir).lacks(&coop.group);
+}
+
+#[tokio::test]
+async fn after_a_restart_home_counts_only_the_invitations_that_were_not_sent() {
+    let mut coop = Coop::create("members", &list_of(5)).await;
+    coop.club.mailbox.apply(|line| {
+        let is_unknown = line.contains("<person1@") || line.contains("<person3@");
+        is_unknown.then_some("550 5.1.1 no such user")
+    });
+    coop.start_mailing(1).await;
+    coop.club.mails(3).await;
+    let batch = coop.api("invitations/1");
+    eventually("the mailing to end", async || {
+        coop.eve.api_get(&batch).await.1["counts"]["sending"] == 0
+    })
+    .await;
+    coop.club = coop.club.restarted().await;
+    let home = coop.eve.via(&coop.club.relay).open("/").await;
+    home.shows(200, "Send the invitations")
+        .shows(200, "2 people");
 }

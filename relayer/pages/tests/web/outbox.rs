@@ -105,7 +105,7 @@ impl Club {
     }
 
     /// Returns the level and the finding of the mail check in `/readyz`.
-    async fn mail_health(&self) -> (String, String) {
+    pub(super) async fn mail_health(&self) -> (String, String) {
         let url = format!("{}/readyz", self.relay.admin_url());
         let response = self.world.http.get(url).send().await.unwrap();
         let readiness: serde_json::Value = response.json().await.unwrap();

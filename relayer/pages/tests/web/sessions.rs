@@ -12,7 +12,9 @@ use harness::world::{DAY, GENESIS};
 use sqlx::SqlitePool;
 use sqlx::sqlite::SqliteConnectOptions;
 
-use super::{Browser, Club};
+use super::coop::Coop;
+use super::inventory::connect;
+use super::{Browser, Club, between};
 
 type Cookies = BTreeMap<String, String>;
 
@@ -54,17 +56,88 @@ async fn stored(club: &Club) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_sign_in_survives_a_restart_and_still_ends_after_thirty_days() {
+async fn a_sign_in_survives_a_restart_and_ends_after_thirty_days_without_use() {
     let club = Club::on_files().await;
-    let cookies = sign_in(&club).await.cookies;
+    let used = sign_in(&club).await.cookies;
+    let unused = sign_in(&club).await.cookies;
     let club = restart(club, async {}).await;
     club.world.clock.advance(Duration::from_secs(30 * DAY - 1));
-    assert!(is_signed_in(&club, &cookies).await);
+    assert!(is_signed_in(&club, &used).await);
     club.world.clock.advance(Duration::from_secs(1));
-    assert!(!is_signed_in(&club, &cookies).await);
-    sign_in(&club).await;
+    assert!(!is_signed_in(&club, &unused).await);
+    assert!(is_signed_in(&club, &used).await);
     club.relay.pages().unwrap().prune_sessions().await;
     assert_eq!(stored(&club).await.len(), 1, "the expired row is deleted");
+    club.world.clock.advance(Duration::from_secs(30 * DAY - 1));
+    assert!(!is_signed_in(&club, &used).await);
+}
+
+#[tokio::test]
+async fn a_session_and_its_cookies_are_renewed_once_a_day() {
+    let club = Club::on_files().await;
+    let mut eve = sign_in(&club).await;
+    let cookies = eve.cookies.clone();
+    let mut db = connect(&club.config.database.with_extension("pages.sqlite")).await;
+    let expiry = || {
+        sqlx::query_scalar::<sqlx::Any, i64>("SELECT expires_at FROM tokens WHERE kind = 'session'")
+    };
+    for (seconds, is_renewed) in [(DAY - 1, false), (1, true), (1, false), (DAY, true)] {
+        club.waits(Duration::from_secs(seconds)).await;
+        let before: i64 = expiry().fetch_one(&mut db).await.unwrap();
+        eve.open("/").await.shows(200, "");
+        let after: i64 = expiry().fetch_one(&mut db).await.unwrap();
+        assert_eq!(after != before, is_renewed);
+        let set = format!("{:?}", eve.headers);
+        for name in ["folkmoot-session=", "folkmoot-wallet=", "folkmoot-csrf="] {
+            assert_eq!(set.contains(name), is_renewed, "{set}");
+        }
+    }
+    assert_eq!(eve.cookies, cookies);
+}
+
+#[tokio::test]
+async fn without_a_session_no_page_claims_that_nothing_is_waiting() {
+    let (mut coop, [mut ada, ..]) = Coop::with_members("members").await;
+    // Eve is also in a public group.
+    for member in [&mut ada, &mut coop.eve] {
+        member.open("/").await.lacks("been signed out");
+        member.cookies.remove("folkmoot-session");
+        for path in ["/", "/groups", "/search?search=shop"] {
+            member.open(path).await.lacks("caught up");
+            member
+                .shows(200, "been signed out")
+                .shows(200, "/wallet?back=");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_form_that_is_sent_without_a_session_comes_back_after_signing_in() {
+    for (privacy, lost) in [
+        ("members", &["session"][..]),
+        ("names", &["session", "wallet"]),
+    ] {
+        let (coop, [mut ada, mut bo, _]) = Coop::with_members(privacy).await;
+        for (page, form) in [
+            ("threads/new", "thread"),
+            ("payments/new", "review"),
+            ("propose/statement", "review"),
+        ] {
+            ada.open(&coop.at(page)).await;
+            let wallet = ada.cookies["folkmoot-wallet"].clone();
+            for name in lost {
+                ada.cookies.remove(&format!("folkmoot-{name}"));
+            }
+            ada.send(form, &[("title", "A new awning")]).await;
+            ada.shows(403, "We have kept what you typed");
+            let token = between(&ada.html, "unsent%3D", "\"");
+            let back = coop.at(&format!("{page}?unsent={token}"));
+            bo.open(&back).await.lacks("A new awning");
+            ada.cookies.insert("folkmoot-wallet".to_owned(), wallet);
+            ada.sign_in("/account").await;
+            ada.open(&back).await.shows(200, "A new awning");
+        }
+    }
 }
 
 #[tokio::test]

@@ -8,7 +8,6 @@ pub mod links;
 mod new_group;
 mod permission;
 mod planned;
-mod subscription;
 
 pub(crate) use invitees::SHUFFLED_SALT_PREFIX;
 pub use invitees::{FOUNDER_LIST, NewList, Person, check_people, founder_email};
@@ -17,4 +16,3 @@ pub use new_group::{NewGroup, Sealed};
 pub use permission::{Permission, authorize};
 pub(crate) use planned::sponsored;
 pub use planned::{Planned, Sponsor};
-pub use subscription::extend_subscription;

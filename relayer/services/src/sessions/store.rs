@@ -189,6 +189,18 @@ impl TokenStore {
         Ok(())
     }
 
+    /// Like [`Self::replace`], but the value's lifetime starts again. Returns whether it still existed.
+    pub async fn renew(&self, id: &str, value: &impl Expiring, now: u64) -> Result<bool, Error> {
+        let update = sqlx::query(
+            "UPDATE tokens SET body = $1, started_at = $2, expires_at = $3 WHERE id = $4",
+        )
+        .bind(to_json(value)?)
+        .bind(now.cast_signed())
+        .bind(value.lifetime().after(now).cast_signed())
+        .bind(id);
+        Ok(update.execute(self.db.writer()).await?.rows_affected() > 0)
+    }
+
     /// Deletes the value with this [ID](id_of). Returns whether it existed.
     pub async fn remove(&self, id: &str) -> Result<bool, Error> {
         let delete = sqlx::query("DELETE FROM tokens WHERE id = $1").bind(id);

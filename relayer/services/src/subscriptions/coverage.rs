@@ -4,11 +4,13 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model};
 
 use crate::context::Context;
+use crate::database::Database;
 use crate::error::Error;
 use crate::oversight::overseers;
 
 /// The addresses of groups, separated by spaces. It starts with the groups that a member had when subscribing, and grows
-/// only at their request, because a founder can add a stranger to a group.
+/// only when they ask for that, found a group or use a mailed invitation. That is because a founder can add
+/// a stranger to a group.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Coverage(pub(super) String);
 
@@ -86,16 +88,26 @@ pub async fn uncovered(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
 /// Adds one of the caller's own groups to their mail, calendar and feed.
 pub async fn cover(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     cx.member_of(group)?;
-    for update in [
-        "UPDATE subscriptions SET groups = groups || ' ' || $1 WHERE wallet = $2 AND ' ' || groups || ' ' NOT LIKE $3",
-        "UPDATE calendars SET groups = groups || ' ' || $1 WHERE wallet = $2 AND ' ' || groups || ' ' NOT LIKE $3",
-    ] {
-        sqlx::query(update)
-            .bind(group.address())
-            .bind(cx.wallet()?)
-            .bind(format!("% {} %", group.address()))
-            .execute(cx.db.writer())
-            .await?;
-    }
+    let wallet = cx.wallet()?;
+    extend(cx.db, "subscriptions", wallet, group.address()).await?;
+    extend(cx.db, "calendars", wallet, group.address()).await
+}
+
+/// Adds a group to a wallet's row, unless it is there already.
+pub(super) async fn extend(
+    db: &Database,
+    table: &'static str,
+    wallet: &str,
+    group: &str,
+) -> Result<(), Error> {
+    let update = format!(
+        "UPDATE {table} SET groups = groups || ' ' || $1 WHERE wallet = $2 AND ' ' || groups || ' ' NOT LIKE $3"
+    );
+    sqlx::query(sqlx::AssertSqlSafe(update))
+        .bind(group)
+        .bind(wallet)
+        .bind(format!("% {group} %"))
+        .execute(db.writer())
+        .await?;
     Ok(())
 }

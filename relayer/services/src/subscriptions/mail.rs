@@ -1,15 +1,16 @@
 //! Mail subscriptions. A wallet has at most one, and it gets no mail until its address is confirmed.
 
 use folkmoot_database::internal::from_row;
-use folkmoot_journal::Model;
+use folkmoot_journal::{Group, Model};
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Language, TimeZone, Words};
 
-use super::coverage::{Coverage, subscriber};
+use super::coverage::{self, Coverage, held_seats, subscriber};
 use super::mailed;
 use crate::context::Context;
 use crate::database::{Database, Flag};
 use crate::error::Error;
+use crate::membership::is_site_member;
 use crate::secret::random_token;
 
 /// The most confirmation mails that one wallet can request per day.
@@ -73,9 +74,12 @@ impl Subscription {
         }
     }
 
-    /// Whether the wallet is known to have left all its subscribed groups. A group that isn't in the model doesn't
-    /// count as left.
+    /// Whether the wallet is known to have left every group. A subscribed group that isn't in the model doesn't count
+    /// as left.
     pub fn has_left(&self, chain: &Model) -> bool {
+        if is_site_member(chain, &self.wallet) {
+            return false;
+        }
         self.groups.addresses().all(|address| {
             let group = chain.group(address);
             group.is_some_and(|group| group.state.seats.of(&self.wallet).is_none())
@@ -101,11 +105,13 @@ impl Subscription {
         Ok(())
     }
 
-    /// Stores the subscription for an address that is known to be the member's. An existing subscription stays as it is.
-    pub async fn store_confirmed(&self, db: &Database, now: u64) -> Result<(), Error> {
+    /// Stores the subscription for an address that is known to be the member's. It replaces only an unconfirmed one.
+    async fn store_confirmed(&self, db: &Database, now: u64) -> Result<(), Error> {
         sqlx::query(
             "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, since) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (wallet) DO UPDATE \
+             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = $8 \
+             WHERE subscriptions.since IS NULL",
         )
         .bind(&self.token)
         .bind(&self.wallet)
@@ -123,14 +129,49 @@ impl Subscription {
 
 /// Returns the caller's subscription, whether or not it is confirmed.
 pub async fn current(cx: Context<'_>) -> Result<Option<Subscription>, Error> {
-    let select =
-        sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1").bind(subscriber(cx)?);
-    Ok(select.fetch_optional(cx.db.writer()).await?)
+    of_wallet(cx.db, subscriber(cx)?).await
+}
+
+/// Like [`current`], for a wallet that may not have a seat yet.
+pub async fn of_wallet(db: &Database, wallet: &str) -> Result<Option<Subscription>, Error> {
+    let select = sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1").bind(wallet);
+    Ok(select.fetch_optional(db.readers()).await?)
+}
+
+/// Adds a group to a wallet's subscription, which keeps its address and settings.
+pub async fn extend(db: &Database, wallet: &str, group: &str) -> Result<(), Error> {
+    coverage::extend(db, "subscriptions", wallet, group).await
+}
+
+/// Subscribes the caller to a group that they have joined. `address` needs no confirmation, because it has received
+/// their invitation. A confirmed subscription keeps its own address, and mail that the caller has stopped stays off.
+pub async fn subscribe_invitee(cx: Context<'_>, address: &str, group: &str) -> Result<(), Error> {
+    let wallet = cx.wallet()?;
+    let subscription = match of_wallet(cx.db, wallet).await? {
+        Some(earlier) if earlier.address.eq_ignore_ascii_case(address) => Subscription {
+            address: address.to_owned(),
+            ..earlier
+        },
+        _ => Subscription::new(wallet, address, group.to_owned().into(), cx.words),
+    };
+    subscription.store_confirmed(cx.db, cx.now()).await?;
+    extend(cx.db, wallet, group).await
+}
+
+/// Returns the caller's groups that their subscription leaves out. Returns none if they have no subscription.
+pub async fn omitted_groups(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
+    let wallet = cx.wallet()?;
+    let Some(subscription) = of_wallet(cx.db, wallet).await? else {
+        return Ok(Vec::new());
+    };
+    let mut groups = Vec::from_iter(held_seats(cx.model, wallet).map(|(group, _)| group));
+    groups.retain(|group| !subscription.groups.covers(cx.model, group.address()));
+    Ok(groups)
 }
 
 pub async fn confirmed(db: &Database) -> Result<Vec<Subscription>, Error> {
     let select = sqlx::query_as("SELECT * FROM subscriptions WHERE since IS NOT NULL");
-    Ok(select.fetch_all(db.writer()).await?)
+    Ok(select.fetch_all(db.readers()).await?)
 }
 
 /// Counts a confirmation mail against the wallet's daily limit. `clock` is the wall clock, and `now` the block time.

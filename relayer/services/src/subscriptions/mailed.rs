@@ -3,7 +3,7 @@
 //! A key names one notification. A recipient is a wallet, or a seat for warnings about its recovery. Times are block
 //! times, in Unix seconds.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use serde_json::json;
 use sqlx::AssertSqlSafe;
@@ -25,7 +25,7 @@ impl Mailed {
         let rows: Vec<(String, i64, Option<String>)> =
             sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = $1")
                 .bind(recipient)
-                .fetch_all(db.writer())
+                .fetch_all(db.readers())
                 .await?;
         let entries = rows.into_iter().map(|(key, at, pending_id)| {
             let at = at.cast_unsigned();
@@ -111,6 +111,34 @@ pub async fn mark_sent(db: &Database, recipient: &str, id: &str) -> Result<(), E
         .execute(db.writer())
         .await?;
     Ok(())
+}
+
+/// Records that the mail server permanently refused the recipient of the mail with a key.
+pub async fn mark_rejected(
+    db: &Database,
+    recipient: &str,
+    key: &str,
+    now: u64,
+) -> Result<(), Error> {
+    record_once(db, recipient, &rejection_key(key), now).await?;
+    Ok(())
+}
+
+fn rejection_key(key: &str) -> String {
+    format!("rejected/{key}")
+}
+
+/// Returns the recipients that were [marked as rejected](mark_rejected) for a key.
+pub(crate) async fn rejected(db: &Database, key: &str) -> Result<HashSet<String>, Error> {
+    finished(db, &rejection_key(key)).await
+}
+
+/// Returns the recipients whose mail with a key was either accepted or rejected.
+pub(crate) async fn finished(db: &Database, key: &str) -> Result<HashSet<String>, Error> {
+    let select =
+        sqlx::query_scalar("SELECT wallet FROM mailed WHERE what = $1 AND under_way IS NULL");
+    let recipients: Vec<String> = select.bind(key).fetch_all(db.readers()).await?;
+    Ok(recipients.into_iter().collect())
 }
 
 /// Deletes the records from before a time. An unconfirmed address expires with the record of its confirmation mail.

@@ -21,6 +21,7 @@ problem-challenge-expired = That sign-in has expired or was already used. Try ag
 problem-other-origin = Your passkey was used at a different address from this site's. Sign in at this address:
 problem-unsent = You are not signed in, so nothing was sent. We have kept what you typed for an hour. Sign in to continue.
 unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet.
+session-ended = You've been signed out. Sign in to see your groups, and any votes that are waiting for you.
 
 ## Voting cards
 
@@ -69,6 +70,7 @@ account-technical = Technical details
 account-key-about = This is your public key or wallet address. It isn't secret. A group needs it to add you, or to restore your access.
 devices = Signed-in devices
 devices-about = These devices signed in with the same key as this one. Each stays signed in for { $time }.
+devices-about-renewed = These devices signed in with the same key as this one. Each is signed out after { $time } without a visit.
 device-name = { $browser } on { $system }
 device-unknown = Unknown device
 device-since = Signed in { $at }

@@ -213,6 +213,7 @@ home-summary = { $count ->
        *[other] { $count } things need you.
     }
 home-sign-in = Sign in to see polls, meetings and comments too.
+home-no-mail = You get no email about { $group }. Change your notifications.
 home-browse = See the groups on this site
 home-comments = Comments for you
 home-decided = Recently decided

@@ -30,7 +30,10 @@ outbox-message-refused = The mail server refused this message.
 outbox-delayed = Email is delayed at the moment.
 outbox-detail = Details: { $detail }.
 outbox-since = It began: { $since }. Details: { $detail }.
-outbox-refusing = The mail server refused the last { $count } messages. Details: { $detail }.
+outbox-refusing = { $count ->
+        [one] The mail server refused the last message. Details: { $detail }.
+       *[other] The mail server refused the last { $count } messages. Details: { $detail }.
+    }
 outbox-waiting = { $count ->
         [one] { $count } message is waiting.
        *[other] { $count } messages are waiting.

@@ -212,6 +212,7 @@ crypto-wallet-appears = If this browser has a wallet, such as MetaMask or Keplr,
 join-name-private = Only members see your name. How your member number votes is public.
 join-name-public = This group is public: your name and your votes will be public permanently.
 join-mail = We'll email you when there is a vote. Every mail has a link to stop that.
+join-mail-to = We'll email you when there is a vote, at the address that you already use here: { $address }. Every mail has a link to stop that.
 join-no-script = Joining needs JavaScript, which keeps your link's secret in this browser.
 joined-group = You have joined { $group }.
 invitation-used = This invitation has been used. If that was you, sign in.

@@ -21,6 +21,7 @@ problem-challenge-expired = Ese inicio de sesión ha caducado o ya se ha usado. 
 problem-other-origin = Tu llave de acceso se ha usado en una dirección distinta de la de este sitio. Inicia sesión en esta dirección:
 problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guardamos lo que escribiste durante una hora. Inicia sesión para continuar.
 unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado.
+session-ended = Tu sesión ha terminado. Inicia sesión para ver tus grupos y las votaciones que tengas pendientes.
 
 ## Voting cards
 
@@ -69,6 +70,7 @@ account-technical = Detalles técnicos
 account-key-about = Esta es tu clave pública o la dirección de tu cartera. No es secreta. Un grupo la necesita para añadirte o para restablecer tu acceso.
 devices = Dispositivos con sesión iniciada
 devices-about = Estos dispositivos iniciaron sesión con la misma clave que este. Cada sesión dura { $time }.
+devices-about-renewed = Estos dispositivos iniciaron sesión con la misma clave que este. Cada sesión se cierra tras { $time } sin visitas.
 device-name = { $browser } en { $system }
 device-unknown = Dispositivo desconocido
 device-since = Inicio de sesión: { $at }

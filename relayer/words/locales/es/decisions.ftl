@@ -213,6 +213,7 @@ home-summary = { $count ->
        *[other] Tienes { $count } cosas pendientes.
     }
 home-sign-in = Inicia sesión para ver también encuestas, reuniones y comentarios.
+home-no-mail = No recibes correos de { $group }. Cambia tus avisos.
 home-browse = Ver los grupos de este sitio
 home-comments = Comentarios para ti
 home-decided = Decidido recientemente

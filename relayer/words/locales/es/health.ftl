@@ -30,7 +30,10 @@ outbox-message-refused = El servidor de correo ha rechazado este mensaje.
 outbox-delayed = En este momento el correo va con retraso.
 outbox-detail = Detalles: { $detail }.
 outbox-since = Empezó: { $since }. Detalles: { $detail }.
-outbox-refusing = El servidor de correo ha rechazado los últimos { $count } mensajes. Detalles: { $detail }.
+outbox-refusing = { $count ->
+        [one] El servidor de correo ha rechazado el último mensaje. Detalles: { $detail }.
+       *[other] El servidor de correo ha rechazado los últimos { $count } mensajes. Detalles: { $detail }.
+    }
 outbox-waiting = { $count ->
         [one] Hay { $count } mensaje en espera.
        *[other] Hay { $count } mensajes en espera.

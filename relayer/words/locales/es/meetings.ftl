@@ -65,6 +65,8 @@ notice-called-by = { $name } ha convocado una reunión de { $group }.
 notice-when = Cuándo: { $at }, hasta { $until }
 notice-amendments = Puedes presentar una enmienda a una moción hasta que se abra la votación.
 notice-on-paper = Miembros que no reciben correo y necesitan una copia impresa ({ $count }):
+notice-waiting = Miembros cuyo correo aún no se ha enviado ({ $count }):
+notice-waiting-advice = El envío suele tardar unos minutos. Si siguen en esta lista, dales una copia impresa y avisa a quien aloja el sitio.
 notice-sent-again = La convocatoria se enviará de nuevo por correo en unos minutos.
 submit-send-notice = Enviar de nuevo la convocatoria
 

@@ -212,6 +212,7 @@ crypto-wallet-appears = Si este navegador tiene una cartera, como MetaMask o Kep
 join-name-private = Solo los miembros ven tu nombre. Lo que vota tu número de miembro es público.
 join-name-public = Este grupo es público: tu nombre y tus votos serán públicos de forma permanente.
 join-mail = Te escribiremos cuando haya una votación. Cada correo tiene un enlace para darte de baja.
+join-mail-to = Te escribiremos cuando haya una votación, a la dirección que ya usas aquí: { $address }. Cada correo tiene un enlace para darte de baja.
 join-no-script = Para unirte hace falta JavaScript, que mantiene el secreto de tu enlace en este navegador.
 joined-group = Te has unido a { $group }.
 invitation-used = Esta invitación ya se ha usado. Si fuiste tú, inicia sesión.

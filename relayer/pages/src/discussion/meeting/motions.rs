@@ -145,7 +145,7 @@ pub(crate) async fn amend(req: &RequestContext) -> Reply {
     let (group, motion) = req.proposal()?;
     let mut page = Page::new(req, req.t("suggest-amendment"));
     if req.seat_in(group).is_none() {
-        signing::ask_for_wallet(&mut page);
+        signing::keep_form_and_ask_for_wallet(&mut page).await;
         return page.finish();
     }
     let mut form = Form::new(req, "review");

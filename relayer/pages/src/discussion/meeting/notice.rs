@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::{PartnerAuthors, SHARED_MEETINGS};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
 use folkmoot_words::say;
@@ -26,6 +27,8 @@ struct Screen<'a> {
     path: String,
     /// For an editor: how many members need the notice on paper, and who they are.
     on_paper: Option<(String, String)>,
+    /// The same for the members whose mail is waiting.
+    waiting: Option<(String, String)>,
     resend: Option<Form<'a>>,
 }
 
@@ -130,22 +133,24 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.success(req.t("notice-sent-again"));
     }
     let has_mail = req.site.outbox.is_enabled();
-    let without_mail = meetings::members_without_mail(cx, group, &meeting, &record)
-        .await
-        .ok();
-    let on_paper = without_mail.filter(|seats| !seats.is_empty()).map(|seats| {
+    let unreached = match meetings::unreached_members(cx, group, &meeting, &record).await {
+        // An empty list would say that everybody has had the notice.
+        Err(error) if error == folkmoot_services::Error::try_later() => return Err(error.into()),
+        permitted => permitted.unwrap_or_default(),
+    };
+    let list = |heading: &str, seats: &[SeatId]| {
         let names = status::names(req, group, &seats[..seats.len().min(MAX_NAMED)]);
-        (
-            say!(req.words, "notice-on-paper", count = seats.len()),
-            names,
-        )
-    });
+        (!seats.is_empty()).then(|| (say!(req.words, heading, count = seats.len()), names))
+    };
+    let on_paper = list("notice-on-paper", &unreached.without_mail);
+    let waiting = list("notice-waiting", &unreached.waiting);
     page.screen(&Screen {
         req,
         title: heading(req, &meeting),
         text: text(req, group, id).await?,
         path,
         on_paper,
+        waiting,
         resend: (is_editor && has_mail && meeting.is_upcoming(cx)).then_some(form),
     });
     page.finish()

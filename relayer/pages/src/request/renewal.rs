@@ -1,0 +1,31 @@
+//! Keeps a browser signed in for as long as it is used.
+
+use super::context::{CSRF, RequestContext};
+use crate::token::id_of;
+
+/// A member can't act without any one of these cookies.
+const COOKIES: [&str; 3] = ["session", "wallet", CSRF];
+
+impl RequestContext {
+    /// Extends the session, if that is due. The request must end in [`Self::respond`], which extends the cookies.
+    pub(super) async fn renew_session(&mut self) {
+        let now = self.clock();
+        let session = self.signed_in().and(self.session.as_ref());
+        let Some(renewed) = session.and_then(|session| session.renewed(now)) else {
+            return;
+        };
+        let id = id_of(self.cookie("session"));
+        // If this fails, the next page tries again.
+        let stored = self.site.tokens.renew(&id, &renewed, now).await;
+        self.is_renewed = stored.unwrap_or(false);
+    }
+
+    /// Adds a renewed session's cookies to those of a response, except any that the response changes.
+    pub(super) fn add_renewed_cookies(&self, cookies: &mut Vec<(&'static str, String)>) {
+        for name in COOKIES {
+            if self.is_renewed && cookies.iter().all(|(changed, _)| *changed != name) {
+                cookies.push((name, self.cookie(name).to_owned()));
+            }
+        }
+    }
+}

@@ -1,7 +1,9 @@
 //! Starts and stops a chain together with its RPC server.
 
 use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::Arc;
 
+use folkmoot_chain::in_process::Registration;
 use futures::Stream;
 use serde_json::Value;
 use tokio::net::TcpListener;
@@ -50,6 +52,7 @@ pub struct Handle {
     resumed_at: Option<u64>,
     client: Option<ChainClient>,
     password: rpc::Password,
+    in_process: Option<Registration>,
     shutdown: CancellationToken,
     server: Option<JoinHandle<std::io::Result<()>>>,
 }
@@ -139,6 +142,7 @@ pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Erro
         resumed_at,
         client: Some(client),
         password,
+        in_process: None,
         shutdown,
         server: Some(server),
     })
@@ -157,6 +161,15 @@ impl Handle {
     #[doc(hidden)]
     pub fn require_password(&self, password: &str) {
         self.password.set(password);
+    }
+
+    /// Internal. Lets this process's clients of [`Self::rpc_url`] skip the socket. Call it again after setting a password.
+    #[doc(hidden)]
+    pub fn serve_in_process(&mut self) {
+        // The earlier registration must end first, because it may have the same URL.
+        self.in_process = None;
+        let register = |client| Registration::new(self.rpc_url(), Arc::new(client));
+        self.in_process = self.client.clone().map(register);
     }
 
     /// The WebSocket URL, such as `ws://127.0.0.1:26657/websocket`.
@@ -201,6 +214,7 @@ impl Handle {
 
     /// Stops the chain, and returns once its file is closed and its port is free.
     pub async fn shutdown(mut self) -> Result<(), Error> {
+        self.in_process = None;
         let written = match self.client.take() {
             Some(client) => client.stop().await,
             None => Ok(()),
@@ -220,6 +234,8 @@ impl Handle {
 
 impl Drop for Handle {
     fn drop(&mut self) {
+        // Another chain may take the port as soon as the server stops.
+        self.in_process = None;
         self.shutdown.cancel();
         if let Some(client) = self.client.take() {
             client.stop_soon();

@@ -13,6 +13,8 @@ pub mod clock;
 mod compat;
 mod error;
 mod gas;
+#[doc(hidden)]
+pub mod in_process;
 pub mod keystore;
 mod node;
 mod node_url;
@@ -24,6 +26,9 @@ mod tx;
 mod types;
 mod writer;
 
+/// Internal.
+#[doc(hidden)]
+pub use blocks::UnsavedBlocks;
 pub use blocks::{BlockFeed, BlockReader, BlockSubscription, KnownBlocks, LagTimer, PollConfig};
 #[doc(hidden)]
 pub use compat::*;

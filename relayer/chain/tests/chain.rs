@@ -1,10 +1,10 @@
-//! The client, the reader and the writer against the embedded chain, over real sockets.
+//! The client, the reader and the writer against the embedded chain, over real sockets and in process.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::clock::SystemClock;
+use folkmoot_chain::clock::{ManualClock, SystemClock};
 use folkmoot_chain::{
     BlockReader, BlockSubscription, ChainError, Client, Event, Gas, Included, Job, LocalSigner,
     Node, PollConfig, TxOutcome, WriteError, Writer, WriterConfig, coin, send, tx_outcome,
@@ -360,4 +360,62 @@ async fn the_first_responding_node_is_used_unless_it_is_on_another_chain() {
         client.status().await,
         Err(ChainError::NoNode { count: 3, .. })
     ));
+}
+
+#[tokio::test]
+async fn a_chain_in_process_gives_the_same_answers_as_its_socket() {
+    let mut chain = Chain::start().await;
+    chain.handle.serve_in_process();
+    let direct = &chain.client;
+    let other_spelling = format!("{}/", chain.handle.rpc_url());
+    let socket = Client::connect(&other_spelling).await.unwrap();
+    assert!(direct.is_in_process() && !socket.is_in_process());
+
+    let bob = chain.address(1);
+    let paid = pay(&chain.writer(0), &bob, 500).await.unwrap();
+    assert_eq!(
+        direct.status().await.unwrap(),
+        socket.status().await.unwrap()
+    );
+    for height in 1..=paid.height + 1 {
+        let block = direct.block(height).await.unwrap();
+        assert_eq!(block.is_some(), height <= paid.height);
+        assert_eq!(block, socket.block(height).await.unwrap());
+    }
+    for address in [bob.as_str(), "not an address"] {
+        let balance = direct.balance(address, DENOM).await;
+        assert_eq!(balance.is_ok(), address == bob);
+        let expected = socket.balance(address, DENOM).await;
+        assert_eq!(format!("{balance:?}"), format!("{expected:?}"));
+    }
+}
+
+#[tokio::test]
+async fn a_chain_in_process_wakes_a_reader_whose_clock_stands_still() {
+    let mut chain = Chain::start().await;
+    chain.handle.serve_in_process();
+    let clock = Arc::new(ManualClock::at(0));
+    let next = chain.client.status().await.unwrap().height + 1;
+    let subscription = BlockSubscription::subscribe(chain.client.clone(), clock.clone());
+    let reader = BlockReader::new(chain.client.clone(), clock, next, PollConfig::default());
+    let mut reader = reader.woken_by(subscription);
+    let ann = chain.writer(0);
+    let bob = chain.address(1);
+    let (block, paid) = tokio::join!(reader.next(), pay(&ann, &bob, 1));
+    assert_eq!(block.unwrap().txs[0].hash, paid.unwrap().hash);
+}
+
+#[tokio::test]
+async fn a_chain_in_process_needs_its_password_and_ends_with_its_handle() {
+    let mut chain = Chain::start().await;
+    chain.handle.serve_in_process();
+    chain.handle.require_password("secret");
+    chain.handle.serve_in_process();
+    let refusal = chain.client.status().await.unwrap_err();
+    assert!(refusal.to_string().contains("401"), "{refusal}");
+
+    let with_password = Client::connect(&chain.handle.rpc_url()).await.unwrap();
+    assert!(with_password.is_in_process());
+    chain.handle.shutdown().await.unwrap();
+    assert!(!with_password.is_in_process());
 }

@@ -249,6 +249,7 @@ impl Parts {
         if settings.is_chain_closed() {
             // Other users of this computer, and pages in its browsers, can reach the loopback port too.
             self.chain.require_password(&self.node_password);
+            self.chain.serve_in_process();
             self.client = Client::connect(&self.chain.rpc_url()).await?;
         }
         let config = Config {
@@ -320,7 +321,8 @@ async fn start_chain(
         clock: Arc::clone(clock),
         relayer: keys.relayer_address.clone(),
     }));
-    let chain = folkmoot_localnet::spawn_with(config, options).await?;
+    let mut chain = folkmoot_localnet::spawn_with(config, options).await?;
+    chain.serve_in_process();
     let file = home.chain_file();
     let outages = ChainFile::open(&file).and_then(|file| file.outages());
     clock.remember(outages.map_err(SiteError::file(&file))?);

@@ -70,7 +70,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-database", &[]),
     ("folkmoot-store", &["folkmoot-database"]),
     ("folkmoot-ecdsa", &[]),
-    ("folkmoot-localnet", &["folkmoot-ecdsa"]),
+    ("folkmoot-localnet", &["folkmoot-chain", "folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("folkmoot-chain", &[]),

@@ -8,9 +8,10 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use tokio::sync::{broadcast, oneshot};
+use tokio::sync::{broadcast, oneshot, watch};
 
 use super::command::{BroadcastMode, Command, PreparedTx, TxStatus};
+use super::outbox::Head;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::tx::{self, DecodedTx, Msg, SignatureCheck, SignerAccount};
 use crate::chain::{coins, render};
@@ -27,6 +28,7 @@ type CallFilter = Box<dyn Fn(&str, &str) -> Option<String> + Send + Sync>;
 pub struct ChainClient {
     commands: Sender<Command>,
     notifications: broadcast::Sender<Arc<Notification>>,
+    pub(super) head: watch::Receiver<Head>,
     shared: Arc<Shared>,
     gas_cap: u64,
 }
@@ -46,6 +48,7 @@ impl ChainClient {
     pub fn new(
         commands: Sender<Command>,
         notifications: broadcast::Sender<Arc<Notification>>,
+        head: watch::Receiver<Head>,
         chain_id: String,
         prefix: String,
         allows_dev_methods: bool,
@@ -54,6 +57,7 @@ impl ChainClient {
         Self {
             commands,
             notifications,
+            head,
             shared: Arc::new(Shared {
                 chain_id,
                 prefix,
@@ -108,7 +112,7 @@ impl ChainClient {
         Ok(tx)
     }
 
-    async fn request<T>(
+    pub(super) async fn request<T>(
         &self,
         command: impl FnOnce(oneshot::Sender<T>) -> Command,
     ) -> Result<T, RpcError> {
@@ -315,7 +319,15 @@ mod tests {
 
     fn client(commands: Sender<Command>) -> ChainClient {
         let (notifications, _) = broadcast::channel(1);
-        ChainClient::new(commands, notifications, "c".into(), "wasm".into(), true)
+        let (_, head) = watch::channel(None);
+        ChainClient::new(
+            commands,
+            notifications,
+            head,
+            "c".into(),
+            "wasm".into(),
+            true,
+        )
     }
 
     #[tokio::test]

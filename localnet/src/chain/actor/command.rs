@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde_json::Value;
 use tokio::sync::oneshot;
 
-use crate::chain::block::TxRecord;
+use crate::chain::block::{Block, TxRecord};
 use crate::chain::error::AbciError;
 use crate::chain::tx::{DecodedTx, SignatureCheck, SignerAccount};
 use crate::rpc::{Method, RpcError};
@@ -51,6 +51,17 @@ pub enum Command {
     LookUpSigners {
         signers: Vec<String>,
         reply: oneshot::Sender<Vec<Option<SignerAccount>>>,
+    },
+    /// Looks up a block for a client in this process.
+    Block {
+        height: u64,
+        reply: oneshot::Sender<Result<Option<Arc<Block>>, RpcError>>,
+    },
+    /// Answers an ABCI query for a client in this process.
+    Query {
+        path: String,
+        request: Vec<u8>,
+        reply: oneshot::Sender<Result<Result<Vec<u8>, AbciError>, RpcError>>,
     },
     /// Handles any other RPC call.
     Call {

@@ -3,6 +3,7 @@
 mod block_production;
 pub mod client;
 mod command;
+mod in_process;
 pub mod outbox;
 pub mod public_client;
 mod rpc_methods;
@@ -29,6 +30,7 @@ use super::clock::ChainClock;
 use super::machine::Machine;
 use super::persistence::database::{Database, FileError};
 use super::persistence::ledger::Ledger;
+use super::query;
 use super::tx::DecodedTx;
 use crate::config::{BlockMode, Options};
 use crate::rpc::RpcError;
@@ -167,6 +169,7 @@ impl Actor {
             Ok(()) => database.commit(),
             Err(error) => database.roll_back().and(Err(error)),
         };
+        self.outbox.hold_head(self.ledger.last().cloned());
         match (&outcome, &self.syncer) {
             (Ok(()), Some(syncer)) => syncer.send(self.outbox.take(), has_writes),
             (Ok(()), None) => self.outbox.release(),
@@ -206,6 +209,19 @@ impl Actor {
             Command::LookUpSigners { signers, reply } => {
                 let signer_account = |signer: &String| self.parts.machine.signer_account(signer);
                 drop(reply.send(signers.iter().map(signer_account).collect()));
+            }
+            Command::Block { height, reply } => {
+                self.outbox.hold(reply, Ok(self.ledger.block(height)));
+            }
+            Command::Query {
+                path,
+                request,
+                reply,
+            } => {
+                let machine = &mut self.parts.machine;
+                machine.params.gas_cap = u64::MAX;
+                let answer = query::answer(machine, &self.ledger, &path, &request);
+                self.outbox.hold(reply, Ok(answer));
             }
             Command::Call {
                 method,

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::sync::{Arc, mpsc};
 
 use cosmwasm_std::Coin;
-use tokio::sync::{broadcast, oneshot};
+use tokio::sync::{broadcast, oneshot, watch};
 
 use super::client::ChainClient;
 use super::outbox::Outbox;
@@ -55,9 +55,11 @@ pub async fn start(
 ) -> Result<(ChainClient, Option<u64>), StartError> {
     let (commands, received) = mpsc::channel();
     let (notifications, _) = broadcast::channel::<Arc<Notification>>(NOTIFICATION_BUFFER);
+    let head = watch::Sender::default();
     let client = ChainClient::new(
         commands,
         notifications.clone(),
+        head.subscribe(),
         config.chain_id.clone(),
         config.prefix.clone(),
         options.hosted.is_none(),
@@ -65,7 +67,7 @@ pub async fn start(
     let (ready, started) = oneshot::channel();
     let run = move || {
         let opened = open(&config).and_then(|(database, lock)| {
-            let outbox = Outbox::new(notifications);
+            let outbox = Outbox::new(notifications, head);
             let mut actor = actor(&config, options, database, outbox)?;
             actor.parts.address = address;
             actor.parts.genesis = genesis::describe(&config, &accounts);

@@ -111,7 +111,7 @@ mod tests {
 
     fn send(syncer: &Syncer, has_writes: bool) -> oneshot::Receiver<Result<(), RpcError>> {
         let (reply, answer) = oneshot::channel();
-        let mut outbox = Outbox::new(broadcast::channel(1).0);
+        let mut outbox = Outbox::new(broadcast::channel(1).0, Default::default());
         outbox.hold(reply, Ok(()));
         syncer.send(outbox, has_writes);
         answer

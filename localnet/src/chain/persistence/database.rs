@@ -127,7 +127,10 @@ impl Database {
     /// Opens or creates a chain file. The caller holds its [`lock`].
     pub fn open(path: &Path) -> Result<Self, FileError> {
         let flags = OpenFlags::default().difference(OpenFlags::SQLITE_OPEN_URI);
-        Self::writable(Connection::open_with_flags(path, flags)?)
+        let connection = Connection::open_with_flags(path, flags)?;
+        // A block changes a few bytes in many pages, and SQLite writes each page whole. An existing file keeps its size.
+        connection.execute_batch("PRAGMA page_size = 1024")?;
+        Self::writable(connection)
     }
 
     /// Opens a chain file as it is at this moment, even while its chain keeps running.

@@ -119,6 +119,9 @@ impl Ledger {
     }
 
     pub fn block(&self, height: u64) -> Option<Arc<Block>> {
+        if height > self.height() {
+            return None;
+        }
         let find = |blocks: &[Arc<Block>]| {
             let index = height.checked_sub(blocks.first()?.height)?;
             blocks.get(usize::try_from(index).ok()?).cloned()

@@ -231,7 +231,7 @@ impl<'a> Replayer<'a> {
             codes: codes.to_vec(),
             ..Config::default()
         };
-        let outbox = Outbox::new(broadcast::channel(1).0);
+        let outbox = Outbox::new(broadcast::channel(1).0, Default::default());
         let mut actor = start::actor(&config, Options::default(), Database::temporary()?, outbox)
             .map_err(malformed)?;
         // Genesis must store the codes with their original versions and checksums.

@@ -1,10 +1,11 @@
-//! A websocket subscription that wakes the block reader. It is only a hint: blocks are always fetched by height.
+//! A subscription that wakes the block reader. It is only a hint: blocks are always fetched by height.
 
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use futures::StreamExt;
 use tendermint_rpc::query::EventType;
 use tokio::sync::Notify;
 use tokio_util::sync::{CancellationToken, DropGuard};
@@ -95,6 +96,15 @@ async fn listen(
     shared: &Shared,
     backoff: &mut Backoff,
 ) -> Result<Infallible, SocketError> {
+    if let Some(node) = client.in_process() {
+        let mut blocks = node.new_blocks();
+        backoff.reset();
+        shared.is_connected.store(true, Ordering::Relaxed);
+        while blocks.next().await.is_some() {
+            shared.wakeup.notify_one();
+        }
+        return Err(SocketError::Closed);
+    }
     let mut socket = client.subscribe(EventType::NewBlock.into()).await?;
     backoff.reset();
     shared.is_connected.store(true, Ordering::Relaxed);

@@ -11,12 +11,11 @@ use futures::future::BoxFuture;
 use prost::Message;
 use tendermint::block::Height as BlockHeight;
 use tendermint::node::info::TxIndexStatus;
-use tendermint_rpc::Order;
-use tendermint_rpc::SimpleRequest;
 use tendermint_rpc::endpoint::{
     abci_info, abci_query, block, block_results, broadcast::tx_sync, status, tx, tx_search,
 };
 use tendermint_rpc::query::Query;
+use tendermint_rpc::{Method, Order, SimpleRequest};
 
 use super::decode;
 use super::endpoint::Endpoint;
@@ -24,6 +23,7 @@ use super::failover::NodePool;
 use super::rate_limit::Lane;
 use super::websocket::{Socket, SocketError};
 use crate::clock::{Clock, SystemClock};
+use crate::in_process::{self, InProcessNode};
 use crate::{
     Account, BlockView, ChainError, Event, Node, Refusal, Retention, Simulation, Status, TxHash,
     TxResult,
@@ -136,6 +136,36 @@ impl Client {
         self.shared.nodes.active().map_or("", Endpoint::redacted)
     }
 
+    /// Internal. Whether the client's only node runs in this process.
+    #[doc(hidden)]
+    pub fn is_in_process(&self) -> bool {
+        self.in_process().is_some()
+    }
+
+    /// Returns the client's only node, if that runs in this process and has the right chain.
+    pub(crate) fn in_process(&self) -> Option<Arc<dyn InProcessNode>> {
+        self.in_process_status().map(|(node, _)| node)
+    }
+
+    /// Several nodes, or a node that has been rolled back, need the checks of the ordinary requests.
+    fn in_process_status(&self) -> Option<(Arc<dyn InProcessNode>, Status)> {
+        if self.shared.nodes.are_several() {
+            return None;
+        }
+        let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
+        let node = in_process::find(self.node_url())?;
+        let status = node.status()?;
+        let is_current = status.chain_id == self.chain_id() && status.height >= highest_seen;
+        is_current.then_some((node, status))
+    }
+
+    /// Counts a typed request to the node in this process.
+    fn count(&self, method: Method) {
+        if let Some(node) = self.shared.nodes.active() {
+            node.count(method.as_str());
+        }
+    }
+
     /// Opens a websocket to the active node, within its rate limit.
     pub(crate) async fn subscribe(&self, query: Query) -> Result<Socket, SocketError> {
         let node = self.shared.nodes.active().ok_or(SocketError::Closed)?;
@@ -223,6 +253,15 @@ impl Client {
         request: Vec<u8>,
     ) -> BoxFuture<'a, Result<Vec<u8>, ChainError>> {
         Box::pin(async move {
+            if let Some(node) = self.in_process()
+                && let Some(answer) = node.query(path, &request).await
+            {
+                self.count(Method::AbciQuery);
+                return answer.map_err(|refusal| ChainError::Refused {
+                    path: path.to_owned(),
+                    refusal,
+                });
+            }
             let request = abci_query::Request::new(Some(path.to_owned()), request, None, false);
             let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
             let timeout = match self.shared.nodes.are_several() {
@@ -316,6 +355,10 @@ impl Client {
 
 impl Node for Client {
     async fn status(&self) -> Result<Status, ChainError> {
+        if let Some((_, status)) = self.in_process_status() {
+            self.observe_height(status.height);
+            return Ok(status);
+        }
         let nodes = &self.shared.nodes;
         let ask =
             |node: Arc<Endpoint>| async move { node.status_of(self.shared.nodes.chain_id()).await };
@@ -415,6 +458,16 @@ impl Node for Client {
     }
 
     async fn block(&self, height: u64) -> Result<Option<BlockView>, ChainError> {
+        if let Some((node, status)) = self.in_process_status() {
+            if height > status.height {
+                return Ok(None);
+            }
+            if let Some(block) = node.block(height).await {
+                self.count(Method::Block);
+                self.observe_height(height);
+                return Ok(Some(block));
+            }
+        }
         let asked = BlockHeight::try_from(height).map_err(|error| ChainError::Encode {
             what: format!("height {height}"),
             reason: error.to_string(),

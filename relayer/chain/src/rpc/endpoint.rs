@@ -18,7 +18,7 @@ use super::rate_limit::{Lane, RateLimiter};
 use super::{credentials, decode};
 use crate::clock::Backoff;
 use crate::node_url::{no_connection, no_scheme, redacted};
-use crate::{ChainError, Status};
+use crate::{ChainError, Status, in_process};
 
 /// How long a request may take before the node counts as unreachable.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
@@ -96,7 +96,7 @@ impl Endpoint {
         requests.unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn count(&self, method: &'static str) {
+    pub(super) fn count(&self, method: &'static str) {
         let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
         let count = requests.entry(method).or_default();
         *count = count.saturating_add(1);
@@ -106,6 +106,9 @@ impl Endpoint {
     async fn post(&self, method: Method, json: String) -> Result<Vec<u8>, ChainError> {
         self.throttle().await;
         self.count(method.as_str());
+        if let Some(node) = in_process::find(&self.url) {
+            return Ok(node.call(&json).await);
+        }
         // reqwest's own errors include the URL, which may contain an API key.
         let unreachable = |_| ChainError::Transport {
             node: self.redacted.clone(),

@@ -72,7 +72,8 @@ impl Rpc {
     }
 
     async fn start_chain(config: Config, edition: &str) -> Result<Self, HostError> {
-        let chain = spawn_with(config, chain_options()).await.map_err(broken)?;
+        let mut chain = spawn_with(config, chain_options()).await.map_err(broken)?;
+        chain.serve_in_process();
         let chain_config = ChainConfig {
             edition: edition.to_owned(),
             ..ChainConfig::embedded(&chain)?

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{PoisonError, RwLock};
 
 use folkmoot_rules::ProposalId;
+use tokio::sync::Notify;
+use tokio::sync::futures::Notified;
 
 use crate::follower::BlockHistory;
 
@@ -62,6 +64,7 @@ pub struct ChainPosition {
 #[derive(Debug, Default)]
 pub struct SharedStatus {
     now: RwLock<ChainStatus>,
+    updated: Notify,
 }
 
 impl SharedStatus {
@@ -127,7 +130,14 @@ impl SharedStatus {
             .chain_time
     }
 
+    /// Internal. Resolves after the next update, even one that comes before the future is first polled.
+    #[doc(hidden)]
+    pub fn updated(&self) -> Notified<'_> {
+        self.updated.notified()
+    }
+
     pub(crate) fn update(&self, change: impl FnOnce(&mut ChainStatus)) {
         change(&mut self.now.write().unwrap_or_else(PoisonError::into_inner));
+        self.updated.notify_waiters();
     }
 }

@@ -17,7 +17,7 @@ mod stored;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use folkmoot_chain::Client;
+use folkmoot_chain::{Client, UnsavedBlocks};
 use folkmoot_protocol::reader::{GroupReader, is_earlier_contract};
 use folkmoot_rules::Outcome;
 use tracing::warn;
@@ -45,6 +45,8 @@ pub struct Follower {
     client: Client,
     concurrency: usize,
     cursor: Cursor,
+    /// The blocks by which `cursor` is ahead of the stored one.
+    unsaved: UnsavedBlocks,
     /// The position of the last event that was applied.
     position: u64,
     /// That event's hash.
@@ -120,6 +122,7 @@ impl Follower {
             client,
             concurrency: concurrency.max(1),
             cursor,
+            unsaved: UnsavedBlocks::default(),
             position: 0,
             hash: Hash::default(),
             snapshot_position: 0,
@@ -239,10 +242,18 @@ impl Follower {
 
     async fn append(&mut self, events: &[Event]) -> Result<(), JournalError> {
         if !events.is_empty() {
-            self.store.append(events, None).await?;
+            self.store_events(events).await?;
             self.apply_new_events().await?;
         }
         Ok(())
+    }
+
+    /// Stores events that no block contains. The stored cursor must cover them, or a rollback might not cancel them.
+    async fn store_events(&self, events: &[Event]) -> Result<(), JournalError> {
+        let is_unsaved = self.unsaved.can_wait(self.cursor.now().height.0);
+        let cursor = is_unsaved.then(|| serde_json::to_string(&self.cursor));
+        let cursor = cursor.transpose()?;
+        self.store.append(events, cursor.as_deref()).await.map(drop)
     }
 
     /// Applies the events that were added to the store since the last call.
@@ -254,6 +265,7 @@ impl Follower {
                 if event.name == names::CHAIN_SET_BACK {
                     let to = event.number("to").unwrap_or_default();
                     self.rollbacks.push(to);
+                    self.unsaved = UnsavedBlocks::default();
                     self.proxies.invalidate();
                     // Another process may have detected the rollback and moved the cursor.
                     if let Some(kept) = self.store.cursor().await? {
@@ -355,7 +367,7 @@ impl Follower {
             .flat_map(|one| self.derived_events(address, &group.history, one))
             .collect();
         if !derived.is_empty() {
-            self.store.append(&derived, None).await?;
+            self.store_events(&derived).await?;
         }
         // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
         let before = before
@@ -383,7 +395,10 @@ impl Follower {
         group.unsettled = state.unsettled_at(stamp.at);
         (group.state, group.stamp, group.stale, group.cached) =
             (Some(state), stamp, Stale::default(), None);
-        self.apply_new_events().await
+        if !derived.is_empty() {
+            self.apply_new_events().await?;
+        }
+        Ok(())
     }
 
     /// Returns the events that no block contains. A proposal can be decided by a deadline alone, and no event has its

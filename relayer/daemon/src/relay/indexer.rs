@@ -19,8 +19,8 @@ use tracing::{info, warn};
 
 use crate::config::Config;
 
-/// How often to check the engine's height. The check sends no request.
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// The pause after catching up, so that a burst of blocks is indexed together.
+const PAUSE: Duration = Duration::from_millis(100);
 /// Seconds after which to catch up even without a new block, because another process may have appended events.
 const MAX_IDLE_SECONDS: u64 = 10;
 /// The first and longest delays while the node or the journal is unavailable.
@@ -192,6 +192,7 @@ impl Indexer {
         let watching = async {
             let (mut backoff, mut seen) = (Backoff::new(BACKOFF.0, BACKOFF.1), None);
             loop {
+                let updated = pulse.updated();
                 let now = Some((
                     pulse.moment().next_height,
                     pulse.groups(),
@@ -199,13 +200,17 @@ impl Indexer {
                     clock.now() / MAX_IDLE_SECONDS,
                 ));
                 if now == seen {
-                    clock.sleep(POLL_INTERVAL).await;
+                    tokio::select! {
+                        () = updated => {}
+                        () = clock.sleep(Duration::from_secs(MAX_IDLE_SECONDS)) => {}
+                    }
                 } else if let Err(error) = self.catch_up().await {
                     warn!(%error, "can't update the journal, so the web app is out of date");
                     clock.sleep(backoff.step()).await;
                 } else {
                     backoff.reset();
                     seen = now;
+                    clock.sleep(PAUSE).await;
                 }
             }
         };

@@ -39,6 +39,11 @@ impl Context {
         kind: &str,
         pending: &PendingTx,
     ) -> Result<Result<(), String>, StoreError> {
+        if pending.fee == 0 {
+            // Gas is free on a site's own chain. The group still appears in the metrics.
+            self.metrics.spent(group, kind, 0);
+            return Ok(Ok(()));
+        }
         let now = self.clock.now();
         let hash = pending.hash.to_string();
         let paid = store.payments().on_day(group, now).await?;

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{
-    BlockReader, BlockView, ChainError, Client, KnownBlocks, LagTimer, Node, Status,
+    BlockReader, BlockView, ChainError, Client, KnownBlocks, LagTimer, Node, Status, UnsavedBlocks,
 };
 use folkmoot_rules::{Height, Moment};
 use tracing::{info, warn};
@@ -45,6 +45,7 @@ pub(crate) struct BlockFollower {
     rollback: Option<Rollback>,
     /// The next height as last saved in the database.
     saved: u64,
+    unsaved: UnsavedBlocks,
     /// Whether a rollback has invalidated the cached and saved state.
     rolled_back: bool,
 }
@@ -61,6 +62,7 @@ impl BlockFollower {
     pub(crate) fn new(context: Context, reader: BlockReader<Client>) -> Self {
         Self {
             saved: reader.next_height(),
+            unsaved: UnsavedBlocks::default(),
             context,
             reader,
             time: ChainTime::default(),
@@ -98,6 +100,7 @@ impl BlockFollower {
     pub(crate) fn read_again(&mut self, from: u64) {
         self.reader.go_to(from.min(self.reader.next_height()));
         self.saved = from;
+        self.unsaved = UnsavedBlocks::default();
     }
 
     /// Returns a lower bound on the height and time of any query result from now on.
@@ -257,6 +260,7 @@ impl BlockFollower {
         self.context.metrics.chain_time.set(time);
         let now = self.context.clock.now();
         self.history.insert(block, now);
+        self.unsaved.record(block);
         self.missed.saw_a_block();
         self.time.saw(block.time, now);
     }
@@ -322,6 +326,12 @@ impl BlockFollower {
         Ok(self.reader.next_height() > status.height)
     }
 
+    /// Whether only a few empty blocks of this process's own chain have been read since the last save.
+    pub(crate) fn can_save_later(&self) -> bool {
+        let read = self.reader.next_height().saturating_sub(1);
+        self.unsaved.can_wait(read) && self.context.client.is_in_process()
+    }
+
     /// Saves the cursor and the changes to the group cache in one transaction. Returns false, saving nothing, if an
     /// operator has moved the cursor back: the scheduler acts on that shortly.
     pub(crate) async fn save(&mut self, changes: &CacheChanges) -> Result<bool, JobError> {
@@ -346,6 +356,7 @@ impl BlockFollower {
         changes.write(store.as_mut()).await?;
         store.save().await?;
         self.saved = next;
+        self.unsaved = UnsavedBlocks::after(next.saturating_sub(1), self.time.last());
         Ok(true)
     }
 }

@@ -1,6 +1,6 @@
 //! Checks for a rollback with [`KnownBlocks`] and [`LagTimer`], and then discards what the engine has read.
 
-use folkmoot_chain::{ChainError, KnownBlocks, LagTimer, Node, Status};
+use folkmoot_chain::{ChainError, KnownBlocks, LagTimer, Node, Status, UnsavedBlocks};
 use tracing::warn;
 
 use super::BlockFollower;
@@ -50,6 +50,7 @@ impl BlockFollower {
         self.history = BlockHistory::default();
         self.time = ChainTime::default();
         self.lag = LagTimer::default();
+        self.unsaved = UnsavedBlocks::default();
         self.rolled_back = true;
         self.rollback = Some(Rollback {
             from,

@@ -1,5 +1,7 @@
 //! Records the transaction of a job or of a batch of orders before it is broadcast.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use async_trait::async_trait;
 use folkmoot_chain::{BroadcastHook, PendingTx, TxHash};
 use folkmoot_plan::Key;
@@ -15,6 +17,8 @@ pub(crate) struct TxRecorder {
     pub purpose: Purpose,
     /// The ballots or orders in the transaction.
     pub receipts: Vec<ReceiptId>,
+    /// Set once a transaction with a fee has been signed.
+    pub has_fee: AtomicBool,
 }
 
 /// What a transaction is sent for.
@@ -26,6 +30,7 @@ pub(crate) enum Purpose {
 #[async_trait]
 impl BroadcastHook for TxRecorder {
     async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
+        self.has_fee.fetch_or(pending.fee > 0, Ordering::Relaxed);
         match self.write(pending).await {
             Ok(is_allowed) => is_allowed?,
             Err(error) if !self.receipts.is_empty() => return Err(error.to_string()),
@@ -39,7 +44,9 @@ impl BroadcastHook for TxRecorder {
     }
 
     async fn included(&self, hash: TxHash) {
-        self.context.mark_paid(&hash.to_string()).await;
+        if self.has_fee.load(Ordering::Relaxed) {
+            self.context.mark_paid(&hash.to_string()).await;
+        }
     }
 }
 

@@ -100,6 +100,7 @@ impl Context {
             context: self.clone(),
             purpose: Purpose::Job(key.clone()),
             receipts,
+            has_fee: false.into(),
         };
         Job::of(messages).announced_to(Arc::new(recorder))
     }

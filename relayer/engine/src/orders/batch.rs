@@ -203,6 +203,7 @@ async fn submit(
             kind: orders.first().map_or(CARRY_ORDERS, kind_of),
         },
         receipts: orders.iter().map(|one| one.receipt.clone()).collect(),
+        has_fee: false.into(),
     };
     let foreseen = Arc::new(Mutex::new(Refusals::new()));
     let job = Job::of(vec![call])

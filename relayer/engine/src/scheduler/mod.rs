@@ -220,7 +220,13 @@ impl Scheduler {
         }
         // Continue with whatever is possible without the database.
         let mut unwritten = self.sync_with_database().await.err();
-        match self.refresh().await? {
+        let outage = self.refresh().await?;
+        // After the refresh, one write covers both the new blocks and the groups that they changed.
+        let is_awaited = !self.waiters.is_empty() || !self.idle.is_empty();
+        if unwritten.is_none() && (is_awaited || !self.follower.can_save_later()) {
+            unwritten = self.save().await.err();
+        }
+        match outage {
             Some(outage) if outage.is_store_error() => unwritten = Some(outage),
             Some(outage) => return Err(outage),
             None => {}

@@ -55,7 +55,7 @@ impl Scheduler {
         Ok(())
     }
 
-    /// Adopts this process's current role. The leader then loads other processes' ballots, and saves its position.
+    /// Adopts this process's current role. The leader then loads other processes' ballots, and those that a rollback lost.
     pub(super) async fn sync_with_database(&mut self) -> Result<(), JobError> {
         let is_leader = self.leadership.is_leader();
         if is_leader && !self.is_leading {
@@ -81,6 +81,9 @@ impl Scheduler {
             }
             self.polled_ballots = pending;
         }
-        self.save().await
+        if is_leader {
+            self.reopen_receipts().await?;
+        }
+        Ok(())
     }
 }

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use folkmoot_chain::{BlockView, ChainError, KnownBlocks, Node};
+use folkmoot_chain::{BlockView, ChainError, KnownBlocks, Node, UnsavedBlocks};
 use folkmoot_protocol::reader::GroupReader;
 use futures::future::try_join_all;
 
 use super::Follower;
-use super::cursor::Checkpoint;
+use super::cursor::{Checkpoint, Cursor};
 use crate::block_events::{called_contracts, events_of};
 use crate::error::JournalError;
 use crate::event::{Event, names};
@@ -80,6 +80,7 @@ impl Follower {
                     hash: block.hash.clone(),
                     at: block.time,
                 });
+                self.unsaved.record(block);
                 self.mark_called(block);
             }
             if heights.last() == Some(&head.height) && cursor.now().height.0 < head.height {
@@ -89,13 +90,23 @@ impl Follower {
                     at: head.time,
                 });
             }
-            self.store
-                .append(&events, Some(&serde_json::to_string(&cursor)?))
-                .await?;
-            self.cursor = cursor;
-            self.apply_new_events().await?;
+            self.advance(cursor, &events).await?;
         }
         Ok(())
+    }
+
+    /// Moves the cursor, and stores it with the events of the blocks that it has passed.
+    async fn advance(&mut self, cursor: Cursor, events: &[Event]) -> Result<(), JournalError> {
+        let now = cursor.now();
+        if events.is_empty() && self.unsaved.can_wait(now.height.0) && self.client.is_in_process() {
+            self.cursor = cursor;
+            return Ok(());
+        }
+        let stored = serde_json::to_string(&cursor)?;
+        self.store.append(events, Some(&stored)).await?;
+        self.cursor = cursor;
+        self.unsaved = UnsavedBlocks::after(now.height.0, now.at);
+        self.apply_new_events().await
     }
 
     fn mark_called(&mut self, block: &BlockView) {
@@ -139,8 +150,13 @@ impl Follower {
         range: &RangeInclusive<u64>,
     ) -> Result<Vec<u64>, JournalError> {
         let (first, last) = (*range.start(), *range.end());
+        let mut without_search = MAX_BLOCKS_WITHOUT_SEARCH.saturating_mul(groups.len() as u64);
+        if first > 1 && self.client.is_in_process() {
+            // After a search every group is read again, which an ordinary restart must not cause.
+            without_search += UnsavedBlocks::MAX;
+        }
         if range.is_empty()
-            || last - first < MAX_BLOCKS_WITHOUT_SEARCH.saturating_mul(groups.len() as u64)
+            || last - first < without_search
             || last - first >= MIN_BLOCKS_TO_COUNT && self.is_busy(groups, range).await
         {
             return Ok(range.clone().collect());

@@ -1,6 +1,5 @@
 //! Reads a proposal's ballots.
 
-use folkmoot_api::limits::MAX_PAGE;
 use folkmoot_api::msg::{BallotView, ProposalView};
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::reader::GroupReader;
@@ -24,7 +23,7 @@ pub(super) async fn read(
     let mut voters = Vec::from_iter(stale.voters.get(&id).into_iter().flatten().copied());
     let can_update = |before: &&Proposal| {
         let known = before.ballots.len();
-        let is_cheaper = known >= MAX_PAGE as usize && voters.len() <= known / QUERY_COST;
+        let is_cheaper = known >= QUERY_COST && voters.len() <= known / QUERY_COST;
         is_cheaper && is_same_round(before, view)
     };
     let Some(before) = before.filter(can_update) else {

@@ -26,7 +26,8 @@ pub fn schema() -> Schema {
             "migrations/postgres",
             ["0001_journal.down.sql", "0001_journal.up.sql"]
         ),
-        pragmas: "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL",
+        // A new file gets small pages, because most commits change only a few short rows.
+        pragmas: "PRAGMA page_size = 1024; PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL",
         lock_table: "cursor",
     }
 }
@@ -94,7 +95,8 @@ impl SqlStore {
 #[async_trait]
 impl Store for SqlStore {
     async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError> {
-        let mut transaction = self.0.begin_write().await?;
+        let synced = self.0.dialect().pick("PRAGMA synchronous = FULL;", "");
+        let mut transaction = self.0.begin_write_with(synced).await?;
         let mut new = 0;
         for events in events.chunks(BATCH_SIZE) {
             new += self.insert(transaction.connection(), events).await?;
@@ -142,7 +144,9 @@ impl Store for SqlStore {
         whole: bool,
     ) -> Result<(), JournalError> {
         let position = position.cast_signed();
-        let mut transaction = self.0.begin_write().await?;
+        // If a power cut loses these rows, the events after the last stamp say what to read again.
+        let unsynced = self.0.dialect().pick("PRAGMA synchronous = NORMAL;", "");
+        let mut transaction = self.0.begin_write_with(unsynced).await?;
         if whole {
             sqlx::query("DELETE FROM read_models WHERE stream = $1 AND position <= $2")
                 .bind(stream)

@@ -6,7 +6,7 @@ use tracing::warn;
 use crate::StoreError;
 
 /// The size of the write-ahead log, in pages, that triggers a checkpoint. Each checkpoint costs two extra disk syncs.
-const CHECKPOINT_PAGES: u32 = 512;
+const CHECKPOINT_PAGES: u32 = 2_048;
 /// The same threshold on a disk with less than [`LOW_SPACE`] bytes free, so that the log doesn't fill it.
 const CHECKPOINT_PAGES_ON_LOW_SPACE: u32 = 32;
 const LOW_SPACE: u64 = 64 * 1024 * 1024;

@@ -26,8 +26,9 @@ use crate::{
 };
 
 /// `FULL`, because a receipt promises that the ballot survives a power failure. Without `temp_store`, a statement that
-/// writes many rows would keep its undo log in a temporary file.
-const PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
+/// writes many rows would keep its undo log in a temporary file. A new file gets small pages, because each step of a job
+/// changes a few bytes in several indexes, and SQLite writes whole pages.
+const PRAGMAS: &str = "PRAGMA page_size = 1024; PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
                        PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 32";
 /// The table that stands for the whole store in PostgreSQL's locks.
 const LOCK_TABLE: &str = "chain";

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_chain::{Client, Node};
+use folkmoot_chain::{Client, Node, UnsavedBlocks};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::health::Health;
 use folkmoot_store::{BallotState, DutyState, Store};
@@ -56,7 +56,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     };
     let height = last.map(|(height, _)| height);
     let mut repository = store.read().await?;
-    let next_height = repository.cursor().next_height(&chain_id).await?;
+    let mut next_height = repository.cursor().next_height(&chain_id).await?;
     let mut duties = BTreeMap::new();
     for state in DutyState::ALL {
         duties.insert(state.name(), repository.duties().count(state).await?);
@@ -67,8 +67,18 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     }
     let next_due = repository.duties().next_due().await?;
     repository.cancel().await?;
-    let behind = height.zip(next_height);
     let health = health(config).await;
+    if health.is_some()
+        && let Some(read) = height_read(config).await
+    {
+        // A site doesn't save its position after every empty block.
+        let next = read.min(height.unwrap_or(read)).saturating_add(1);
+        let is_unsaved = |saved: u64| (saved..saved + UnsavedBlocks::MAX).contains(&next);
+        if next_height.is_some_and(is_unsaved) {
+            next_height = Some(next);
+        }
+    }
+    let behind = height.zip(next_height);
     output.print(&Progress {
         chain_id,
         running: health.is_some(),
@@ -86,12 +96,23 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
 
 /// Fetches the relayer's health report. Returns `None` if the relayer doesn't answer.
 async fn health(config: &Config) -> Option<Health> {
+    ask_relayer(config, "readyz").await?.json().await.ok()
+}
+
+/// Fetches the height of the last block that the running relayer has read.
+async fn height_read(config: &Config) -> Option<u64> {
+    let metrics = ask_relayer(config, "metrics").await?.text().await.ok()?;
+    let mut lines = metrics.lines();
+    lines.find_map(|line| line.strip_prefix("folkmoot_height ")?.parse().ok())
+}
+
+async fn ask_relayer(config: &Config, path: &str) -> Option<reqwest::Response> {
     let http = reqwest::Client::builder()
         .timeout(HEALTH_TIMEOUT)
         .build()
         .ok()?;
-    let url = format!("http://{}/readyz", config.admin_listen);
-    http.get(url).send().await.ok()?.json().await.ok()
+    let url = format!("http://{}/{path}", config.admin_listen);
+    http.get(url).send().await.ok()
 }
 
 impl Progress {

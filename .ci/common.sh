@@ -15,8 +15,9 @@ if [[ -z ${CARGO_TARGET_DIR:-} ]]; then
     --exclude /target --exclude /artifacts --exclude node_modules ./ "$cache/source"
   cd "$cache/source" || exit
   echo "running in $PWD"
-  # Incremental compilation makes a full build slower and the cache much larger.
-  export CARGO_TARGET_DIR=$cache/target CARGO_INCREMENTAL=0
+  # Cargo also reads the configuration of a parent folder, so README's commands run as they are written.
+  install -D -m 644 .cargo/optimised.toml "$cache/.cargo/config.toml"
+  export CARGO_TARGET_DIR=$cache/target
   # Cargo never deletes artifacts of old dependencies or toolchains.
   if [[ -d $CARGO_TARGET_DIR ]] && (($(du -s --block-size=1G "$CARGO_TARGET_DIR" | cut -f1) > 30)); then
     echo "$CARGO_TARGET_DIR is larger than 30 GiB: starting with an empty cache"

@@ -79,13 +79,15 @@ pub fn main() -> ExitCode {
 }
 
 fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    let arguments = argv::clean_arguments(arguments.into_iter().collect(), Cli::command);
+    let program = Cli::command();
+    let arguments = argv::clean_arguments(arguments.into_iter().collect(), &program);
+    let program = argv::prune(program, &arguments);
     let json = arguments.iter().any(|argument| argument == "--json");
-    let site = Discovery::of(Cli::command(), &arguments);
+    let site = Discovery::of(program.clone(), &arguments);
     if let Some(denominations) = site.denominations() {
         display::use_site_denominations(denominations);
     }
-    let program = site.apply(help::with_sections(Cli::command()));
+    let program = site.apply(help::with_sections(program));
     let matches = match argv::lenient(program.clone()).try_get_matches_from(&arguments) {
         Ok(matches) => matches,
         Err(error) => return report_usage_error(&error, json),

@@ -9,10 +9,7 @@ use folkmoot_input::clean;
 use super::resolve::lenient;
 
 /// Removes invisible characters from the arguments, except from paths: a file's name may really contain them.
-pub fn clean_arguments(
-    arguments: Vec<OsString>,
-    program: impl FnOnce() -> Command,
-) -> Vec<OsString> {
+pub fn clean_arguments(arguments: Vec<OsString>, program: &Command) -> Vec<OsString> {
     let clean_one = |argument: &OsString| {
         argument
             .to_str()
@@ -22,7 +19,7 @@ pub fn clean_arguments(
     if cleaned == arguments {
         return arguments;
     }
-    let program = lenient(program());
+    let program = lenient(program.clone());
     let matches = program.clone().try_get_matches_from(&cleaned);
     let paths = matches
         .map(|matches| paths(&program, &matches))

@@ -5,14 +5,16 @@
     reason = "helpers of tests stand outside of functions marked as tests"
 )]
 
-use std::process::{Command, Output};
+use std::process::Output;
 
 use serde_json::{Value, json};
+use test_support::program;
 
 fn folkmoot(arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    command.args(arguments).env_remove("FOLKMOOT_LOG");
-    command.output().unwrap()
+    let folder = tempfile::tempdir().unwrap();
+    let binary = program::binary_or(env!("CARGO_BIN_EXE_folkmoot"));
+    let mut command = program::command(binary, folder.path());
+    command.args(arguments).output().unwrap()
 }
 
 #[test]

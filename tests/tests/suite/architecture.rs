@@ -73,6 +73,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-localnet", &["folkmoot-chain", "folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
+    ("test-support", &[]),
     ("folkmoot-chain", &[]),
     (
         "folkmoot-protocol",

@@ -10,9 +10,10 @@ use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_proxy::msg::ProxyMsg;
 use folkmoot_proxy::statement::Refusal;
 use folkmoot_rules::Seconds;
+use test_support::dice::Dice;
 
 use crate::books::{EUR, balance, books, entry, forming, joining, share};
-use crate::dice::Dice;
+use crate::seeds::dice_for_histories;
 use crate::sites::refusal;
 use crate::venture::Venture;
 use crate::world::{Attempt, Group, actions, spec, units};
@@ -287,7 +288,7 @@ impl History {
 #[test]
 fn no_cent_is_created_or_lost_across_sites_and_no_partner_confirms_its_own_entry() {
     let mut reached = BTreeSet::new();
-    for dice in Dice::for_histories(12) {
+    for dice in dice_for_histories(12) {
         let mut history = History::new(dice);
         for number in 0..STEPS {
             history.step(number);

@@ -9,8 +9,9 @@ use folkmoot_group::msg::{Cast, Origin, Verdict};
 use folkmoot_proxy::msg::Subject;
 use folkmoot_proxy::statement::SignedStatement;
 use folkmoot_rules::{Signal, Status};
+use test_support::dice::Dice;
 
-use crate::dice::Dice;
+use crate::seeds::dice_for_histories;
 use crate::sites::End;
 use crate::venture::Venture;
 use crate::world::{Dump, Group, Proposal};
@@ -172,7 +173,7 @@ impl History {
 #[test]
 fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
     let mut counted = 0;
-    for dice in Dice::for_histories(8) {
+    for dice in dice_for_histories(8) {
         let venture = Venture::new();
         let backups = [&venture.joint, &venture.farm]
             .map(|end| vec![end.world.clone().without_dumps().dump()]);

@@ -20,12 +20,12 @@ mod book_histories;
 mod books;
 mod delivery;
 mod depth;
-mod dice;
 mod histories;
 mod joint;
 mod linking;
 mod oversight;
 mod restores;
+mod seeds;
 mod sites;
 mod venture;
 

@@ -1,43 +1,29 @@
 //! The commons commands, and `folkmoot simulate`.
 
-use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Child, Stdio};
 
 use chrono::{DateTime, TimeDelta, Utc};
 use folkmoot_chain::keystore::{KeyKind, KeySource, Keystore};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::harness::program;
-
-struct Demo(Child);
-
-impl Drop for Demo {
-    fn drop(&mut self) {
-        drop(self.0.kill().and_then(|()| self.0.wait()));
-    }
-}
+use super::harness::{Daemon, program};
 
 #[test]
 fn a_steward_offers_books_proposes_and_reads_the_log() {
     let folder = tempfile::tempdir().unwrap();
     let home = folder.path();
-    let mut demo = Demo(
-        program(home)
-            .env("TMPDIR", home)
-            .args(["demo", "--story", "commons", "--json"])
-            .stdout(Stdio::piped())
-            .spawn()
-            .unwrap(),
-    );
-    let mut told = BufReader::new(demo.0.stdout.take().unwrap())
-        .lines()
-        .map(|line| serde_json::from_str::<Value>(&line.unwrap()).unwrap());
-    let [node, site] = ["rpc", "url"].map(|key| {
-        told.find_map(|step| step[key].as_str().map(str::to_owned))
-            .unwrap()
+    let mut demo = program(home);
+    demo.env("TMPDIR", home)
+        .args(["demo", "--story", "commons", "--json"]);
+    let mut node = String::new();
+    let (_demo, pages) = Daemon::start_until(demo, |step| {
+        if let Some(rpc) = step["rpc"].as_str() {
+            rpc.clone_into(&mut node);
+        }
+        step["step"] == "pages"
     });
+    let site = pages["url"].as_str().unwrap().to_owned();
     let keys = Keystore::open(&home.join("keys"), "sesame".into())
         .unwrap()
         .with_work_factor(2);

@@ -4,33 +4,18 @@
 //! `Net::text` or `Net::error`, whose first argument is the index of the funded account that signs. Use
 //! `on_both_chains!` to run a test on wasmd too, and `program` for commands that need no chain.
 
-use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, Output, Stdio};
+use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
-
-const PROGRAM: &str = env!("CARGO_BIN_EXE_folkmoot");
-/// `scripts/coverage` needs the first. Without the others, a process on Windows has no sockets or temporary folder.
-const KEPT_VARIABLES: [&str; 3] = ["LLVM_PROFILE_FILE", "SystemRoot", "TEMP"];
+pub use test_support::program::{CommandOutput, Daemon};
+use test_support::program::{binary_or, command};
 
 /// Returns a command for the binary, with a clean environment and `folder` as its working and home folder.
 pub fn program(folder: &Path) -> Command {
-    let mut command = Command::new(PROGRAM);
-    command
-        .current_dir(folder)
-        .env_clear()
-        .envs(
-            KEPT_VARIABLES
-                .iter()
-                .filter_map(|name| Some((name, std::env::var_os(name)?))),
-        )
-        .env("TZ", "UTC")
-        .env("FOLKMOOT_HOME", folder)
-        .stdin(Stdio::null());
-    command
+    command(binary_or(env!("CARGO_BIN_EXE_folkmoot")), folder)
 }
 
 /// Asserts that `words` contains each of `parts`.
@@ -38,90 +23,6 @@ pub fn program(folder: &Path) -> Command {
 pub fn assert_has(words: &str, parts: &[&str]) {
     for part in parts {
         assert!(words.contains(part), "no {part:?} in\n{words}");
-    }
-}
-
-/// The exit code and output of a finished command.
-#[derive(Debug)]
-pub struct CommandOutput {
-    pub code: i32,
-    pub stdout: String,
-    pub stderr: String,
-}
-
-impl CommandOutput {
-    pub fn of(output: &Output) -> Self {
-        let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
-        Self {
-            code: output.status.code().unwrap(),
-            stdout: text(&output.stdout),
-            stderr: text(&output.stderr),
-        }
-    }
-
-    /// Asserts success, and parses stdout, which must be a single line of JSON.
-    pub fn json(&self) -> Value {
-        assert_eq!(self.code, 0, "{self:?}");
-        assert_eq!(self.stdout.lines().count(), 1, "{self:?}");
-        serde_json::from_str(&self.stdout).unwrap()
-    }
-
-    /// Asserts success, and returns stdout.
-    pub fn text(self) -> String {
-        assert_eq!(self.code, 0, "{self:?}");
-        self.stdout
-    }
-
-    /// Asserts failure with nothing on stdout, and returns stderr.
-    pub fn error(self) -> String {
-        assert_eq!(self.code, 1, "{self:?}");
-        assert_eq!(self.stdout, "", "{self:?}");
-        self.stderr
-    }
-}
-
-/// A long-running child process, which is killed when dropped.
-pub struct Daemon(Child);
-
-impl Daemon {
-    /// Starts the process, and waits for the line of JSON that it prints once it is ready.
-    pub fn start(command: Command) -> (Self, Value) {
-        Self::start_until(command, |_| true)
-    }
-
-    /// Like [`Self::start`], for a process that prints other lines of JSON first.
-    pub fn start_until(mut command: Command, is_ready: impl Fn(&Value) -> bool) -> (Self, Value) {
-        let mut daemon = Self(command.stdout(Stdio::piped()).spawn().unwrap());
-        let lines = BufReader::new(daemon.0.stdout.take().unwrap()).lines();
-        let parse =
-            |line: String| serde_json::from_str(&line).unwrap_or_else(|_| panic!("{line:?}"));
-        let started = lines.map(Result::unwrap).map(parse).find(is_ready);
-        (
-            daemon,
-            started.expect("the process ended before it was ready"),
-        )
-    }
-
-    /// Sends SIGTERM, as a service manager does, and waits for a clean exit.
-    ///
-    /// Windows has no such signal, so there the process is killed.
-    pub fn stop(mut self) {
-        if cfg!(windows) {
-            return;
-        }
-        let pid = self.0.id().to_string();
-        let signalled = Command::new("kill").args(["-TERM", &pid]).status().unwrap();
-        assert!(signalled.success());
-        let ended = self.0.wait().unwrap();
-        assert!(ended.success(), "{ended}");
-    }
-}
-
-impl Drop for Daemon {
-    fn drop(&mut self) {
-        // The process may have exited already.
-        drop(self.0.kill());
-        drop(self.0.wait());
     }
 }
 

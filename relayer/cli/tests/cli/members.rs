@@ -220,8 +220,8 @@ fn an_unreachable_node_is_reported_with_advice() {
         ("localhost:1/rpc", "such as http://localhost:1/rpc"),
         ("http://127.0.0.1:1", "check that it runs"),
     ] {
-        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-        let output = command
+        let folder = tempfile::tempdir().unwrap();
+        let output = super::harness::program(folder.path())
             .args(["group", "list", "--node", node])
             .output()
             .unwrap();

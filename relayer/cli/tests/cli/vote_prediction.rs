@@ -1,24 +1,12 @@
 //! `vote --dry-run` predicts exactly what the contract will count.
 
 use serde_json::Value;
+use test_support::dice::Dice;
 
 use super::harness::Net;
 
 const SEED: u64 = 2_029;
 const PEOPLE: usize = 5;
-
-/// A deterministic random number generator.
-struct Rng(u64);
-
-impl Rng {
-    fn below(&mut self, limit: usize) -> usize {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        usize::try_from((self.0 >> 33) % u64::try_from(limit).unwrap()).unwrap()
-    }
-}
 
 /// Creates a group of five, in which seats 3 and 4 delegate to seat 1, and seat 5 to seat 2.
 fn create_group(net: &Net, name: &str, more: &[&str]) -> String {
@@ -54,7 +42,7 @@ fn vote(net: &Net, person: usize, group: &str, proposal: &str, choice: &str) -> 
 #[test]
 fn a_dry_run_announces_what_the_contract_counts() {
     let net = Net::start();
-    let mut rng = Rng(SEED);
+    let dice = Dice::new(SEED);
     let (mut carried, mut blocked, mut decided) = (0, 0, 0);
     for (name, more, choices) in [
         (
@@ -85,14 +73,14 @@ fn a_dry_run_announces_what_the_contract_counts() {
     ] {
         let group = create_group(&net, name, more);
         for about in [&[][..], &["--remove", "2"]] {
-            let opener = rng.below(2);
+            let opener = dice.below(2);
             let propose = ["propose", group.as_str(), "--title", "This or that"];
             let opened = net.json(opener, &[&propose[..], about].concat());
             let proposal = opened["proposal"].to_string();
-            let first = rng.below(PEOPLE);
+            let first = dice.below(PEOPLE);
             for place in 0..PEOPLE {
                 let person = (first + 2 * place) % PEOPLE;
-                let choice = choices[rng.below(choices.len())];
+                let choice = dice.pick(choices);
                 let Some(view) = vote(&net, person, &group, &proposal, choice) else {
                     continue;
                 };

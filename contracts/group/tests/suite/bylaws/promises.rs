@@ -4,7 +4,6 @@
 //! `FOLKMOOT_MACHINE_CASES` sets the attacks for each preset, and `FOLKMOOT_MACHINE_SEED` chooses others.
 
 mod arena;
-mod dice;
 mod meetings;
 mod minority;
 mod moves;
@@ -15,9 +14,9 @@ mod voting;
 use folkmoot_presets::Preset;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy, any};
+use test_support::dice::Dice;
 
 use crate::world::{Plays, Tale};
-use dice::Dice;
 
 /// Plays attacks on each preset, and checks that they reached the events in `expected`, so that a search in which every
 /// move is refused doesn't pass. The presets with bylaws have more rules that can interact, and get more attacks.

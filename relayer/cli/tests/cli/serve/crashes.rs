@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
 use serde_json::Value;
+use test_support::dice::Dice;
 
 use super::site::{Site, Voter};
 
@@ -83,13 +82,13 @@ impl Election {
 fn nothing_acknowledged_is_lost_or_doubled() {
     let (kills, seed) = (setting("FOLKMOOT_KILLS", 8), setting("FOLKMOOT_SEED", 1));
     println!("FOLKMOOT_KILLS={kills} FOLKMOOT_SEED={seed}");
-    let mut random = StdRng::seed_from_u64(seed);
+    let dice = Dice::new(seed);
     let mut site = Site::start();
     let most = (usize::try_from(kills).unwrap() + 1) * BALLOTS_PER_ROUND;
     let mut election = Election::new(&site, most.div_ceil(VOTERS));
     for _ in 0..kills {
         let process = site.take_process();
-        let uptime = Duration::from_millis(random.gen_range(0..MAX_UPTIME_MS));
+        let uptime = Duration::from_millis(dice.roll() % MAX_UPTIME_MS);
         let killer = std::thread::spawn(move || {
             std::thread::sleep(uptime);
             drop(process);

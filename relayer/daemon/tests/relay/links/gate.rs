@@ -6,6 +6,7 @@ use axum::Router;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::{StatusCode, Uri};
+use test_support::dice::Dice;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio_util::task::AbortOnDropHandle;
@@ -23,18 +24,6 @@ pub enum Mode {
     Stalled,
     /// Drops, repeats and reorders about half of the requests.
     Faulty,
-}
-
-/// SplitMix64.
-pub struct Dice(pub u64);
-
-impl Dice {
-    pub fn below(&mut self, sides: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ (mixed >> 31)) % sides
-    }
 }
 
 pub struct Gate {
@@ -62,7 +51,7 @@ impl Gate {
             http: http.no_proxy().build().unwrap(),
             mode: watch::Sender::new(Mode::Open),
             target: Mutex::default(),
-            dice: Mutex::new(Dice(0)),
+            dice: Mutex::new(Dice::new(0)),
             delayed: Mutex::default(),
             last_reply: Mutex::new(LOST),
             requests: watch::Sender::new(0),
@@ -86,7 +75,7 @@ impl Gate {
     }
 
     pub fn seed(&self, seed: u64) {
-        *self.shared.dice.lock().unwrap() = Dice(seed);
+        *self.shared.dice.lock().unwrap() = Dice::new(seed);
     }
 
     /// Returns how many requests have arrived.

@@ -8,8 +8,9 @@ use cosmwasm_std::HexBinary;
 use folkmoot_group::msg::{Cast, ProposalView, Verdict};
 use folkmoot_rules::{Choice, Signal, Status, UpstreamBallot};
 use futures::StreamExt;
+use test_support::dice::Dice;
 
-use super::gate::{Dice, Mode};
+use super::gate::Mode;
 use super::sites::{Backup, Site, describe, settle, sync, until, wait};
 use super::venture::{Venture, title};
 
@@ -228,11 +229,11 @@ async fn run(venture: &mut Venture, seed: u64) {
     let caterer = venture.town.world.address("caterer");
     let balance = venture.town.world.balance(&caterer).await;
     let backups = [venture.town.backup().await, venture.country.backup().await];
-    let mut dice = Dice(seed);
+    let dice = Dice::new(seed);
     // In half of the runs, only one site is reachable.
     let unreachable = dice.below(4);
     for (index, site) in (0..).zip(venture.sites()) {
-        site.gate.seed(dice.below(u64::MAX));
+        site.gate.seed(dice.roll());
         site.gate.set(if index == unreachable {
             Mode::Closed
         } else {

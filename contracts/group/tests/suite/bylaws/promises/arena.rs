@@ -11,8 +11,8 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatSpec};
 use folkmoot_group::wallet::Holder;
 use folkmoot_presets::{Preset, Setting, default_bylaws};
 use folkmoot_rules::{Seconds, Status};
+use test_support::dice::Dice;
 
-use super::dice::Dice;
 use crate::bylaws::{Coop, appoint_tellers, ballot_box, key};
 use crate::world::roles::{allowance, appoint, role};
 use crate::world::{Group, Person, Proposal, Tale, World, actions, money, spec};

@@ -8,9 +8,9 @@ use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, QueryMsg, SeatId};
 use folkmoot_presets::Preset;
 use folkmoot_rules::Seconds;
+use test_support::dice::Dice;
 
 use super::arena::{Arena, Side, is_joint};
-use super::dice::Dice;
 use super::moves::Mover;
 use super::rights::Rights;
 use super::search;

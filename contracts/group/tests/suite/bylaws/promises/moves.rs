@@ -19,9 +19,9 @@ use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ReviewMode, Seconds, Signal, UpstreamBallot};
 use p256::ecdsa::signature::Signer;
 use p256::ecdsa::{Signature, SigningKey};
+use test_support::dice::Dice;
 
 use super::arena::{Arena, EUR, FUND, LEAD_TIME, STAKE, Side};
-use super::dice::Dice;
 use super::meetings;
 use crate::bylaws::{bylaws, key};
 use crate::world::{CHAIN, DENOM, Person, charter, spec};

@@ -32,6 +32,7 @@ mod relay {
     mod orders;
     mod oversight;
     mod peers;
+    mod polling;
     mod query_load;
     mod rate_limits;
     mod receipts;

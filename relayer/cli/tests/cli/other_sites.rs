@@ -18,7 +18,6 @@ use super::serve::site::{Site, eventually};
 use super::visitor::Visitor;
 
 #[test]
-#[ignore = "takes a minute: .ci/full partners"]
 fn the_account_holder_pays_on_the_signed_vote_of_a_third_site() {
     three_sites(&Net::start());
 }

@@ -13,6 +13,7 @@ use harness::builders::{account, charter, member, signer};
 use harness::world::{DAY, World};
 use serde_json::Value;
 
+use super::polling::pause;
 use super::venture::Venture;
 
 /// Longer than the scheduler's delay between retries.
@@ -87,6 +88,7 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
     while world.proposal(&venture.joint, id).await.tally.seats.yes == 0 {
         world.clock.advance(RETRY_DELAY);
         relay.nudge().await.unwrap();
+        pause().await;
     }
 
     disk.free().unwrap();

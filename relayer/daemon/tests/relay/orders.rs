@@ -8,6 +8,7 @@ use harness::builders::{charter, ethereum, member, signer};
 use harness::world::World;
 use serde_json::{Value, json};
 
+use super::polling::eventually;
 use crate::doubles::{Double, KINDS};
 
 pub async fn form(world: &World, relay: &Relay, group: &str, wanted: &Value) -> (u16, Value) {
@@ -22,12 +23,10 @@ pub async fn submit(world: &World, relay: &Relay, group: &str, order: &Value) ->
 
 /// Waits for an order's outcome, and returns its receipt.
 async fn settled(world: &World, relay: &Relay, receipt: &Value) -> Value {
-    loop {
-        let receipt = world.receipt(relay, receipt.as_str().unwrap()).await;
-        if receipt["state"] != "received" {
-            return receipt;
-        }
-    }
+    let id = receipt.as_str().unwrap();
+    let has_ended = async || world.receipt(relay, id).await["state"] != "received";
+    eventually("the order has an outcome", has_ended).await;
+    world.receipt(relay, id).await
 }
 
 pub fn sign(form: &Value, by: &str) -> Value {

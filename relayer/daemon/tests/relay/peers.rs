@@ -21,6 +21,7 @@ use harness::world::{DAY, DENOM, World};
 use serde_json::json;
 
 use super::orders;
+use super::polling::{eventually, pause};
 
 /// The block interval, in seconds.
 const BLOCK: u64 = 6;
@@ -177,6 +178,7 @@ async fn a_ballot_survives_the_loss_of_the_receiving_relayers_disk() {
             202 => break answer["receipt"].as_str().unwrap().to_owned(),
             _ => assert_eq!(status, 503, "{answer}"),
         }
+        pause().await;
     };
     drop(first);
 
@@ -304,10 +306,11 @@ async fn with_slow_blocks<T>(world: &World, relays: &[&Relay], act: impl Future<
     let mut act = pin!(act);
     loop {
         let before = world.unconfirmed().await;
+        let is_sent = async || world.unconfirmed().await != before;
         tokio::select! {
             biased;
             done = &mut act => return done,
-            () = async { while world.unconfirmed().await == before {} } => {}
+            () = eventually("a transaction is sent", is_sent) => {}
         }
         slow_block(world, relays).await;
     }

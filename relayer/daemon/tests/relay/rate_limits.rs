@@ -13,6 +13,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
 use super::ballots::group;
+use super::polling::eventually;
 
 /// A path that touches neither the node nor the database.
 const NOWHERE: &str = "/api/v1/nowhere";
@@ -219,6 +220,6 @@ async fn an_address_has_a_quarter_of_the_connections() {
     assert_eq!(send_raw(&relay, request).await, "");
     assert_eq!(rejected_count(&world, &relay, "connections").await, 1);
     drop(first);
-    // Retry until the server notices that the first connection has closed.
-    while !send_raw(&relay, request).await.starts_with("HTTP/1.1 404") {}
+    let is_served = async || send_raw(&relay, request).await.starts_with("HTTP/1.1 404");
+    eventually("the server notices the closed connection", is_served).await;
 }

@@ -18,6 +18,7 @@ use tokio::sync::Semaphore;
 
 use super::ballots::{group, kept};
 use super::orders;
+use super::polling::{eventually, pause};
 
 /// Stores a ballot, then restarts the relayer with an account that has no coins. Returns the relayer and the receipt.
 async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {
@@ -25,7 +26,8 @@ async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Rela
     let before = world
         .relay_with("relay.db", &[("north", north)], gate)
         .await;
-    while world.get(&before, "/readyz").await.0 != 200 {}
+    let is_ready = async || world.get(&before, "/readyz").await.0 == 200;
+    eventually("the relayer is ready", is_ready).await;
     let receipt = world.cast(&before, "Eve", north, id, Choice::Yes).await;
     drop(before);
     let signers = Signers::default().with_group(north, Arc::new(account("somebody poor")));
@@ -165,6 +167,7 @@ async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
             break found;
         }
         world.clock.advance(Duration::from_secs(60));
+        pause().await;
         looks += 1;
         assert!(looks < 1_000, "{found}");
     };

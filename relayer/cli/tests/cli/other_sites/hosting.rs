@@ -34,7 +34,6 @@ pub(super) fn wait_until_in_step(sites: [&Site; 2]) {
 }
 
 #[test]
-#[ignore = "slow: .ci/full partners"]
 fn a_linked_site_is_restored_verified_and_exported() {
     let town = Site::start();
     let mut country = Site::start_with(&[("FOLKMOOT_LOG", "info")]);

@@ -30,7 +30,6 @@ fn start_oversight(funders: &Club<'_>, team: &Club<'_>) -> String {
 }
 
 #[test]
-#[ignore = "slow: .ci/full partners"]
 fn a_veto_and_a_ratification_are_recounted_and_pass_verify() {
     let (town, country) = (Site::start(), Site::start());
     let terminals = [terminal_for(&town), terminal_for(&country)];

@@ -13,7 +13,6 @@ const PRIVATE: [&str; 5] = [
 ];
 
 #[test]
-#[ignore = "slow: .ci/full partners"]
 fn no_private_text_reaches_either_sites_chain_or_log() {
     let sites = [(); 2].map(|()| Site::start_with(&[("FOLKMOOT_LOG", "debug")]));
     let terminals = sites.each_ref().map(terminal_for);

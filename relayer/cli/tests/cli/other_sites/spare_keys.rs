@@ -30,7 +30,6 @@ fn reconnected(terminal: Terminal, site: &Site) -> Terminal {
 }
 
 #[test]
-#[ignore = "slow: .ci/full partners"]
 fn both_sites_lose_their_passphrase_and_continue_with_a_spare_key() {
     let mut town = Site::start_with(&[("FOLKMOOT_LOG", "info")]);
     let mut country = Site::start();

@@ -13,9 +13,15 @@ use tokio::runtime::Runtime;
 use super::in_process::{Computer, InProcess};
 use crate::cli::harness::{CommandOutput, Daemon, program};
 
+const FIRST_PAUSE: Duration = Duration::from_millis(50);
+const LONGEST_PAUSE: Duration = Duration::from_millis(400);
+
 /// Polls until `look` returns a value. Panics after a generous timeout.
+///
+/// The pauses grow, because a look often starts a process, which takes CPU time from the site.
 pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let started = Instant::now();
+    let mut pause = FIRST_PAUSE;
     loop {
         if let Some(found) = look() {
             return found;
@@ -24,7 +30,8 @@ pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
             started.elapsed().as_secs() < 180,
             "it never happened that {what}"
         );
-        std::thread::sleep(Duration::from_millis(100));
+        std::thread::sleep(pause);
+        pause = LONGEST_PAUSE.min(2 * pause);
     }
 }
 

@@ -297,7 +297,6 @@ async fn a_bad_statement_is_refused_and_costs_nothing() {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_flood_is_throttled() {
     let mut farm = Box::pin(Farm::new()).await;
     let refusal = loop {
@@ -321,7 +320,6 @@ async fn a_flood_is_throttled() {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_stalled_partner_delays_no_other_link() {
     let farm = Box::pin(Farm::new()).await;
     let Venture { town, country, .. } = &farm.venture;

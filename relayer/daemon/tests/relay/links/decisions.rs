@@ -59,7 +59,6 @@ async fn a_decision_crosses_by_itself_whichever_site_is_reachable() {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health() {
     let by_members = |charter: &mut CharterSpec| {
         charter.weighting.basis = Basis::ByMembers;
@@ -150,7 +149,6 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_vote_rolls_up_through_two_links() {
     let mut venture = Venture::linked().await;
     let league = venture.country.add_group("league", 12).await;

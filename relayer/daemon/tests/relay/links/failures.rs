@@ -109,7 +109,6 @@ async fn an_offer_that_the_partner_never_learns_of_becomes_a_fault() {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
     let mut venture = Venture::linked().await;
     let upper = venture.terms.upper.proxy.clone();
@@ -168,7 +167,6 @@ async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
     let mut venture = Venture::linked().await;
     let upper = venture.terms.upper.proxy.clone();
@@ -234,7 +232,6 @@ async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
     let mut venture = Venture::linked().await;
     let upper = venture.terms.upper.proxy.clone();

@@ -100,7 +100,6 @@ impl Oversight {
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn decisions_wait_quietly_for_their_review_and_a_refused_notice_is_repeated() {
     let mut oversight = Box::pin(Oversight::new()).await;
     oversight.set_gates(Mode::Closed);
@@ -128,7 +127,6 @@ async fn decisions_wait_quietly_for_their_review_and_a_refused_notice_is_repeate
 }
 
 #[tokio::test]
-#[ignore = "slow: .ci/full links"]
 async fn a_silent_link_can_be_ended_after_90_days_and_held_decisions_lapse() {
     let oversight = Box::pin(Oversight::new()).await;
     let dismiss = async || {

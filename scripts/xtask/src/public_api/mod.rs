@@ -1,6 +1,9 @@
 //! Compares each crate's public items with its list in `schema/rust`, so that the supported API never changes by accident.
 
 mod items;
+#[cfg(test)]
+mod shape_tests;
+mod shapes;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,7 +12,7 @@ use std::path::Path;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
-use self::items::{Items, Shape, Support};
+use self::items::{Descriptions, Form, Items, Support};
 use crate::workspace;
 
 /// The crates for integrators, which are the only ones whose supported API may grow.
@@ -22,36 +25,87 @@ const OPEN_CRATES: [&str; 6] = [
     "folkmoot_rules",
 ];
 
+const SHAPES: &str = "schema/rust/shapes.txt";
+const RELEASES: &str = "tests/compat/fixtures";
+/// A release's copy of [`SHAPES`], which still applies if that file is edited or deleted.
+const RELEASED_SHAPES: &str = "rust-shapes.txt";
+
 /// Reads the descriptions that `scripts/public-api` makes. Without `check`, it adds permitted new items to the lists.
-#[expect(clippy::print_stdout, reason = "the task says which lists it changed")]
 pub fn run(root: &Path, check: bool) -> Result<()> {
-    let mut problems = Vec::new();
+    let mut crates = Descriptions::new();
     for name in libraries(root)? {
-        let items = describe(&workspace::target(root), &name)?;
-        let file = root.join(format!("schema/rust/{name}.txt"));
-        let listed = fs::read_to_string(&file).unwrap_or_default();
-        let mut listed: BTreeSet<&str> = listed.lines().collect();
+        let description = describe(&workspace::target(root), &name)?;
+        crates.insert(name, description);
+    }
+    review(root, &crates, check)
+}
+
+/// Only ever adds lines to the lists, and adds none if it finds a problem.
+fn review(root: &Path, crates: &Descriptions, check: bool) -> Result<()> {
+    let mut problems = Vec::new();
+    let mut additions: Vec<(String, Vec<String>)> = Vec::new();
+    let mut all_listed = BTreeSet::new();
+    for (name, description) in crates {
+        let items = items::reachable(description);
+        let file = format!("schema/rust/{name}.txt");
+        let listed = read_list(&root.join(&file));
+        let listed: BTreeSet<&str> = listed.lines().collect();
         let found = compare(&listed, &items, OPEN_CRATES.contains(&name.as_str()));
         problems.extend(found.problems.iter().map(|text| format!("{name}::{text}")));
-        if check {
-            let advice = "is new: if it is meant for integrators, run `scripts/public-api`";
+        additions.push((file, found.added.into_iter().map(str::to_owned).collect()));
+        all_listed.extend(listed.iter().map(|path| format!("{name}::{path}")));
+    }
+
+    let definitions = items::definitions(crates);
+    let recorded = read_list(&root.join(SHAPES));
+    let mut recorded: BTreeSet<&str> = recorded.lines().collect();
+    let new_shapes = shapes::unrecorded(&recorded, &definitions, &all_listed);
+    additions.push((SHAPES.to_owned(), new_shapes));
+    let released = released_shapes(root)?;
+    recorded.extend(released.lines());
+    problems.extend(shapes::breaks(&recorded, &definitions));
+
+    additions.retain(|(_, lines)| !lines.is_empty());
+    if check && problems.is_empty() {
+        let advice = "if it is meant for integrators, run `scripts/public-api`";
+        for (file, lines) in &additions {
             problems.extend(
-                found
-                    .added
+                lines
                     .iter()
-                    .map(|path| format!("{name}::{path} {advice}")),
+                    .map(|line| format!("{file} lacks `{line}`: {advice}")),
             );
-        } else if !found.added.is_empty() {
-            listed.extend(found.added);
-            let lines: Vec<&str> = listed.into_iter().collect();
-            fs::write(&file, lines.join("\n") + "\n")?;
-            println!("updated {}", file.display());
         }
     }
     if !problems.is_empty() {
         bail!("the public Rust API has changed:\n{}", problems.join("\n"));
     }
+    for (file, lines) in additions {
+        extend_list(&root.join(file), &lines)?;
+    }
     Ok(())
+}
+
+/// A missing list is empty.
+fn read_list(file: &Path) -> String {
+    fs::read_to_string(file).unwrap_or_default()
+}
+
+#[expect(clippy::print_stdout, reason = "the task says which lists it changed")]
+fn extend_list(file: &Path, added: &[String]) -> Result<()> {
+    let listed = read_list(file);
+    let mut lines: BTreeSet<&str> = listed.lines().collect();
+    lines.extend(added.iter().map(String::as_str));
+    fs::write(file, Vec::from_iter(lines).join("\n") + "\n")?;
+    println!("updated {}", file.display());
+    Ok(())
+}
+
+fn released_shapes(root: &Path) -> Result<String> {
+    let mut lines = String::new();
+    for release in fs::read_dir(root.join(RELEASES))? {
+        lines += &read_list(&release?.path().join(RELEASED_SHAPES));
+    }
+    Ok(lines)
 }
 
 /// Returns the names of the workspace's libraries that can be published.
@@ -73,7 +127,7 @@ fn libraries(root: &Path) -> Result<Vec<String>> {
     Ok(names.map(str::to_owned).collect())
 }
 
-fn describe(target: &Path, name: &str) -> Result<Items> {
+fn describe(target: &Path, name: &str) -> Result<Value> {
     let file = target.join(format!("doc/{name}.json"));
     let advice = || {
         format!(
@@ -82,7 +136,12 @@ fn describe(target: &Path, name: &str) -> Result<Items> {
         )
     };
     let json = fs::read(&file).with_context(advice)?;
-    Ok(items::reachable(&serde_json::from_slice(&json)?))
+    let mut description: Value = serde_json::from_slice(&json)?;
+    // All crates are in memory together, and most of each description is implementations of traits.
+    if let Some(index) = description["index"].as_object_mut() {
+        index.retain(|_, item| item["inner"]["impl"]["trait"].is_null());
+    }
+    Ok(description)
 }
 
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -107,7 +166,7 @@ fn compare<'a>(listed: &BTreeSet<&str>, items: &'a Items, may_grow: bool) -> Com
             "is new and hidden: say in its documentation that it is internal"
         } else if !may_grow {
             "is new: make it private, or mark it `#[doc(hidden)]` and document it as internal"
-        } else if item.shape == Shape::Exhaustive {
+        } else if item.form == Form::Exhaustive {
             "is a new type: mark it `#[non_exhaustive]`, or list it by hand if it can never grow"
         } else {
             comparison.added.push(path);
@@ -124,7 +183,7 @@ fn is_kept(path: &str, items: &Items) -> bool {
     let has_moved = |parent| {
         items
             .get(parent)
-            .is_some_and(|item| item.shape == Shape::Reexport)
+            .is_some_and(|item| item.form == Form::Reexport)
     };
     items.contains_key(path) || parents.any(has_moved)
 }
@@ -134,9 +193,9 @@ mod tests {
     use super::items::Item;
     use super::*;
 
-    fn crate_of(items: &[(&str, Support, Shape)]) -> Items {
+    fn crate_of(items: &[(&str, Support, Form)]) -> Items {
         let entry =
-            |&(path, support, shape): &(&str, _, _)| (path.to_owned(), Item { support, shape });
+            |&(path, support, form): &(&str, _, _)| (path.to_owned(), Item { support, form });
         items.iter().map(entry).collect()
     }
 
@@ -148,10 +207,10 @@ mod tests {
     #[test]
     fn only_a_crate_for_integrators_may_gain_supported_items() {
         let items = crate_of(&[
-            ("Closed", Support::Documented, Shape::Exhaustive),
-            ("helper", Support::Internal, Shape::Other),
-            ("tally", Support::Documented, Shape::Other),
-            ("unexplained", Support::Hidden, Shape::Other),
+            ("Closed", Support::Documented, Form::Exhaustive),
+            ("helper", Support::Internal, Form::Other),
+            ("tally", Support::Documented, Form::Other),
+            ("unexplained", Support::Hidden, Form::Other),
         ]);
         let open = compare(&BTreeSet::new(), &items, true);
         assert_eq!(open.added, ["tally"]);
@@ -163,8 +222,8 @@ mod tests {
     #[test]
     fn a_listed_item_may_move_or_hide_but_not_go() {
         let items = crate_of(&[
-            ("Fate", Support::Hidden, Shape::Other),
-            ("Moved", Support::Documented, Shape::Reexport),
+            ("Fate", Support::Hidden, Form::Other),
+            ("Moved", Support::Documented, Form::Reexport),
         ]);
         let listed = BTreeSet::from(["Fate", "Fate::lost", "Moved", "Moved::field"]);
         assert_eq!(refused(&compare(&listed, &items, false)), ["Fate::lost"]);

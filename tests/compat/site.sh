@@ -2,10 +2,11 @@
 # What `record` does with a release's `folkmoot serve`. The site's clock starts on 1 January 2025, and jumps at each restart.
 
 members=(ann ben cleo dan eve flo)
-site=${api/127.0.0.1/localhost}
 proxy_port=18082
 
 record_site() {
+  api=http://127.0.0.1:18086 admin=http://127.0.0.1:18087
+  site=${api/127.0.0.1/localhost}
   kept=$out/site
   mkdir -p "$kept/files" "$work/site"
   cd "$work/site" || return
@@ -27,7 +28,7 @@ record_site() {
 start_site() {
   LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_TRUST_CLOCK=true FOLKMOOT_LOG=error \
     FOLKMOOT_MAX_REQUESTS_PER_MINUTE=10000 \
-    "$binary" serve --json --listen "${api#http://}" --admin-listen "${admin#http://}" --public-url "$site" >"$work/relay.out" &
+    "$binary" serve --json --daily-backups 0 --listen "${api#http://}" --admin-listen "${admin#http://}" --public-url "$site" >"$work/relay.out" &
   relay_pid=$!
   await test -s "$work/relay.out"
   await curl -fs "$admin/readyz"
@@ -199,7 +200,7 @@ send() {
 record_requests() {
   start_site
   node "$here/proxy.mjs" "$proxy_port" "${api##*:}" "$work/requests" &
-  proxy_pid=$!
+  node_pid=$!
   await curl -fs "http://127.0.0.1:$proxy_port/healthz"
   send shape ann books status "$grocery" >status.json
   send values ann books export "$grocery"

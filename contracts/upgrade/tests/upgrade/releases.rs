@@ -57,6 +57,15 @@ fn groups_and_boxes_of_6a8c008_go_on_after_migrate() {
 }
 
 #[test]
+fn groups_and_boxes_of_bd93b99e_go_on_after_migrate() {
+    assert_replays("bd93b99e", |chain, recording| {
+        for group in &recording.groups {
+            chain.upgrade(group, chain.code_of(group)).unwrap();
+        }
+    });
+}
+
+#[test]
 fn migrate_refuses_groups_of_26a1be1_and_changes_nothing() {
     for recording in recordings("26a1be1") {
         let mut chain = Chain::load(&recording);
@@ -148,6 +157,8 @@ fn the_fixtures_fill_every_table() {
         ),
         // The tables that this release added are 1, 2, 3, I and M.
         ("6a8c008", "123CILMRSVXabchinpqstuyz"),
+        // This release added the tables 0, 4 to 9, and those named by punctuation.
+        ("bd93b99e", "!*+-0123456789=@BCGMRSYabcghiklmnpqrstuwyz"),
     ];
     for (release, tables) in releases {
         let mut filled = BTreeSet::new();

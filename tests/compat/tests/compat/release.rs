@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use flate2::read::GzDecoder;
 
 /// A folder of `fixtures/`, which `record` wrote.
+#[derive(Clone)]
 pub struct Release {
     pub commit: String,
     folder: PathBuf,
@@ -46,8 +47,8 @@ impl Release {
         releases
     }
 
-    pub fn has(&self, folder: &str) -> bool {
-        self.folder.join(folder).is_dir()
+    pub fn has(&self, name: &str) -> bool {
+        self.folder.join(name).exists()
     }
 
     /// Lists the files below a folder by the names that [`Release::bytes`] takes.

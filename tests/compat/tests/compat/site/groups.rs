@@ -117,23 +117,22 @@ fn old_groups_report_the_current_version_and_link_with_a_new_group() {
 /// The club's proposal 3 had these ballots. The box of 6a8c008 elected nobody, although Ann wins under every lot.
 #[test]
 fn a_new_election_in_the_old_box_is_counted_by_the_current_rules() {
-    for mut site in Hosted::all() {
-        site.start();
-        for holder in ["ben", "cleo"] {
-            site.run(&format!("role resign @club board --key {holder}"));
-        }
-        site.run("election call @club board --places 2 --method scottish-stv --key ann");
-        for member in &MEMBERS[..5] {
-            site.run(&format!("election stand @club 7 --key {member}"));
-        }
-        site.skip_days(7);
-        for (member, ballot) in MEMBERS.iter().zip(["1", "1", "2 1", "3 1", "4 1", "5 1"]) {
-            site.run(&format!("election vote @club 7 {ballot} --key {member}"));
-        }
-        site.skip_days(7);
-        site.reaches("@club", 7, "executed");
-        let roles = site.run("role list @club");
-        assert!(roles.contains("Ann"), "{roles}");
-        site.run("verify --group @club --proposal 7");
+    let mut site = Hosted::of_release("6a8c008");
+    site.start();
+    for holder in ["ben", "cleo"] {
+        site.run(&format!("role resign @club board --key {holder}"));
     }
+    site.run("election call @club board --places 2 --method scottish-stv --key ann");
+    for member in &MEMBERS[..5] {
+        site.run(&format!("election stand @club 7 --key {member}"));
+    }
+    site.skip_days(7);
+    for (member, ballot) in MEMBERS.iter().zip(["1", "1", "2 1", "3 1", "4 1", "5 1"]) {
+        site.run(&format!("election vote @club 7 {ballot} --key {member}"));
+    }
+    site.skip_days(7);
+    site.reaches("@club", 7, "executed");
+    let roles = site.run("role list @club");
+    assert!(roles.contains("Ann"), "{roles}");
+    site.run("verify --group @club --proposal 7");
 }

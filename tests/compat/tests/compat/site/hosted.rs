@@ -10,6 +10,7 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::config::Home;
 use folkmoot_site::{Contracts, ServeOptions, Site, SiteHome};
 use serde_json::Value;
+use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 use tokio::sync::oneshot;
 
@@ -18,7 +19,7 @@ use crate::release::Release;
 
 const PATIENCE: Duration = Duration::from_secs(120);
 
-/// In a command line, `@grocery`, `@club` and `@trio` stand for the recorded groups.
+/// In a command line, a word such as `@grocery` stands for that group of `facts.json`.
 pub struct Hosted {
     pub release: Release,
     facts: Value,
@@ -46,14 +47,33 @@ impl Hosted {
         let releases = Release::all()
             .into_iter()
             .filter(|release| release.has("site"));
-        let sites: Vec<Self> = releases.map(Self::of).collect();
+        let sites: Vec<Self> = releases.map(|release| Self::of(release, "site")).collect();
         assert!(!sites.is_empty(), "no site is recorded");
         sites
     }
 
-    fn of(release: Release) -> Self {
-        let facts: Value = serde_json::from_str(&release.text("site/facts.json")).unwrap();
-        let folder = unpack(&release, "site");
+    /// Returns the sites whose first start upgrades their contracts.
+    pub fn with_older_contracts() -> Vec<Self> {
+        let current = hex::encode(Sha256::digest(folkmoot_embedded::GROUP_WASM));
+        let mut sites = Self::all();
+        sites.retain(|Self { release, .. }| {
+            !release.has("wasm.sha256") || !release.text("wasm.sha256").contains(&current)
+        });
+        sites
+    }
+
+    /// Returns one release's site, for a test of something that only that release stored.
+    pub fn of_release(commit: &str) -> Self {
+        let release = Release::all()
+            .into_iter()
+            .find(|release| release.commit == commit);
+        Self::of(release.unwrap(), "site")
+    }
+
+    pub fn of(release: Release, source: &str) -> Self {
+        let facts: Value =
+            serde_json::from_str(&release.text(&format!("{source}/facts.json"))).unwrap();
+        let folder = unpack(&release, source);
         std::fs::write(
             folder.path().join("home/relay.toml"),
             "max_requests_per_minute = 10000\n",
@@ -70,6 +90,12 @@ impl Hosted {
 
     pub fn path(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
+    }
+
+    pub fn read(&self, name: &str) -> String {
+        let text = std::fs::read_to_string(self.path(name)).unwrap();
+        assert!(!text.trim().is_empty(), "{name} is empty");
+        text.trim().to_owned()
     }
 
     pub fn home(&self) -> SiteHome {
@@ -95,6 +121,11 @@ impl Hosted {
         eventually(|| check_ready(&admin));
     }
 
+    pub fn start_after_days(&mut self, days: u64) {
+        self.clock = Arc::new(RecordedClock::at(self.clock.now() + days * 86_400));
+        self.start();
+    }
+
     pub fn stop(&mut self) {
         if let Some((stop, thread)) = self.server.take() {
             drop(stop);
@@ -105,8 +136,7 @@ impl Hosted {
     /// Restarts the site later, and makes a block with the new time.
     pub fn skip_days(&mut self, days: u64) {
         self.stop();
-        self.clock = Arc::new(RecordedClock::at(self.clock.now() + days * 86_400));
-        self.start();
+        self.start_after_days(days);
         self.run("site issue @trio 1ustake");
     }
 

@@ -2,7 +2,7 @@
 
 mod files;
 mod groups;
-mod hosted;
+pub mod hosted;
 mod interpreter;
 mod requests;
 mod texts;

@@ -1,4 +1,4 @@
-//! Sends today's site the requests that a release's commands sent. Only cookies, challenges and their signatures are new.
+//! Sends today's site the requests that a release's commands sent. Only sessions, challenges and their signatures are new.
 
 use std::collections::BTreeMap;
 
@@ -10,6 +10,9 @@ use tokio::runtime::Runtime;
 
 use super::hosted::{Hosted, eventually};
 use crate::answers::Compare;
+
+/// The fields that identify a text to sign: for signing in, and for bank details.
+const CHALLENGE_IDS: [&str; 2] = ["challenge", "request"];
 
 /// A line of `requests.jsonl`.
 #[derive(Deserialize)]
@@ -34,9 +37,11 @@ struct Exchange {
 #[derive(Default)]
 struct Session {
     cookies: Vec<String>,
+    /// The session of the REST API.
+    token: String,
     /// The target of the last redirect.
     location: String,
-    /// The form fields that replace the recorded ones.
+    /// The fields of a form or a JSON body that replace the recorded ones.
     fields: BTreeMap<&'static str, String>,
 }
 
@@ -122,11 +127,14 @@ impl Client {
             session
                 .fields
                 .insert("signature", hex::encode(signed.signature));
-            session.fields.extend(
-                answer["challenge"]
-                    .as_str()
-                    .map(|id| ("challenge", id.to_owned())),
-            );
+            for name in CHALLENGE_IDS {
+                let id = answer[name].as_str();
+                session.fields.extend(id.map(|id| (name, id.to_owned())));
+            }
+            compare = Compare::Shape;
+        }
+        if let Some(token) = answer["token"].as_str() {
+            token.clone_into(&mut session.token);
             compare = Compare::Shape;
         }
         let expected: Value = serde_json::from_str(&recorded.answer).unwrap_or_default();
@@ -147,6 +155,16 @@ impl Client {
             let field = Regex::new(&format!(r"{start}\w+")).unwrap();
             body = field.replace(&body, format!("{start}{value}")).into_owned();
         }
+        if let Ok(mut json) = serde_json::from_str::<Value>(&body)
+            && CHALLENGE_IDS.iter().any(|name| json.get(name).is_some())
+        {
+            for (name, value) in &session.fields {
+                if let Some(field) = json.get_mut(name) {
+                    *field = value.as_str().into();
+                }
+            }
+            body = json.to_string();
+        }
         let mut request = self.http.request(
             recorded.method.parse().unwrap(),
             format!("{}{path}", self.origin),
@@ -154,6 +172,7 @@ impl Client {
         for (name, value) in &recorded.headers {
             request = match name.as_str() {
                 "content-length" => request,
+                "authorization" => request.bearer_auth(&session.token),
                 "cookie" => request.header(name, session.cookies.join("; ")),
                 _ => request.header(name, value),
             };

@@ -1,27 +1,26 @@
-//! A release stored private texts before they were signed, without saying which were.
+//! Release 6a8c008 stored private texts before they were signed, without saying which were.
 
 use super::hosted::Hosted;
 
 #[test]
 fn only_the_texts_that_nothing_refers_to_are_hidden_and_none_is_deleted() {
-    for mut site in Hosted::all() {
-        let db = rusqlite::Connection::open(site.path("home/folkmoot.pages.sqlite")).unwrap();
-        let abandon = "INSERT INTO private_texts (grp, hash, kind, salt, body, seat, at) VALUES (?, ?, 'text', '', 'Abandoned', 0, 1)";
-        db.execute(abandon, [site.group("grocery"), &"ab".repeat(32)])
+    let mut site = Hosted::of_release("6a8c008");
+    let db = rusqlite::Connection::open(site.path("home/folkmoot.pages.sqlite")).unwrap();
+    let abandon = "INSERT INTO private_texts (grp, hash, kind, salt, body, seat, at) VALUES (?, ?, 'text', '', 'Abandoned', 0, 1)";
+    db.execute(abandon, [site.group("grocery"), &"ab".repeat(32)])
+        .unwrap();
+    let bodies = |condition: &str| -> Vec<String> {
+        let mut query = db
+            .prepare(&format!(
+                "SELECT body FROM private_texts WHERE {condition} ORDER BY hash"
+            ))
             .unwrap();
-        let bodies = |condition: &str| -> Vec<String> {
-            let mut query = db
-                .prepare(&format!(
-                    "SELECT body FROM private_texts WHERE {condition} ORDER BY hash"
-                ))
-                .unwrap();
-            let rows = query.query_map([], |row| row.get(0)).unwrap();
-            rows.map(Result::unwrap).collect()
-        };
-        let before = bodies("true");
-        site.start();
-        site.run("register export @grocery --key ann");
-        assert_eq!(bodies("hidden = 1"), ["Abandoned"]);
-        assert_eq!(bodies("keep_until = 0"), before);
-    }
+        let rows = query.query_map([], |row| row.get(0)).unwrap();
+        rows.map(Result::unwrap).collect()
+    };
+    let before = bodies("true");
+    site.start();
+    site.run("register export @grocery --key ann");
+    assert_eq!(bodies("hidden = 1"), ["Abandoned"]);
+    assert_eq!(bodies("keep_until = 0"), before);
 }

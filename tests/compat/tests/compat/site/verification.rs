@@ -59,7 +59,7 @@ fn a_released_export_and_its_receipts_verify_although_a_step_is_now_refused() {
 
 #[test]
 fn receipts_from_both_sides_of_an_upgrade_verify_and_a_restart_adds_no_checkpoint() {
-    for mut site in Hosted::all() {
+    for mut site in Hosted::with_older_contracts() {
         upgrade(&mut site);
         site.start();
         let receipt = site.run("propose @club --title Picnic --key eve --json");
@@ -74,7 +74,7 @@ fn receipts_from_both_sides_of_an_upgrade_verify_and_a_restart_adds_no_checkpoin
 
 #[test]
 fn an_edit_before_the_upgrade_is_caught_and_the_upgrade_does_not_hide_it() {
-    for mut site in Hosted::all() {
+    for mut site in Hosted::with_older_contracts() {
         rename_member(&site);
         assert_refused(&site, "the site's state is not what");
         upgrade(&mut site);
@@ -84,7 +84,7 @@ fn an_edit_before_the_upgrade_is_caught_and_the_upgrade_does_not_hide_it() {
 
 #[test]
 fn an_edit_after_the_upgrade_is_caught_whatever_the_checkpoint_claims() {
-    for mut site in Hosted::all() {
+    for mut site in Hosted::with_older_contracts() {
         upgrade(&mut site);
         rename_member(&site);
         assert_refused(&site, "the site's state is not what");
@@ -116,10 +116,15 @@ fn an_edit_after_the_upgrade_is_caught_whatever_the_checkpoint_claims() {
 fn released_counts_verify_with_the_same_result_offline_and_on_the_upgraded_site() {
     for mut site in Hosted::all() {
         site.start();
+        // Under the box of 6a8c008, a tie for last place sent every place to the run-off.
+        let (before_run_off, in_run_off) = match site.release.commit.as_str() {
+            "6a8c008" => (vec![], vec![2, 3]),
+            _ => (vec![1], vec![2]),
+        };
         for (file, group, proposal, winners) in [
             ("secret", "@grocery", 3, vec![4]),
-            ("tied", "@club", 3, vec![]),
-            ("run-off", "@club", 4, vec![2, 3]),
+            ("tied", "@club", 3, before_run_off),
+            ("run-off", "@club", 4, in_run_off),
         ] {
             let saved = site.json(&format!("verify files/{file}-count.json"));
             let live = site.json(&format!("verify --group {group} --proposal {proposal}"));

@@ -1,0 +1,144 @@
+//! Opens the two linked sites that a release left behind, and carries on. `linked.sh` describes their groups and proposals.
+
+mod card;
+mod pair;
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use self::pair::{Pair, fetch};
+use crate::answers::Compare;
+use crate::site::hosted::{Hosted, eventually};
+
+/// A line of `answers.jsonl`: what the release told a script.
+#[derive(Deserialize)]
+struct Answer {
+    path: String,
+    token: String,
+    answer: Value,
+}
+
+/// Removes the sentences for people, which any release may reword.
+fn remove_wording(answer: &mut Value) {
+    const WORDING: &str = "details heading label left_out missing readers sentences summary unseen";
+    match answer {
+        Value::Array(items) => items.iter_mut().for_each(remove_wording),
+        Value::Object(fields) => {
+            for name in WORDING.split(' ') {
+                fields.remove(name);
+            }
+            fields.values_mut().for_each(remove_wording);
+        }
+        _ => {}
+    }
+}
+
+fn assert_same_answers(site: &Hosted) {
+    for line in site.read("answers.jsonl").lines() {
+        let Answer {
+            path,
+            token,
+            mut answer,
+        } = serde_json::from_str(line).unwrap();
+        remove_wording(&mut answer);
+        eventually(|| {
+            let body = fetch(site, &path, |request| request.bearer_auth(&token))?;
+            let today = serde_json::from_str(&body).unwrap();
+            let differences = Compare::Values.differences(&path, &answer, &today);
+            differences
+                .is_empty()
+                .then_some(())
+                .ok_or(differences.join("\n"))
+        });
+    }
+}
+
+/// Waits until exactly these amounts, in cents, are left to pay. Then marks them as paid.
+fn pay(site: &Hosted, club: &str, treasurer: &str, cents: &[&str]) {
+    let mut status = eventually(|| {
+        let status = site.json(&format!("books status {club} --key {treasurer}"));
+        let payments = status["to_pay"].as_array().unwrap().iter();
+        let mut amounts = Vec::from_iter(payments.filter_map(|payment| payment["amount"].as_str()));
+        amounts.sort_unstable();
+        match amounts == cents {
+            true => Ok(status),
+            false => Err(status.to_string()),
+        }
+    });
+    for amount in cents {
+        let id = status["to_pay"][0]["id"].as_str().unwrap();
+        status = site.json(&format!(
+            "books mark-paid {club} {id} TX-{amount} --key {treasurer}"
+        ));
+    }
+    assert_eq!(status["to_pay"], json!([]));
+}
+
+/// Waits for each site's first round of mail, a minute after its start.
+fn assert_subscribers_hear_of(pair: &Pair, title: &str) {
+    let mut received = Vec::new();
+    for address in ["rosa@", "sue.news@"] {
+        eventually(|| {
+            received.extend(pair.mailbox.new_mail());
+            let is_expected = |mail: &String| mail.contains(address) && mail.contains(title);
+            let found = received.iter().any(is_expected);
+            found
+                .then_some(())
+                .ok_or(format!("no mail to {address}: {received:#?}"))
+        });
+    }
+    let mail = received.concat();
+    let old_link = pair.town.read("files/rosa.unsubscribe");
+    assert!(mail.contains(&old_link), "{mail}");
+    // The release has already sent the news of these.
+    for title in ["Assembly", "Barbecue"] {
+        assert!(!mail.contains(title), "{mail}");
+    }
+}
+
+fn assert_chain_verifies(site: &Hosted) {
+    site.run("site export now.gz");
+    let verified = site.json("verify --chain now.gz files/ballot-receipt.json");
+    assert_eq!(verified["chain"]["state_checked"], true);
+}
+
+#[test]
+fn linked_sites_open_whole_finish_a_joint_payment_and_mail_their_subscribers() {
+    for pair in Pair::all_after_days(0) {
+        let Pair { town, lake, .. } = &pair;
+        for (site, member) in [(town, "hugo"), (lake, "sue")] {
+            assert_same_answers(site);
+            let cookies = site.read(&format!("files/{member}.cookies"));
+            let page = fetch(site, "/notifications", |request| {
+                request.header("cookie", cookies)
+            });
+            assert!(
+                page.unwrap()
+                    .contains(&format!("{member}.news@example.org"))
+            );
+        }
+
+        town.run("books request @summer 10 USD Lanterns --supplier Lumen --key hana");
+        lake.run("vote @swimmers 4 yes --key sue");
+        town.reaches("@summer", 3, "executed");
+        pay(lake, "@swimmers", "sam", &["12000", "8000"]);
+        pay(town, "@hikers", "hana", &["2500"]);
+        for (site, member) in [(town, "hana"), (lake, "sam")] {
+            let status = format!("books status @summer --key {member} --json");
+            site.shows(&status, r#""balance":"10000""#);
+            assert_chain_verifies(site);
+        }
+        assert_subscribers_hear_of(&pair, "Lanterns");
+    }
+}
+
+#[test]
+fn a_voting_card_decides_the_waiting_motion_on_the_day_of_its_meeting() {
+    for pair in Pair::all_after_days(20) {
+        let town = &pair.town;
+        town.run("vote @hikers 7 no --key hugo");
+        town.run("vote @hikers 7 yes --key hana");
+        card::vote_yes(town, &town.read("files/rosa.card"), "hikers", 7);
+        town.reaches("@hikers", 7, "executed");
+    }
+}

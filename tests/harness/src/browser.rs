@@ -6,17 +6,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_daemon::relay::Relay;
-use folkmoot_rules::wallet_formats::eip191_digest;
 use reqwest::redirect::Policy;
 use serde_json::Value;
 
-use super::builders::ethereum;
+use super::keys::{key_of, sign_text};
 pub use super::mailbox::Mailbox;
 use super::world::http_client;
 
 pub struct Browser {
     http: reqwest::Client,
     origin: String,
+    /// The site's own address, for which a passkey signs.
+    site_url: String,
     name: &'static str,
     pub user_agent: &'static str,
     pub cookies: BTreeMap<String, String>,
@@ -27,21 +28,23 @@ pub struct Browser {
 }
 
 impl Browser {
-    /// Opens the web app and selects the Ethereum wallet of `name`.
+    /// Opens the web app and selects the passkey or wallet of `name`. [`keys`](crate::keys) says who has which.
     pub async fn of(relay: &Relay, name: &'static str) -> Self {
-        Self::at(relay.api_url(), name).await
+        let mut browser = Self::at(relay.api_url(), name).await;
+        browser.via(relay);
+        browser
     }
 
-    /// Like [`Self::of`], for a site in another process.
-    pub async fn at(origin: String, name: &'static str) -> Self {
+    fn new(origin: String, name: &'static str) -> Self {
         let http = http_client()
             .redirect(Policy::none())
             // The tests use a self-signed certificate.
             .danger_accept_invalid_certs(true)
             .build()
             .unwrap();
-        let mut browser = Self {
+        Self {
             http,
+            site_url: origin.clone(),
             origin,
             name,
             user_agent: "",
@@ -50,18 +53,35 @@ impl Browser {
             status: 0,
             headers: reqwest::header::HeaderMap::new(),
             html: String::new(),
-        };
+        }
+    }
+
+    /// Like [`Self::of`], for a site in another process.
+    pub async fn at(origin: String, name: &'static str) -> Self {
+        let mut browser = Self::new(origin, name);
         browser
             .open("/wallet")
             .await
-            .send("wallet", &[("wallet", &ethereum(name).address())])
+            .send("wallet", &[("wallet", &key_of(name))])
             .await;
         browser
+    }
+
+    /// Returns a browser with the same cookies and no open page, for a copy of this browser's site.
+    pub fn copy_for(&self, relay: &Relay) -> Self {
+        let mut copy = Self::new(relay.api_url(), self.name);
+        copy.via(relay).cookies.clone_from(&self.cookies);
+        copy
+    }
+
+    pub fn name(&self) -> &'static str {
+        self.name
     }
 
     /// Sends the next requests to another process, as a load balancer would.
     pub fn via(&mut self, relay: &Relay) -> &mut Self {
         self.origin = relay.api_url();
+        self.site_url = relay.pages().unwrap().url().to_owned();
         self
     }
 
@@ -202,10 +222,17 @@ impl Browser {
         })
     }
 
-    /// Signs the text on the current page with the wallet of `name`.
+    /// Signs a text on this site with the passkey or wallet of `name`, for the REST API.
+    pub fn sign_as(&self, name: &str, text: &str) -> Value {
+        sign_text(name, text, &self.site_url)
+    }
+
+    /// Signs the text on the current page with the passkey or wallet of `name`, for a form.
     pub fn signature_of(&self, name: &str) -> String {
-        let digest = eip191_digest(&self.text_to_sign());
-        hex::encode(ethereum(name).sign_digest(&digest).unwrap())
+        match self.sign_as(name, &self.text_to_sign()) {
+            Value::String(signature) => signature,
+            assertion => assertion.to_string(),
+        }
     }
 
     pub async fn sign(&mut self) -> &mut Self {

@@ -12,6 +12,8 @@ pub mod backup;
 #[cfg(feature = "relayer")]
 pub mod browser;
 pub mod builders;
+pub mod keys;
 pub mod mailbox;
 pub mod mutation;
+pub mod port;
 pub mod world;

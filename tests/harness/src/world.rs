@@ -11,6 +11,7 @@
 mod chain;
 #[cfg(feature = "relayer")]
 mod relayer;
+mod saved;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,6 +23,7 @@ use folkmoot_embedded::{chain_options, earlier_releases, group_code};
 use folkmoot_localnet::{BlockMode, Clock, Config as ChainConfig, Handle, NativeCode, spawn_with};
 use tempfile::TempDir;
 
+pub use self::saved::{SavedFiles, SavedWorld};
 use super::builders::account;
 pub use super::builders::{DAY, DENOM};
 
@@ -33,7 +35,10 @@ const FUNDS: u128 = 1_000_000_000;
 const MAX_IDLE: Duration = Duration::from_secs(2);
 
 pub(crate) fn http_client() -> reqwest::ClientBuilder {
-    reqwest::Client::builder().pool_idle_timeout(MAX_IDLE)
+    reqwest::Client::builder()
+        .pool_idle_timeout(MAX_IDLE)
+        // Loading the system's certificates is slow, and tests call only their own servers.
+        .tls_built_in_root_certs(false)
 }
 
 /// A running chain with funded accounts, and the clock and folder that its relayers use.
@@ -62,9 +67,10 @@ impl StoppedWorld {
             chain_config,
             writers,
         } = self;
-        let chain = spawn_with(chain_config.clone(), chain_options())
+        let mut chain = spawn_with(chain_config.clone(), chain_options())
             .await
             .unwrap();
+        chain.serve_in_process();
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
             clock: Arc::new(ManualClock::at(GENESIS)),
@@ -135,8 +141,12 @@ impl World {
     }
 
     async fn with_config(names: &[&str], config: ChainConfig, start: u64) -> Self {
+        Self::in_folder(tempfile::tempdir().unwrap(), names, config, start).await
+    }
+
+    /// Resumes the folder's chain, if it has one.
+    async fn in_folder(folder: TempDir, names: &[&str], config: ChainConfig, start: u64) -> Self {
         let address = |name: &&str| account(name).address("wasm").unwrap();
-        let folder = tempfile::tempdir().unwrap();
         let chain_config = ChainConfig {
             state: Some(folder.path().join("chain.json")),
             clock: Clock::Manual {
@@ -149,7 +159,8 @@ impl World {
         };
         let mut options = chain_options();
         options.uploadable.push(group_code());
-        let chain = spawn_with(chain_config.clone(), options).await.unwrap();
+        let mut chain = spawn_with(chain_config.clone(), options).await.unwrap();
+        chain.serve_in_process();
         let client = Client::connect(&chain.rpc_url()).await.unwrap();
         let clock = Arc::new(ManualClock::at(start));
         let mut writer_config = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());

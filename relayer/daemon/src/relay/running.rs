@@ -7,6 +7,7 @@ use folkmoot_chain::Signer;
 use folkmoot_engine::Handle;
 use folkmoot_engine::links::Transport;
 use folkmoot_engine::metrics::Metrics;
+use folkmoot_engine::status::SharedStatus;
 use folkmoot_pages::Pages;
 use folkmoot_protocol::links::Links;
 use folkmoot_store::{Lock, Store};
@@ -63,6 +64,12 @@ impl Relay {
     #[doc(hidden)]
     pub fn links(&self) -> &dyn Links {
         &self.links
+    }
+
+    /// Internal. Returns how far the engine has read the chain.
+    #[doc(hidden)]
+    pub fn chain_status(&self) -> &SharedStatus {
+        &self.engine.context().pulse
     }
 
     /// Returns the commons services, if they are enabled.

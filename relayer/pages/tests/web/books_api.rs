@@ -1,11 +1,10 @@
 //! The books over REST.
 
 use cosmwasm_std::Binary;
-use folkmoot_rules::wallet_formats::eip191_digest;
 use serde_json::{Value, json};
 
 use super::coop::Coop;
-use super::{Browser, Club, ethereum};
+use super::{Browser, Club, key_of};
 
 fn path(coop: &Coop, route: &str) -> String {
     format!("/api/v1{}", coop.at(route))
@@ -23,17 +22,14 @@ async fn sign(coop: &Coop, name: &str, prepared: &Value) {
 
 /// Signs a prepared action with the key of `name`, and submits it.
 pub(super) async fn submit(club: &Club, sender: &Browser, name: &str, prepared: &Value) {
-    let key = ethereum(name);
+    let key = key_of(name);
     let group = format!("/api/v1/groups/{}", prepared["group"].as_str().unwrap());
-    let request = json!({ "wallet": key.address(), "act": prepared["act"] });
+    let request = json!({ "wallet": key, "act": prepared["act"] });
     let (_, mut form) = sender
         .api_post(&format!("{group}/order-form"), &request)
         .await;
-    let signature = key
-        .sign_digest(&eip191_digest(form["text"].as_str().unwrap()))
-        .unwrap();
-    form["order"]["signatures"] =
-        json!([{ "wallet": key.address(), "signature": hex::encode(signature) }]);
+    let signature = sender.sign_as(name, form["text"].as_str().unwrap());
+    form["order"]["signatures"] = json!([{ "wallet": key, "signature": signature }]);
     let (status, response) = sender
         .api_post(&format!("{group}/orders"), &form["order"])
         .await;
@@ -112,8 +108,7 @@ async fn bank_details_change_only_with_the_members_own_signature() {
     let new = json!({ "details": "Ada Quill, DE89 3704" });
     let form = post(&coop, &ada, "books/bank-details/form", new).await;
     let send = async |member: &Browser, signer: &str| {
-        let digest = eip191_digest(form["text"].as_str().unwrap());
-        let signature = hex::encode(ethereum(signer).sign_digest(&digest).unwrap());
+        let signature = member.sign_as(signer, form["text"].as_str().unwrap());
         let body = json!({ "request": form["request"], "signature": signature });
         let route = path(&coop, "books/bank-details/sign");
         member.api_post(&route, &body).await.0

@@ -27,7 +27,6 @@ impl Venture {
 async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
     let (site, mut hikers, [mut sam, ..]) = Venture::clubs().await;
     let club = format!("/groups/{}", site.hikers);
-    site.club.subscribe("Hedy", "hedy@example.org").await;
     hikers[0]
         .open(&at(&site.hikers, "propose/committee"))
         .await
@@ -84,7 +83,7 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
     )
     .await;
     site.wait(1).await;
-    assert!(site.club.mail().await.concat().contains("Signposts"));
+    assert!(site.club.mail_for("Hedy").await.contains("Signposts"));
     site.decide(&trails, &mut hikers[1..], "yes").await;
     let more = [
         ("group", trails.as_str()),

@@ -1,14 +1,10 @@
 //! A co-op that Eve creates in the wizard, for the tests of invitations, privacy, recovery and the books.
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use folkmoot_group::invitation::claim_text;
 use folkmoot_group::msg::{GroupView, QueryMsg};
-use p256::ecdsa::signature::Signer;
-use p256::ecdsa::{Signature, SigningKey};
-use serde_json::Value;
 
-use super::{Browser, Club, DAY, between, ethereum};
+use super::joining::link_in;
+use super::setup::{Part, Parts, Setup, array};
+use super::{Browser, Club, DAY, between};
 
 pub(super) const LIST: &str =
     "Name\tEmail\nAda Quill\tada@example.org\nBo Marsh\tbo@example.org\nCy Núñez\tcy@example.org";
@@ -18,6 +14,28 @@ pub(super) struct Coop {
     pub(super) group: String,
     /// The founder, whose name is Evelyn Oakes.
     pub(super) eve: Browser,
+}
+
+impl Parts for (Coop, [Browser; 3]) {
+    fn into_parts(self) -> Vec<Part> {
+        let (coop, [ada, bo, cy]) = self;
+        vec![Part {
+            club: coop.club,
+            port: None,
+            groups: vec![coop.group],
+            browsers: vec![coop.eve, ada, bo, cy],
+        }]
+    }
+
+    fn from_parts(parts: Vec<Part>) -> Self {
+        let [part] = array(parts);
+        let [group] = array(part.groups);
+        let [eve, members @ ..] = array::<_, 4>(part.browsers);
+        let mut club = part.club;
+        // The port is no longer reserved, so a restart needs a new one.
+        club.config.listen.set_port(0);
+        (Coop { club, group, eve }, members)
+    }
 }
 
 impl Coop {
@@ -45,16 +63,21 @@ impl Coop {
         Self { club, group, eve }
     }
 
-    /// Creates the group, and returns it with the browsers of Ada, Bo and Cy, who have seats 2 to 4.
+    /// Returns the group with the browsers of Ada, Bo and Cy, who were invited by email and have seats 2 to 4.
     pub(super) async fn with_members(privacy: &str) -> (Self, [Browser; 3]) {
-        let (mut coop, mut members) = (Self::create(privacy, LIST).await, Vec::new());
-        let links = coop.mail_invitations(1, &[], 3).await;
-        for (link, name) in links.iter().zip(["Ada", "Bo", "Cy"]) {
-            members.push(coop.join(link, name).await);
-        }
-        coop.club.mails(3).await;
-        coop.wait(1).await;
-        (coop, members.try_into().ok().unwrap())
+        static SETUPS: [(&str, Setup); 3] = [
+            ("members", Setup::new()),
+            ("names", Setup::new()),
+            ("public", Setup::new()),
+        ];
+        let (privacy, setup) = SETUPS.iter().find(|(name, _)| *name == privacy).unwrap();
+        let build = async move || {
+            let mut coop = Self::create(privacy, LIST).await;
+            let people = ["Ada", "Bo", "Cy"];
+            let members = coop.club.invite(&mut coop.eve, &coop.group, &people).await;
+            (coop, array(members))
+        };
+        setup.copy(build).await
     }
 
     pub(super) fn at(&self, page: &str) -> String {
@@ -97,42 +120,11 @@ impl Coop {
         self.club.while_polling(self.eve.sign()).await;
         let mut mails = self.club.mails(count).await;
         mails.sort_by_key(|mail| between(mail, "To: ", "\n").to_owned());
-        Vec::from_iter(
-            mails
-                .iter()
-                .map(|mail| format!("/join/{}", between(mail, "/join/", "\n"))),
-        )
+        mails.iter().map(|mail| link_in(mail)).collect()
     }
 
-    /// Signs in, and sends what `assets/join.js` would.
     pub(super) async fn try_to_join(&self, link: &str, name: &'static str) -> Browser {
-        let (path, secret) = link.split_once('#').unwrap();
-        let mut browser = Browser::of(&self.club.relay, name).await;
-        browser
-            .sign_in("/my-data")
-            .await
-            .open(&format!("{path}?format=json"))
-            .await;
-        let published: Value = serde_json::from_str(&browser.html).unwrap_or_default();
-        let number = |value: &Value| u32::try_from(value.as_u64().unwrap_or_default()).unwrap();
-        let (batch, index) = (
-            number(&published["batch"]),
-            number(&published["invitation"]["index"]),
-        );
-        let text = claim_text(
-            self.club.world.client.chain_id(),
-            &self.group,
-            batch,
-            index,
-            &ethereum(name).address(),
-        );
-        let key = SigningKey::from_slice(&BASE64_URL_SAFE_NO_PAD.decode(secret).unwrap()).unwrap();
-        let signature: Signature = key.sign(text.as_bytes());
-        let fields = [("signature", &*hex::encode(signature.to_bytes()))];
-        self.club
-            .while_polling(browser.open(path).await.send("claim", &fields))
-            .await;
-        browser
+        self.club.try_to_join(&self.group, link, name).await
     }
 
     pub(super) async fn join(&self, link: &str, name: &'static str) -> Browser {

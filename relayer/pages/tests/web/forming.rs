@@ -1,7 +1,7 @@
 //! Forming a joint venture: the terms, and each group's one decision.
 
 use super::venture::{Planned, TERMS, Venture, at};
-use super::{Browser, DAY, between};
+use super::{Browser, DAY};
 
 const TO_PROPOSE: &str = "Ask your group to vote on working together";
 
@@ -19,18 +19,6 @@ async fn mail(site: &Venture) -> String {
 #[tokio::test]
 async fn each_club_votes_once_and_hears_of_every_step() {
     let (site, mut hikers, mut swimmers) = Venture::clubs().await;
-    let subscription = [("mail", "hugo@example.org"), ("often", "each")];
-    hikers[1]
-        .open("/notifications")
-        .await
-        .send("subscribe", &subscription)
-        .await;
-    let token = between(&site.club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
-    hikers[1]
-        .open(&format!("/mail/{token}/confirm"))
-        .await
-        .send("confirm-mail", &[])
-        .await;
     site.wait(60).await;
 
     let terms = [&TERMS[..], &[("email-1", "sam@example.org")]].concat();
@@ -41,7 +29,7 @@ async fn each_club_votes_once_and_hears_of_every_step() {
         "{invitation}"
     );
     site.agree(&mut swimmers[0], &plan.links[0]).await;
-    let news = mail(&site).await;
+    let news = site.club.mail_for("Hugo").await;
     assert!(
         news.contains(TO_PROPOSE) && news.contains("A partner has put it to a vote"),
         "{news}"
@@ -76,7 +64,8 @@ async fn each_club_votes_once_and_hears_of_every_step() {
         .shows(409, "already voting");
     site.decide(&site.hikers, &mut hikers, "yes").await;
     let venture = Venture::started(&mut swimmers[2], &plan).await;
-    assert!(mail(&site).await.contains("Your joint venture has started"));
+    let news = site.club.mail_for("Hugo").await;
+    assert!(news.contains("Your joint venture has started"));
     assert_eq!(mail(&site).await, "");
     for club in [&site.hikers, &site.swimmers] {
         assert_eq!(site.view(club).await.proposals, 1);

@@ -10,7 +10,7 @@ use super::coop::Coop;
 use super::outbox::{eventually, list_of};
 use super::partners::BARBECUE;
 use super::venture::{Venture, at};
-use super::{Browser, Club, DAY, between, ethereum};
+use super::{Browser, Club, DAY, between, key_of};
 
 const SUSPENDED: &str = "host has suspended";
 const NOT_THE_HOST: &str = "for the person who runs the site";
@@ -76,7 +76,7 @@ async fn only_the_latest_link_names_the_host_who_manages_founders() {
     host.shows(200, "Rowers").lacks("Choir");
     eve.open(&links[0]).await.shows(404, "was revoked");
 
-    let key = ethereum("Eve").address();
+    let key = key_of("Eve");
     host.send("revoke-founder", &[("id", &key)])
         .await
         .shows(200, "Revoked");
@@ -157,7 +157,7 @@ async fn a_suspended_group_takes_no_action_and_its_partner_goes_on() {
     assert_eq!(host.api_get(&format!("/api/v1{mirror}")).await.0, 403);
 
     club.while_polling(hugo.sign()).await.shows(403, SUSPENDED);
-    let ballot = json!({ "wallet": ethereum("Hana").address(), "choice": "yes" });
+    let ballot = json!({ "wallet": key_of("Hana"), "choice": "yes" });
     for (path, body) in [
         (format!("{mirror}/ballot-form"), ballot),
         (format!("{mirror}/comments"), json!({ "text": "Hello" })),
@@ -229,7 +229,7 @@ async fn a_suspended_group_takes_no_action_and_its_partner_goes_on() {
 #[tokio::test]
 async fn subgroups_are_suspended_too_and_deleted_data_is_gone() {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    let list = format!("Ada Finch;{}", ethereum("Ada").address());
+    let list = format!("Ada Finch;{}", key_of("Ada"));
     let fields = [
         ("title", "A secret team"),
         ("name", "Buyers"),

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::partners::BARBECUE;
 use super::venture::{Venture, at};
-use super::{DAY, between, ethereum};
+use super::{DAY, between, key_of};
 
 #[tokio::test]
 async fn partners_share_one_discussion_and_each_keeps_its_own() {
@@ -258,7 +258,7 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
 async fn a_large_partners_members_are_named_as_signers_by_typing() {
     let mut site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let people = ["Hana", "Hugo", "Hedy"];
-    let row = |name: &str, standing| format!("{name};{};{standing}", ethereum(name).address());
+    let row = |name: &str, standing| format!("{name};{};{standing}", key_of(name));
     let voters = people.map(|name| row(name, "core"));
     let observers = (4..=90).map(|number| row(&format!("Walker {number}"), "observer"));
     let list = Vec::from_iter(voters.into_iter().chain(observers)).join("\n");

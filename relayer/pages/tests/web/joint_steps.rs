@@ -1,6 +1,7 @@
 //! The steps that treasurers and members take in the tests of joint books.
 
 use super::books::{form, upload};
+use super::setup::Setup;
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
@@ -105,12 +106,16 @@ impl Venture {
 
     /// Returns the venture with both shares confirmed.
     pub(super) async fn funded() -> (Self, [Browser; 3], [Browser; 3]) {
-        let (site, mut hikers, mut swimmers) = Box::pin(Self::running()).await;
-        for (task, kind) in [(PAY_SHARE, "pay-share"), (CONFIRM, "confirm-entry")] {
-            site.complete(&mut swimmers[0], task, kind).await;
-            site.complete(&mut hikers[0], task, kind).await;
-        }
-        (site, hikers, swimmers)
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let (site, mut hikers, mut swimmers) = Box::pin(Self::running()).await;
+            for (task, kind) in [(PAY_SHARE, "pay-share"), (CONFIRM, "confirm-entry")] {
+                site.complete(&mut swimmers[0], task, kind).await;
+                site.complete(&mut hikers[0], task, kind).await;
+            }
+            (site, hikers, swimmers)
+        };
+        SETUP.copy(build).await
     }
 
     /// Has a club pass its newest proposal, and waits out any delay.

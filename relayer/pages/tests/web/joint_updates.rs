@@ -5,9 +5,9 @@ use super::partners::BARBECUE;
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
-/// Checks that a member, who is the only subscriber, finds each text at home and in one round of mail.
+/// Checks that a member finds each text at home and in one round of mail.
 pub(super) async fn is_told(site: &Venture, member: &mut Browser, texts: &[&str]) {
-    let mail = site.club.mail().await.concat();
+    let mail = site.club.mail_for(member.name()).await;
     for text in texts {
         member.open("/").await.shows(200, text);
         assert!(mail.contains(text), "no {text:?} in {mail}");
@@ -79,7 +79,7 @@ async fn a_majority_below_a_stricter_rule_is_an_abstention() {
 async fn members_hear_of_a_result_a_failure_a_departure_and_a_debt() {
     let (site, mut hikers, mut swimmers) = Venture::running().await;
     pay_in(&site, &mut hikers[0], &mut swimmers[0]).await;
-    site.club.subscribe("Sol", "sol@example.org").await;
+    site.club.mail().await;
     let request = at(&site.venture, "payments/new");
     let payment = [
         ("title", "Catering"),
@@ -135,7 +135,7 @@ async fn members_hear_of_a_private_groups_invitation_to_their_venture() {
     site.decide(&other, &mut divers, "yes").await;
     site.decide(&club, &mut rowers, "yes").await;
     let league = Venture::started(&mut rowers[0], &plan).await;
-    site.club.subscribe("Sol", "sol@example.org").await;
+    site.club.mail().await;
 
     let fields = [
         ("title", "More partners"),

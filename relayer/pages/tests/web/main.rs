@@ -34,6 +34,7 @@ mod input;
 mod inventory;
 mod invitation_privacy;
 mod invitations;
+mod joining;
 mod joint;
 mod joint_books;
 mod joint_books_setups;
@@ -88,6 +89,7 @@ mod rollbacks;
 mod rules;
 mod secret_ballots;
 mod sessions;
+mod setup;
 mod shared_address;
 mod shared_resources;
 mod sign_in;
@@ -113,7 +115,9 @@ use folkmoot_pages::Mail;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use harness::browser::{Browser, Mailbox, between};
 use harness::builders::{charter, ethereum, member, signer, spend};
+use harness::keys::key_of;
 use harness::world::{DAY, World};
+use tokio::sync::Notify;
 
 struct Club {
     world: World,
@@ -241,18 +245,37 @@ impl Club {
         self.world.clock.advance(duration);
     }
 
-    /// Keeps the relayer working while `work` runs. Its clock is stopped, so it wouldn't poll by itself.
+    /// Keeps the pages up to date while `work` runs. The relayer's clock is stopped, so its journal wouldn't follow by itself.
     async fn while_polling<T>(&self, work: impl Future<Output = T>) -> T {
-        let (done, mut is_done) = tokio::sync::oneshot::channel();
+        let done = Notify::new();
         let working = async {
-            while is_done.try_recv().is_err() {
-                self.settles().await;
-            }
-            self.settles().await;
+            let result = work.await;
+            done.notify_one();
+            result
         };
-        tokio::join!(async { (work.await, done.send(())) }, working)
-            .0
-            .0
+        let (result, ()) = tokio::join!(working, Box::pin(self.follow_chain(&done)));
+        self.settles().await;
+        result
+    }
+
+    /// Updates the pages whenever the engine has read a block or found a group, until `done` is notified.
+    async fn follow_chain(&self, done: &Notify) {
+        let status = self.relay.chain_status();
+        let position = || (status.moment().next_height, status.groups());
+        let mut shown = None;
+        loop {
+            let updated = status.updated();
+            if shown != Some(position()) {
+                self.relay.settle().await.unwrap();
+                shown = Some(position());
+                self.relay.refresh_pages().await.unwrap();
+            }
+            tokio::select! {
+                biased;
+                () = done.notified() => return,
+                () = updated => {}
+            }
+        }
     }
 
     /// Returns whether the web app still has `text`: anywhere in SQLite's files, or in a row of PostgreSQL.
@@ -328,7 +351,7 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
         .shows(200, "Your vote was counted in block")
         .shows(200, "Tent")
         .shows(200, "You voted yes on");
-    bea.open("/").await.shows(200, "all caught up");
+    bea.open("/").await.shows(200, "card empty");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
         .shows(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");

@@ -8,7 +8,6 @@ use super::venture::{Venture, at};
 #[tokio::test]
 async fn members_hear_of_a_draft_a_sharing_round_and_a_failed_decision() {
     let (site, mut hikers, _) = Venture::clubs().await;
-    site.club.subscribe("Hedy", "hedy@example.org").await;
     // Posts are dated by the relayer's clock, which is behind the chain's in tests.
     site.club.waits(Duration::from_secs(3_600)).await;
     hikers[0]

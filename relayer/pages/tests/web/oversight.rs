@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::joint_updates::is_told;
 use super::plain_words::crawl;
+use super::setup::Setup;
 use super::venture::{Planned, Venture, at};
 use super::{Browser, DAY, between};
 
@@ -54,30 +55,34 @@ impl Venture {
 
     /// The Swimmers oversee the Hikers, and have no seats among them.
     async fn overseen() -> (Self, [Browser; 3], [Browser; 3]) {
-        let (site, mut team, mut overseers) = Self::clubs().await;
-        let terms = [("side", "overseer"), ("other", "Hikers")];
-        let plan = site
-            .plan_oversight(&mut overseers[0], &site.swimmers, &terms)
-            .await;
-        team[0]
-            .open(&plan.links[0])
-            .await
-            .shows(200, "Swimmers offers to review the payments of Hikers");
-        site.agree(&mut team[0], &plan.links[0]).await;
-        team[0].shows(200, NOT_STARTED).lacks("form-agree");
-        overseers[1]
-            .open("/")
-            .await
-            .shows(200, "vote on overseeing a team");
-        site.agree(&mut overseers[0], &plan.page).await;
-        site.decide(&site.swimmers, &mut overseers, "yes").await;
-        site.agree(&mut team[0], &plan.page).await;
-        site.decide_on_rules(&site.hikers, &mut team, "yes").await;
-        team[0]
-            .open(&plan.page)
-            .await
-            .shows(200, "Reviews have started");
-        (site, team, overseers)
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let (site, mut team, mut overseers) = Self::clubs().await;
+            let terms = [("side", "overseer"), ("other", "Hikers")];
+            let plan = site
+                .plan_oversight(&mut overseers[0], &site.swimmers, &terms)
+                .await;
+            team[0]
+                .open(&plan.links[0])
+                .await
+                .shows(200, "Swimmers offers to review the payments of Hikers");
+            site.agree(&mut team[0], &plan.links[0]).await;
+            team[0].shows(200, NOT_STARTED).lacks("form-agree");
+            overseers[1]
+                .open("/")
+                .await
+                .shows(200, "vote on overseeing a team");
+            site.agree(&mut overseers[0], &plan.page).await;
+            site.decide(&site.swimmers, &mut overseers, "yes").await;
+            site.agree(&mut team[0], &plan.page).await;
+            site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+            team[0]
+                .open(&plan.page)
+                .await
+                .shows(200, "Reviews have started");
+            (site, team, overseers)
+        };
+        SETUP.copy(build).await
     }
 }
 
@@ -382,7 +387,7 @@ async fn both_groups_discuss_a_reviewed_payment_and_nothing_else() {
         .await
         .shows(403, "");
 
-    site.club.subscribe("Sol", "sol@example.org").await;
+    site.club.mail().await;
     let notice = format!(
         "{}-{}",
         site.hikers,

@@ -3,13 +3,29 @@
 use std::time::Duration;
 
 use super::Browser;
-use super::two_sites::TwoSites;
+use super::setup::{Part, Parts, Setup, array};
+use super::two_sites::{TwoSites, heights, settle_clubs};
 use super::venture::{Planned, TERMS, Venture};
 
 const OPEN_VENTURE: &str = "button primary full\" href=\"/groups/";
 
 /// The members of the Hikers and of the Swimmers.
 pub(super) type Members = ([Browser; 3], [Browser; 3]);
+
+impl Parts for (TwoSites, Members) {
+    fn into_parts(self) -> Vec<Part> {
+        let (TwoSites { town, country }, (hikers, swimmers)) = self;
+        vec![
+            town.into_part(hikers.into()),
+            country.into_part(swimmers.into()),
+        ]
+    }
+
+    fn from_parts(parts: Vec<Part>) -> Self {
+        let [(town, hikers), (country, swimmers)] = array(parts).map(Venture::from_part);
+        (TwoSites { town, country }, (array(hikers), array(swimmers)))
+    }
+}
 
 impl Venture {
     /// Returns the address that this site gives to others.
@@ -27,6 +43,17 @@ impl TwoSites {
         let (address, swimmers) = self.country.add_club("Swimmers", people).await;
         self.country.swimmers = address;
         (hikers, swimmers)
+    }
+
+    /// Returns sites with the clubs of [`Self::add_clubs`], and no link.
+    pub(super) async fn with_clubs() -> (Self, Members) {
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let mut sites = Self::start().await;
+            let members = Box::pin(sites.add_clubs()).await;
+            (sites, members)
+        };
+        SETUP.copy(build).await
     }
 
     /// Has both clubs agree to these terms. `town.venture` is then the joint group, and `country.venture` its proxy.
@@ -48,10 +75,13 @@ impl TwoSites {
 
     /// Returns sites whose clubs have agreed to [`TERMS`]. Each club's first member represents it.
     pub(super) async fn with_venture() -> (Self, Members) {
-        let mut sites = Self::start().await;
-        let mut members = Box::pin(sites.add_clubs()).await;
-        Box::pin(sites.form_venture(&mut members, &TERMS)).await;
-        (sites, members)
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let (mut sites, mut members) = Self::with_clubs().await;
+            Box::pin(sites.form_venture(&mut members, &TERMS)).await;
+            (sites, members)
+        };
+        SETUP.copy(build).await
     }
 
     /// Has the Swimmers oversee the Hikers. `copy` is the Swimmers' page for the plan that they have answered.
@@ -118,8 +148,12 @@ impl TwoSites {
 
     /// Reloads a page until it has a text. Sites exchange the progress of a plan in real time.
     pub(super) async fn until(&self, member: &mut Browser, path: &str, text: &str) {
+        let clubs = [&self.town.club, &self.country.club];
+        let mut settled_at = Vec::new();
         for _ in 0..600 {
-            self.settles().await;
+            if heights(&clubs).await != settled_at {
+                settled_at = settle_clubs(&clubs).await;
+            }
             if member.open(path).await.html.contains(text) {
                 return;
             }

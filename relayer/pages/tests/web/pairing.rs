@@ -76,7 +76,9 @@ async fn check_hosts_pages(sites: &TwoSites, link: &LinkStatus) {
 
 #[tokio::test]
 async fn clubs_on_two_sites_vote_once_each_and_a_look_alike_proxy_gets_no_signature() {
-    let (sites, (mut hikers, mut swimmers)) = TwoSites::with_venture().await;
+    let (mut sites, mut members) = TwoSites::with_clubs().await;
+    Box::pin(sites.form_venture(&mut members, &TERMS)).await;
+    let (mut hikers, mut swimmers) = members;
     let TwoSites { town, country } = &sites;
     assert_eq!([stages(town), stages(country)], [[Stage::Linked]; 2]);
     let link = town.links().statuses().remove(0);
@@ -253,8 +255,7 @@ async fn an_unreachable_club_joins_a_running_venture_with_a_cap_and_a_warning() 
 
 #[tokio::test]
 async fn a_used_expired_altered_or_withdrawn_invitation_makes_no_link() {
-    let mut sites = TwoSites::start().await;
-    let ([mut hana, ..], [mut sam, mut sue, _]) = Box::pin(sites.add_clubs()).await;
+    let (sites, ([mut hana, ..], [mut sam, mut sue, _])) = TwoSites::with_clubs().await;
     let TwoSites { town, country } = &sites;
     let three = [&TERMS[..], &[("rows", "2"), ("partner-2", "Rowers")]].concat();
     let plan = town.plan(&mut hana, &town.hikers, &three).await;
@@ -346,8 +347,7 @@ async fn check_other_notes(sites: &TwoSites, secret: &str) {
 
 #[tokio::test]
 async fn crossing_offers_stay_apart_and_a_refusal_or_cancellation_leaves_no_half_link() {
-    let mut sites = TwoSites::start().await;
-    let (mut hikers, mut swimmers) = Box::pin(sites.add_clubs()).await;
+    let (sites, (mut hikers, mut swimmers)) = TwoSites::with_clubs().await;
     let TwoSites { town, country } = &sites;
     let plan = town.plan(&mut hikers[0], &town.hikers, &TERMS).await;
     let terms = [("side", "overseer"), ("other", "Hikers")];

@@ -9,6 +9,7 @@ use super::books::{form, upload};
 use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
 use super::paired::{Members, press_answer};
 use super::remote_steps::save_page;
+use super::setup::Setup;
 use super::two_sites::{TwoSites, settle_sites};
 use super::venture::{TERMS, Venture, at};
 use super::{Browser, DAY, between};
@@ -20,12 +21,18 @@ const MUTATIONS: usize = 60;
 
 /// The Swimmers hold the $600 of a joint group on the Hikers' site.
 async fn funded() -> (TwoSites, Members) {
-    Box::pin(funded_with(&[])).await
+    static SETUP: Setup = Setup::new();
+    SETUP.copy(|| funded_with(&[])).await
+}
+
+/// Like [`funded`], with a vote in the joint group for each member.
+async fn funded_with_votes_by_members() -> (TwoSites, Members) {
+    static SETUP: Setup = Setup::new();
+    SETUP.copy(|| funded_with(&[("votes", "members")])).await
 }
 
 async fn funded_with(more_terms: &[(&str, &str)]) -> (TwoSites, Members) {
-    let mut sites = Box::pin(TwoSites::start()).await;
-    let mut members = Box::pin(sites.add_clubs()).await;
+    let (mut sites, mut members) = TwoSites::with_clubs().await;
     let terms = [&TERMS[..], &[("holder", "1")], more_terms].concat();
     Box::pin(sites.form_venture(&mut members, &terms)).await;
     let TwoSites { town, country } = &sites;
@@ -53,11 +60,15 @@ async fn request_payment(site: &Venture, member: &mut Browser, group: &str, amou
 
 /// Like [`funded`], after the joint group has approved $500 for a caterer.
 async fn with_approved_payment() -> (TwoSites, Members) {
-    let (sites, mut members) = Box::pin(funded()).await;
-    request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "500").await;
-    sites.both_agree(&mut members).await;
-    sites.wait(3 * DAY).await;
-    (sites, members)
+    static SETUP: Setup = Setup::new();
+    let build = async || {
+        let (sites, mut members) = Box::pin(funded()).await;
+        request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "500").await;
+        sites.both_agree(&mut members).await;
+        sites.wait(3 * DAY).await;
+        (sites, members)
+    };
+    SETUP.copy(build).await
 }
 
 /// Returns the joint group's movements in a page of attachments.
@@ -175,7 +186,7 @@ async fn cancel_and_return(sites: &TwoSites, members: &mut Members, recorder: Re
 
 /// Cancels a payment that passed while the holder's site was down, and then one that both clubs have approved.
 async fn cancel_unconfirmed_and_confirmed(recorder: Recorder) {
-    let (sites, mut members) = Box::pin(funded_with(&[("votes", "members")])).await;
+    let (sites, mut members) = funded_with_votes_by_members().await;
     let TwoSites { town, country } = &sites;
     country.set_connected(false).await;
     request_payment(town, &mut members.0[0], &town.venture, "500").await;
@@ -202,13 +213,11 @@ async fn cancel_unconfirmed_and_confirmed(recorder: Recorder) {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn the_holders_return_raises_its_limit_only_for_an_approved_payment() {
     Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Swimmers)).await;
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_partners_return_raises_the_holders_limit_only_for_an_approved_payment() {
     Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Hikers)).await;
 }
@@ -221,7 +230,6 @@ fn summary<'a>(page: &'a mut Value, group: &str) -> &'a mut Value {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn the_account_holder_hands_over_only_after_its_own_decision_to_leave() {
     let (sites, (_, mut swimmers)) = Box::pin(funded()).await;
     let TwoSites { town, country } = &sites;
@@ -259,7 +267,6 @@ async fn the_account_holder_hands_over_only_after_its_own_decision_to_leave() {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_partner_that_is_named_the_holder_afterwards_pays_nothing_from_its_own_money() {
     let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;
@@ -352,7 +359,6 @@ async fn pay_from_the_league(
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn the_account_holder_pays_for_a_federation_on_the_joint_groups_site() {
     let (TwoSites { town, country }, mut members) = Box::pin(funded()).await;
     let (club, mut rowers) = Box::pin(town.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
@@ -372,7 +378,6 @@ async fn the_account_holder_pays_for_a_federation_on_the_joint_groups_site() {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn the_account_holder_pays_for_a_federation_on_a_third_site() {
     let (TwoSites { town, country }, mut members) = Box::pin(funded()).await;
     let upper = TwoSites {
@@ -402,7 +407,6 @@ async fn the_account_holder_pays_for_a_federation_on_a_third_site() {
 }
 
 #[tokio::test]
-#[ignore = "opens hundreds of pages: .ci/full partners"]
 async fn no_changed_attachment_breaks_a_page() {
     let (sites, (_, [mut sam, ..])) = Box::pin(with_approved_payment()).await;
     let TwoSites { town, country } = &sites;

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::venture::{Planned, TERMS, Venture};
-use super::{DAY, ethereum};
+use super::{DAY, key_of};
 
 const HIKERS: [&str; 3] = ["Hana", "Hugo", "Hedy"];
 const SWIMMERS: [&str; 3] = ["Sam", "Sue", "Sol"];
@@ -103,7 +103,7 @@ async fn the_inviter_sees_which_namesake_answered_and_can_call_it_off() {
 #[tokio::test]
 async fn a_link_founds_a_club_only_where_the_host_allows_it() {
     for is_allowed in [false, true] {
-        let mut founders = vec![ethereum("Hana").address()];
+        let mut founders = vec![key_of("Hana")];
         founders.extend(is_allowed.then(|| "partners".to_owned()));
         let site = Venture::empty(founders).await;
         let (hikers, [_, mut hugo, _]) = site

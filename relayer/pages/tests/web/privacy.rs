@@ -3,7 +3,7 @@
 use folkmoot_journal::Record;
 
 use super::coop::Coop;
-use super::{Browser, ethereum};
+use super::{Browser, key_of};
 
 const TITLE: &str = "Thank Ada Quill";
 const PRIVATE: [&str; 6] = [
@@ -50,7 +50,7 @@ async fn only_signed_in_members_read_a_private_group_and_the_chain_has_none_of_i
         "books",
         "privacy",
     ];
-    let feed = format!("/members/{}/feed.atom", ethereum("Ada").address());
+    let feed = format!("/members/{}/feed.atom", key_of("Ada"));
     for browser in [&mut impostor, &mut stranger] {
         for page in pages {
             browser
@@ -194,7 +194,7 @@ async fn closing_a_poll_early_keeps_no_copy_of_a_candidates_name() {
 #[tokio::test]
 async fn the_page_for_a_new_address_names_a_private_group_only_to_members() {
     let (mut coop, _) = Coop::with_members("members").await;
-    let key = ethereum("Ada").address();
+    let key = key_of("Ada");
     let page = format!("/new-address?passkey={key}&old-address=example.org");
     let mut outsider = Browser::of(&coop.club.relay, "Fay").await;
     outsider

@@ -3,7 +3,7 @@
 use folkmoot_group::msg::SubgroupView;
 
 use super::coop::Coop;
-use super::{Browser, Club, ethereum};
+use super::{Browser, Club, key_of};
 
 #[tokio::test]
 async fn a_new_partner_hides_its_members_names_by_default() {
@@ -19,7 +19,7 @@ async fn a_new_partner_hides_its_members_names_by_default() {
         .send("add-partner", &first)
         .await
         .shows(200, "value=\"names\" checked");
-    let members = format!("Ada Quill;{}", ethereum("Ada").address());
+    let members = format!("Ada Quill;{}", key_of("Ada"));
     let all = [
         first[0],
         first[1],
@@ -46,10 +46,7 @@ async fn a_new_partner_hides_its_members_names_by_default() {
 #[tokio::test]
 async fn a_subgroup_inherits_privacy_and_its_members_can_erase_their_names() {
     let (coop, mut members) = Coop::with_members("members").await;
-    let (club, list) = (
-        &coop.club,
-        format!("Ada Finch;{}", ethereum("Ada").address()),
-    );
+    let (club, list) = (&coop.club, format!("Ada Finch;{}", key_of("Ada")));
     let fields = [
         ("title", "A team"),
         ("name", "Buyers"),

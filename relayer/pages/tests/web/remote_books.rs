@@ -29,7 +29,6 @@ async fn assert_has_left(member: &mut Browser, own: &str, venture: &str) {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
     let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;

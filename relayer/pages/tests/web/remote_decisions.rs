@@ -13,11 +13,9 @@ use super::venture::at;
 use super::{Browser, DAY, between, ethereum};
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_counted() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;
-    country.club.subscribe("Sol", "sol@example.org").await;
     let overview = format!("/groups/{}", country.venture);
     let [there, here] = sites.paths_of(1);
 
@@ -44,7 +42,7 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .lacks("confirmed this yet")
         .lacks("out of date");
     swimmers[2].open("/").await.shows(200, "A barbecue");
-    let mail = country.club.mail().await.concat();
+    let mail = country.club.mail_for("Sol").await;
     assert!(mail.contains("A barbecue"), "{mail}");
 
     town.decide(&town.hikers, &mut hikers, "yes").await;
@@ -145,7 +143,6 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_vote() {
     let (mut sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
     let country = &sites.country;
@@ -310,7 +307,6 @@ async fn erase(member: &mut Browser) {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
     let mut sites = Box::pin(TwoSites::start()).await;
     let (address, hikers) = sites

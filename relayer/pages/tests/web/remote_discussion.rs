@@ -33,7 +33,6 @@ async fn follow<'b>(
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn announcements_polls_files_and_meetings_cross_and_erasures_follow() {
     let mut sites = Box::pin(TwoSites::start()).await;
     let (address, hikers) = sites
@@ -75,7 +74,7 @@ async fn announce(sites: &TwoSites, ([hana, ..], [sam, sue, _]): &mut Members) {
         .await;
     sites.settles().await;
     sam.open("/").await.shows(200, "Announcement: ");
-    let mail = country.club.mail().await.concat();
+    let mail = country.club.mail_for("Sam").await;
     assert!(mail.contains("Bring a towel"), "{mail}");
     follow(sue, &country.venture, "talk", "Bring a towel")
         .await
@@ -260,7 +259,7 @@ async fn meet(sites: &TwoSites, ([hana, hugo, _], [sam, sue, _]): &mut Members) 
         .send("meeting", &fields)
         .await;
     sites.settles().await;
-    let mail = country.club.mail().await.concat();
+    let mail = country.club.mail_for("Sam").await;
     assert!(mail.contains("Site visit"), "{mail}");
     follow(hugo, &town.venture, "talk", "Site visit").await;
     hugo.send("cancel-meeting", &[("cancellation-reason", "Floods")])

@@ -73,7 +73,6 @@ async fn federate(
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
     let (TwoSites { town, country }, (mut hikers, mut swimmers)) =
         Box::pin(TwoSites::with_venture()).await;

@@ -4,6 +4,7 @@ use super::books::form;
 use super::joint_steps::PAY;
 use super::paired::Members;
 use super::remote_steps::{assert_pages_work, save_page};
+use super::setup::Setup;
 use super::two_sites::TwoSites;
 use super::venture::at;
 use super::{DAY, between};
@@ -12,29 +13,31 @@ const WAITING: &str = "Waiting for Swimmers";
 const END_LINK: &str = "Propose ending the link";
 
 async fn overseen() -> (TwoSites, Members) {
-    let mut sites = Box::pin(TwoSites::start()).await;
-    let mut members = Box::pin(sites.add_clubs()).await;
-    let town = &sites.town;
-    let terms = [("side", "team"), ("other", "Swimmers")];
-    let plan = town
-        .plan_oversight(&mut members.0[0], &town.hikers, &terms)
-        .await;
-    let copy = sites.answer(&mut members.1[0], &plan).await;
-    let (team, overseers) = &mut members;
-    let country = &sites.country;
-    Box::pin(sites.put_to_vote(country, &mut overseers[0], &copy)).await;
-    country.decide(&country.swimmers, overseers, "yes").await;
-    Box::pin(sites.put_to_vote(town, &mut team[0], &plan)).await;
-    Box::pin(sites.decide_on_rules(town, &town.hikers, team)).await;
-    team[0]
-        .open(&plan.page)
-        .await
-        .shows(200, "Reviews have started");
-    (sites, members)
+    static SETUP: Setup = Setup::new();
+    let build = async || {
+        let (sites, mut members) = TwoSites::with_clubs().await;
+        let town = &sites.town;
+        let terms = [("side", "team"), ("other", "Swimmers")];
+        let plan = town
+            .plan_oversight(&mut members.0[0], &town.hikers, &terms)
+            .await;
+        let copy = sites.answer(&mut members.1[0], &plan).await;
+        let (team, overseers) = &mut members;
+        let country = &sites.country;
+        Box::pin(sites.put_to_vote(country, &mut overseers[0], &copy)).await;
+        country.decide(&country.swimmers, overseers, "yes").await;
+        Box::pin(sites.put_to_vote(town, &mut team[0], &plan)).await;
+        Box::pin(sites.decide_on_rules(town, &town.hikers, team)).await;
+        team[0]
+            .open(&plan.page)
+            .await
+            .shows(200, "Reviews have started");
+        (sites, members)
+    };
+    SETUP.copy(build).await
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseers_answer() {
     let (sites, (mut team, mut overseers)) = Box::pin(overseen()).await;
     let TwoSites { town, country } = &sites;
@@ -140,7 +143,6 @@ async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseer
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_team_and_its_overseers_share_only_their_joint_meetings_and_the_files_of_reviews() {
     let (sites, (mut team, mut overseers)) = Box::pin(overseen()).await;
     let TwoSites { town, country } = &sites;
@@ -190,7 +192,6 @@ async fn a_team_and_its_overseers_share_only_their_joint_meetings_and_the_files_
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() {
     let (sites, (mut team, _)) = Box::pin(overseen()).await;
     let TwoSites { town, country } = &sites;

@@ -68,7 +68,6 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
     let mut sites = Box::pin(TwoSites::start()).await;
     let (address, hikers) = sites

@@ -1,12 +1,12 @@
 //! Steps that the tests of members on different sites share.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use folkmoot_daemon::config::Config;
 use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
+use harness::world::SavedFiles;
 use serde_json::Value;
 
-use super::outbox::eventually;
 use super::paired::Members;
 use super::plain_words::crawl;
 use super::two_sites::TwoSites;
@@ -20,41 +20,14 @@ pub(super) const SENT: &str = "and not counted yet";
 #[derive(Default)]
 pub(super) struct Backup {
     chain: Value,
-    files: Vec<(PathBuf, Vec<u8>)>,
-}
-
-/// Returns the relayer's and the web app's files, whose names all start like the relayer's database.
-fn data_files(config: &Config) -> Vec<PathBuf> {
-    let folder = std::fs::read_dir(config.database.parent().unwrap()).unwrap();
-    let paths = folder.map(|entry| entry.unwrap().path());
-    let is_data = |path: &PathBuf| {
-        path.file_name()
-            .unwrap()
-            .to_string_lossy()
-            .starts_with("relay.")
-    };
-    paths.filter(is_data).collect()
-}
-
-/// Waits for SQLite to remove its logs. It closes a stopped site's databases on other threads.
-async fn closed_data_files(config: &Config) -> Vec<PathBuf> {
-    let is_log = |path: &PathBuf| {
-        let name = path.to_string_lossy();
-        name.ends_with("-wal") || name.ends_with("-shm")
-    };
-    let is_closed = async || !data_files(config).iter().any(is_log);
-    eventually("the databases to close", is_closed).await;
-    data_files(config)
+    files: SavedFiles,
 }
 
 impl Venture {
     pub(super) async fn backed_up(self, backup: &mut Backup) -> Self {
-        self.restarted(async |world: &World, config: &Config| {
+        self.restarted(async |world: &World, _: &mut Config| {
             backup.chain = world.snapshot().await;
-            for path in closed_data_files(config).await {
-                let content = std::fs::read(&path).unwrap();
-                backup.files.push((path, content));
-            }
+            backup.files = SavedFiles::read(world.folder.path(), "relay.");
         })
         .await
     }
@@ -62,18 +35,15 @@ impl Venture {
     /// Puts a backup in the site's place, and starts a new epoch as `folkmoot restore` does. The time doesn't go back.
     pub(super) async fn restored(self, backup: &Backup) -> Self {
         let site = self
-            .restarted(async |world: &World, config: &Config| {
+            .restarted(async |world: &World, config: &mut Config| {
                 let before = world.now().await;
                 world.roll_back(backup.chain.clone()).await;
                 world
                     .advance(before.saturating_sub(world.now().await) + 1)
                     .await;
-                for path in closed_data_files(config).await {
-                    std::fs::remove_file(path).unwrap();
-                }
-                for (path, content) in &backup.files {
-                    std::fs::write(path, content).unwrap();
-                }
+                // The files get new names, because SQLite may still be closing the old ones.
+                backup.files.write(world.folder.path(), "restored-");
+                config.database.set_file_name("restored-relay.db");
             })
             .await;
         let link = site.link();

@@ -287,7 +287,7 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
         }
     }
     let hub = site.hub().unwrap();
-    let caller = hub.caller(&super::ethereum("Sam").address(), None).unwrap();
+    let caller = hub.caller(&super::key_of("Sam"), None).unwrap();
     let resource = boat.rsplit('/').next().unwrap().parse().unwrap();
     let start = hub.now().unwrap();
     let end = start + chrono::TimeDelta::hours(1);

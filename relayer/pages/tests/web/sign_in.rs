@@ -2,19 +2,14 @@
 
 use std::time::Duration;
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::wallet_formats::eip191_digest;
 use harness::browser::{Browser, between};
 use harness::builders::{ethereum, signer};
-use p256::ecdsa::signature::hazmat::PrehashSigner;
-use p256::ecdsa::{Signature, SigningKey};
+use harness::keys::Passkey;
 use serde::Deserialize;
-use serde_json::json;
-use sha2::{Digest, Sha256};
 
 use super::Club;
 
@@ -41,33 +36,6 @@ impl Challenge {
         let fields = [("challenge", &*self.challenge), ("signature", signature)];
         browser.open("/wallet?back=/account").await;
         browser.send("connect", &fields).await
-    }
-}
-
-struct Passkey(SigningKey);
-
-impl Passkey {
-    fn of(name: &str) -> Self {
-        Self(SigningKey::from_slice(&Sha256::digest(name)).unwrap())
-    }
-
-    fn key(&self) -> String {
-        hex::encode(self.0.verifying_key().to_encoded_point(true))
-    }
-
-    fn sign(&self, text: &str, origin: &str) -> String {
-        let challenge = BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(text));
-        let client_data =
-            format!(r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"{origin}"}}"#);
-        let authenticator = [&Sha256::digest("localhost")[..], &[5, 0, 0, 0, 1]].concat();
-        let signed = [&authenticator[..], &Sha256::digest(&client_data)].concat();
-        let signature: Signature = self.0.sign_prehash(&Sha256::digest(signed)).unwrap();
-        let assertion = json!({
-            "authenticatorData": hex::encode(authenticator),
-            "clientDataJSON": hex::encode(client_data),
-            "signature": hex::encode(signature.to_der()),
-        });
-        assertion.to_string()
     }
 }
 

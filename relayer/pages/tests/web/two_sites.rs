@@ -3,15 +3,16 @@
 use std::sync::Arc;
 
 use folkmoot_chain::Node;
-use folkmoot_daemon::config::{Config, Secret, Site};
+use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::{Relay, Signers, start};
-use folkmoot_pages::{ANYBODY, Mail};
+use folkmoot_founding::is_group;
+use folkmoot_pages::ANYBODY;
 use folkmoot_protocol::links::Links;
 use harness::builders::account;
 use harness::world::GENESIS;
 
 use super::venture::Venture;
-use super::{Club, Mailbox, World};
+use super::{Club, World};
 
 /// The sites have no groups at first. Create them with `add_club`.
 pub(super) struct TwoSites {
@@ -47,31 +48,43 @@ impl TwoSites {
 
 /// Like [`TwoSites::settles`], for any number of sites. To cut a site off, call `links().set_enabled(false)`.
 pub(super) async fn settle_sites(sites: &[&Venture]) {
+    settle_clubs(&Vec::from_iter(sites.iter().map(|site| &site.club))).await;
+}
+
+/// Like [`settle_sites`]. Returns the [`heights`] at which the sites settled.
+pub(super) async fn settle_clubs(clubs: &[&Club]) -> Vec<u64> {
     let mut before = Vec::new();
     for _ in 0..100 {
-        let mut heights = Vec::new();
-        for site in sites {
-            site.club.settles().await;
-            heights.push(site.club.world.client.status().await.unwrap().height);
+        let mut settled = Vec::new();
+        for club in clubs {
+            club.settles().await;
+            settled.extend(heights(&[club]).await);
         }
-        for site in sites {
-            for link in site.links().statuses() {
+        for club in clubs {
+            let links = club.relay.links();
+            for link in links.statuses() {
                 // A test may have cut the link.
-                drop(site.links().sync_now(&link.own().proxy).await);
+                drop(links.sync_now(&link.own().proxy).await);
             }
         }
-        let mut after = Vec::new();
-        for site in sites {
-            after.push(site.club.world.client.status().await.unwrap().height);
-        }
+        let after = heights(clubs).await;
         // A second quiet round carries what the pages made of the first.
-        if after == heights && after == before {
-            return;
+        if after == settled && after == before {
+            return after;
         }
-        before = heights;
+        before = settled;
     }
-    let statuses: Vec<_> = sites.iter().map(|site| site.links().statuses()).collect();
+    let statuses = Vec::from_iter(clubs.iter().map(|club| club.relay.links().statuses()));
     panic!("the sites never settled: {statuses:#?}");
+}
+
+/// Returns the height of each site's chain.
+pub(super) async fn heights(clubs: &[&Club]) -> Vec<u64> {
+    let mut heights = Vec::new();
+    for club in clubs {
+        heights.push(club.world.client.status().await.unwrap().height);
+    }
+    heights
 }
 
 impl Venture {
@@ -79,59 +92,51 @@ impl Venture {
     pub(super) async fn on_chain(chain_id: &str, skew: u64) -> Self {
         let world =
             World::on_chain(&["founder", &carrier(chain_id)], chain_id, GENESIS + skew).await;
-        let mailbox = Mailbox::open();
-        let site = Site {
-            code_id: Some(1),
-            founders: vec![ANYBODY.to_owned()],
-            mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
-            ..Site::default()
-        };
-        let config = Config {
-            pages: Some(site),
-            postgres: faults::new_postgres_database().await.map(Secret),
-            ..world.config("relay.db")
-        };
-        let relay = start_relay(&world, &config).await;
-        let club = Club {
-            // A restart keeps the address.
-            config: Config {
-                listen: relay.addresses().0,
-                ..config
-            },
-            world,
-            relay,
-            group: String::new(),
-            mailbox,
-        };
-        club.settles().await;
-        Self {
-            club,
-            hikers: String::new(),
-            swimmers: String::new(),
-            venture: String::new(),
-        }
+        Self::in_world(world, vec![ANYBODY.to_owned()]).await
     }
 
     pub(super) fn links(&self) -> &dyn Links {
         self.club.relay.links()
     }
 
-    /// Stops a site that [`Self::on_chain`] started, runs `meanwhile`, and starts the site again at the same address.
-    pub(super) async fn restarted(mut self, meanwhile: impl AsyncFnOnce(&World, &Config)) -> Self {
+    /// Stops the site, runs `meanwhile`, and starts the site again at the same address.
+    pub(super) async fn restarted(
+        mut self,
+        meanwhile: impl AsyncFnOnce(&World, &mut Config),
+    ) -> Self {
         self.club.relay.stop().await.unwrap();
-        meanwhile(&self.club.world, &self.club.config).await;
-        self.club.relay = start_relay(&self.club.world, &self.club.config).await;
+        meanwhile(&self.club.world, &mut self.club.config).await;
+        self.club.relay = start_relay(&self.club.world, &self.club.config, "").await;
         self.club.settles().await;
         self
     }
 }
 
+/// Returns the name of a site's own account. Linked sites have different keys.
 fn carrier(chain_id: &str) -> String {
-    format!("carrier of {chain_id}")
+    match chain_id == folkmoot_localnet::Config::default().chain_id {
+        true => "carrier".to_owned(),
+        false => format!("carrier of {chain_id}"),
+    }
 }
 
-async fn start_relay(world: &World, config: &Config) -> Relay {
-    let key = account(&carrier(world.chain.chain_id()));
-    let signers = Signers::default().with_carrier(Arc::new(key));
+/// Starts a site. `club` is the address of the group of [`Club::open`], or empty.
+pub(super) async fn start_relay(world: &World, config: &Config, club: &str) -> Relay {
+    let name = carrier(world.chain.chain_id());
+    let key = Arc::new(account(&name));
+    let mut signers = Signers::default().with_carrier(key.clone());
+    if !club.is_empty() {
+        signers = signers.with_group(club, Arc::new(account("club's relayer")));
+    }
+    // The site would find its groups itself, but in a task that `Relay::settle` doesn't wait for.
+    let created = world
+        .client
+        .contracts_by_creator(&world.address(&name))
+        .await;
+    for address in created.unwrap() {
+        if is_group(&world.client, &address).await.unwrap() {
+            signers = signers.with_group(&address, key.clone());
+        }
+    }
     start(config, signers, world.clock.clone()).await.unwrap()
 }

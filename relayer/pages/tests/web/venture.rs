@@ -3,9 +3,13 @@
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_group::msg::{GroupView, QueryMsg};
 use folkmoot_pages::{ANYBODY, Mail};
+use harness::port::ReservedPort;
 
 use super::books::form;
-use super::{Browser, Club, Mailbox, World, between, ethereum};
+use super::joining::email_of;
+use super::setup::{Part, Parts, Setup, array};
+use super::two_sites::start_relay;
+use super::{Browser, Club, Mailbox, World, between, key_of};
 
 /// The Hikers put in $400 and hold the account, and the Swimmers put in $200.
 pub(super) const TERMS: [(&str, &str); 4] = [
@@ -21,6 +25,22 @@ pub(super) struct Venture {
     pub(super) swimmers: String,
     /// Empty until the venture exists.
     pub(super) venture: String,
+    /// A restart keeps the site's address.
+    port: ReservedPort,
+}
+
+impl Parts for (Venture, [Browser; 3], [Browser; 3]) {
+    fn into_parts(self) -> Vec<Part> {
+        let (site, hikers, swimmers) = self;
+        vec![site.into_part(hikers.into_iter().chain(swimmers).collect())]
+    }
+
+    fn from_parts(parts: Vec<Part>) -> Self {
+        let [part] = array(parts);
+        let (site, mut hikers) = Venture::from_part(part);
+        let swimmers = hikers.split_off(3);
+        (site, array(hikers), array(swimmers))
+    }
 }
 
 /// The paths of a plan's page and of its partners' links.
@@ -48,22 +68,51 @@ impl Planned {
 }
 
 impl Venture {
+    pub(super) fn into_part(self, browsers: Vec<Browser>) -> Part {
+        Part {
+            club: self.club,
+            port: Some(self.port),
+            groups: vec![self.hikers, self.swimmers, self.venture],
+            browsers,
+        }
+    }
+
+    pub(super) fn from_part(part: Part) -> (Self, Vec<Browser>) {
+        let [hikers, swimmers, venture] = array(part.groups);
+        let site = Self {
+            club: part.club,
+            hikers,
+            swimmers,
+            venture,
+            port: part.port.unwrap(),
+        };
+        (site, part.browsers)
+    }
+
     /// Returns the site with the Hikers' and the Swimmers' members, before they have a venture.
     pub(super) async fn clubs() -> (Self, [Browser; 3], [Browser; 3]) {
-        let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
-        let (address, hikers) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
-        site.hikers = address;
-        let (address, swimmers) = site.add_club("Swimmers", ["Sam", "Sue", "Sol"]).await;
-        site.swimmers = address;
-        (site, hikers, swimmers)
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
+            let (address, hikers) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+            site.hikers = address;
+            let (address, swimmers) = site.add_club("Swimmers", ["Sam", "Sue", "Sol"]).await;
+            site.swimmers = address;
+            (site, hikers, swimmers)
+        };
+        SETUP.copy(build).await
     }
 
     /// Like `clubs`, after both have agreed to [`TERMS`]. Each club's first member represents it. No share has been
     /// transferred.
     pub(super) async fn running() -> (Self, [Browser; 3], [Browser; 3]) {
-        let (mut site, mut hikers, mut swimmers) = Self::clubs().await;
-        site.agree_on_terms(&mut hikers, &mut swimmers).await;
-        (site, hikers, swimmers)
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let (mut site, mut hikers, mut swimmers) = Self::clubs().await;
+            site.agree_on_terms(&mut hikers, &mut swimmers).await;
+            (site, hikers, swimmers)
+        };
+        SETUP.copy(build).await
     }
 
     pub(super) async fn agree_on_terms(
@@ -80,7 +129,11 @@ impl Venture {
     }
 
     pub(super) async fn empty(founders: Vec<String>) -> Self {
-        let world = World::with(&["founder", "carrier"]).await;
+        Self::in_world(World::with(&["founder", "carrier"]).await, founders).await
+    }
+
+    pub(super) async fn in_world(world: World, founders: Vec<String>) -> Self {
+        let port = ReservedPort::any();
         let mailbox = Mailbox::open();
         let site = Site {
             code_id: Some(1),
@@ -90,10 +143,11 @@ impl Venture {
         };
         let config = Config {
             pages: Some(site),
+            listen: port.address(),
             postgres: faults::new_postgres_database().await.map(Secret),
             ..world.config("relay.db")
         };
-        let relay = world.relay_from(&config, &[]).await;
+        let relay = start_relay(&world, &config, "").await;
         let club = Club {
             world,
             relay,
@@ -107,6 +161,7 @@ impl Venture {
             hikers: String::new(),
             swimmers: String::new(),
             venture: String::new(),
+            port,
         }
     }
 
@@ -116,18 +171,27 @@ impl Venture {
         browser
     }
 
-    /// Creates a private association with $1,000 in its books. Its first member is the founder.
+    /// Creates a private association with $1,000 in its books. Its first member is the founder, and invites the others
+    /// by email, which also subscribes them to its mail.
     pub(super) async fn add_club(
         &self,
         name: &str,
         people: [&'static str; 3],
     ) -> (String, [Browser; 3]) {
-        let (group, mut members) = self.found("/found/group", &[("name", name)], people).await;
+        let [own_name, invited @ ..] = people;
+        let mut founder = self.signed_in(own_name).await;
+        let rows = invited.map(|name| format!("{name};{}", email_of(name)));
+        let answers = [("name", name), ("own-name", own_name)];
+        let group = self
+            .run_wizard(&mut founder, "/found/group", &rows.join("\n"), &answers)
+            .await;
+        let mut members = Box::pin(self.club.invite(&mut founder, &group, &invited)).await;
+        members.insert(0, founder);
         self.fund(&group, &mut members).await;
-        (group, members)
+        (group, array(members))
     }
 
-    /// Creates a group in the wizard. `changes` replace the usual answers.
+    /// Creates a group in the wizard, from a list of its members' keys. `changes` replace the usual answers.
     pub(super) async fn found(
         &self,
         wizard: &str,
@@ -139,22 +203,35 @@ impl Venture {
             members.push(self.signed_in(name).await);
         }
         let list = people
-            .map(|name| format!("{name};{}", ethereum(name).address()))
+            .map(|name| format!("{name};{}", key_of(name)))
             .join("\n");
+        let group = self
+            .run_wizard(&mut members[0], wizard, &list, changes)
+            .await;
+        (group, array(members))
+    }
+
+    /// Returns the new group's address.
+    async fn run_wizard(
+        &self,
+        founder: &mut Browser,
+        wizard: &str,
+        list: &str,
+        changes: &[(&str, &str)],
+    ) -> String {
         let mut fields = vec![
             ("preset", "association"),
             ("joint-rule", "ordinary"),
             ("currency", "USD"),
             ("privacy", "members"),
-            ("members", list.as_str()),
+            ("members", list),
             ("button", "found"),
         ];
         fields.retain(|(name, _)| changes.iter().all(|(changed, _)| changed != name));
         fields.extend(changes);
-        let founder = members[0].open(wizard).await;
+        founder.open(wizard).await;
         self.club.while_polling(founder.send("plan", &fields)).await;
-        let group = between(&founder.shows(200, "").path, "/groups/", "/").to_owned();
-        (group, members.try_into().ok().unwrap())
+        between(&founder.shows(200, "").path, "/groups/", "/").to_owned()
     }
 
     pub(super) async fn fund(&self, group: &str, members: &mut [Browser]) {

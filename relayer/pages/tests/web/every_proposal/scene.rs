@@ -1,11 +1,9 @@
 //! Runs the cases in one group, and collects everything that goes wrong.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use folkmoot_rules::Status;
 use serde_json::{Value, json};
-use tokio::time::timeout;
 
 use super::cases::{CASES, Case, Effect, Extra, LAST_CASES, PAYMENT};
 use super::crawl::{Findings, kind_of, links};
@@ -17,7 +15,6 @@ use crate::{Browser, DAY, between, ethereum};
 
 const DIVERS: [&str; 3] = ["Di", "Dan", "Dot"];
 const ANGLERS: [&str; 3] = ["Al", "Amy", "Ava"];
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const NEWCOMER: &str = "Nia";
 
 pub(super) struct Scene {
@@ -259,7 +256,10 @@ impl Scene {
             .map_err(|problem| format!("{problem} at {}", unexpected(member)))?;
         let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
         member.path = action(&member.html, form).unwrap();
-        self.while_polling(member.send(form, &values)).await;
+        self.site
+            .club
+            .while_polling(member.send(form, &values))
+            .await;
         match member.status {
             200 => Ok(()),
             _ => Err(unexpected(member)),
@@ -271,27 +271,19 @@ impl Scene {
             return Err(unexpected(member));
         }
         self.findings.inspect(member);
-        let receipt = self.while_polling(member.sign()).await.path.clone();
-        self.site.club.settles().await;
+        let receipt = self
+            .site
+            .club
+            .while_polling(member.sign())
+            .await
+            .path
+            .clone();
         member.open(&receipt).await;
         self.findings.inspect(member);
         match member.html.contains("data-state=\"counted\"") {
             true => Ok(()),
             false => Err(unexpected(member)),
         }
-    }
-
-    /// Keeps the relayer working while a request waits for it. Most requests don't, so it starts after a pause.
-    async fn while_polling<T>(&self, request: impl Future<Output = T>) -> T {
-        let (done, mut is_done) = tokio::sync::oneshot::channel();
-        let polling = async {
-            while timeout(POLL_INTERVAL, &mut is_done).await.is_err() {
-                self.site.club.settles().await;
-            }
-        };
-        let requesting = async { (request.await, done.send(())) };
-        let ((answer, _), ()) = tokio::join!(requesting, polling);
-        answer
     }
 
     async fn pass(&mut self) -> Result<(), String> {

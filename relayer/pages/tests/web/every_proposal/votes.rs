@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_group::msg::{Origin, ProposalView};
-use folkmoot_rules::{Choice, Status};
+use folkmoot_rules::Status;
+use harness::keys::{key_of, sign_text};
 use serde_json::{Value, json};
 
 use crate::DAY;
@@ -115,8 +116,21 @@ impl Voters {
     async fn vote(&self, site: &Venture, group: &str, view: &ProposalView) {
         let world = &site.club.world;
         for name in &self.members[group] {
-            let ballot = world.ballot_on(view, name, group, Choice::Yes, 1, view.deadline);
-            let body = serde_json::to_value(ballot).unwrap();
+            let wallet = key_of(name);
+            let wanted = json!({ "wallet": wallet, "choice": "yes" });
+            let (_, form) = world
+                .ballot_form(&site.club.relay, group, view.proposal, &wanted)
+                .await;
+            let Some(text) = form["text"].as_str() else {
+                continue;
+            };
+            let body = json!({
+                "choice": "yes",
+                "revision": form["revision"],
+                "expires": form["expires"],
+                "wallet": wallet,
+                "signature": sign_text(name, text, &site.url()),
+            });
             world
                 .submit(&site.club.relay, group, view.proposal, &body)
                 .await;

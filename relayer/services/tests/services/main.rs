@@ -1,8 +1,14 @@
 //! Tests the operations on a real chain, journal and database, without a web server.
+//!
+//! Most tests of a rule can start with `DefaultSite::with_club`. `Site` alone suits a test that arranges the chain itself.
 #![cfg(test)]
 
+mod books;
+mod default_site;
 mod discussion;
 mod links;
+mod meetings;
 mod sealing;
 mod site;
 mod unsigned;
+mod ventures;

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use folkmoot_database::Source;
-use folkmoot_journal::{Follower, Model, SqlStore};
+use folkmoot_journal::{Follower, Group, Model, SqlStore};
 use folkmoot_services::database::{Database, schema};
+use folkmoot_services::group_names::SiteNames;
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
-use folkmoot_services::register::{Privacy, Profile, Readable, Registers};
+use folkmoot_services::register::{Privacy, Profile, Readable, Registers, inherit_privacy};
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::Words;
 use harness::world::World;
@@ -20,7 +21,7 @@ pub struct Site {
     ledgers: LedgerCache,
     invitations: InvitationCache,
     follower: Mutex<Follower>,
-    groups: BTreeSet<String>,
+    groups: Mutex<BTreeSet<String>>,
 }
 
 pub struct Visit<'a> {
@@ -42,7 +43,7 @@ impl Site {
             ledgers: LedgerCache::default(),
             invitations: InvitationCache::default(),
             follower: Mutex::new(follower.unwrap()),
-            groups: groups.iter().map(ToString::to_string).collect(),
+            groups: Mutex::new(groups.iter().map(ToString::to_string).collect()),
         }
     }
 
@@ -60,19 +61,39 @@ impl Site {
         self.registers.refresh(&self.db).await.unwrap();
     }
 
+    /// Adds a group to those that the journal reads.
+    pub async fn follow(&self, group: &str) {
+        self.groups.lock().await.insert(group.to_owned());
+    }
+
+    /// Catches up with the chain, and returns every group as the chain has it.
+    pub async fn chain(&self) -> Arc<Model> {
+        let groups = self.groups.lock().await;
+        let mut follower = self.follower.lock().await;
+        follower.catch_up(&groups).await.unwrap();
+        Arc::new(follower.model())
+    }
+
     /// Catches up with the chain, and returns the view of a signed-in wallet or of an anonymous visitor.
     pub async fn visit(&self, wallet: Option<&str>) -> Visit<'_> {
-        let mut follower = self.follower.lock().await;
-        follower.catch_up(&self.groups).await.unwrap();
-        let chain = Arc::new(follower.model());
+        let chain = self.chain().await;
+        inherit_privacy(&self.registers, &self.db, &chain)
+            .await
+            .unwrap();
         let readable = self
             .registers
             .readable_by(&self.db, &chain, wallet.unwrap_or_default());
         let readable = readable.await.unwrap();
-        let words = Words::default();
+        let mut words = Words::default();
+        let model = self.registers.view(&chain, &readable, words.language);
+        words.names = Some(Arc::new(SiteNames {
+            model: Arc::clone(&model),
+            chain: Arc::clone(&chain),
+            proxy_code: None,
+        }));
         Visit {
             site: self,
-            model: self.registers.view(&chain, &readable, words.language),
+            model,
             chain,
             readable,
             words,
@@ -82,6 +103,12 @@ impl Site {
 }
 
 impl Visit<'_> {
+    /// Returns the first two arguments of most operations. The caller must be allowed to read the group.
+    pub fn in_group(&self, address: &str) -> (Context<'_>, &Group) {
+        let cx = self.context();
+        (cx, cx.group(address).unwrap())
+    }
+
     pub fn context(&self) -> Context<'_> {
         Context {
             links: None,

@@ -1,0 +1,98 @@
+//! Income, payments and dues in a club's books.
+
+use folkmoot_rules::{Choice, SeatId, Status};
+use folkmoot_services::books::{self, TaskKind};
+use serde_json::json;
+
+use crate::default_site::{DefaultSite, HIKERS, input};
+
+const HEDY: SeatId = SeatId(3);
+
+#[tokio::test]
+async fn income_counts_once_a_second_member_has_confirmed_it() {
+    let (site, club) = DefaultSite::with_club().await;
+    site.record_income("Hana", &club, 30_000, None).await;
+    assert_eq!(site.balance("Hedy", &club).await, 0);
+    let entry = site.books("Hana", &club).await.to_confirm.remove(0);
+
+    let hana = site.visit("Hana").await;
+    let (cx, group) = hana.in_group(&club);
+    let refused = books::confirm_entry(cx, group, &entry.id).await;
+    assert_eq!(refused.err().unwrap().code, "not-the-confirmer");
+
+    // The contract refuses her too, if she signs the message that was prepared for Hugo.
+    let hugo = site.visit("Hugo").await;
+    let (cx, group) = hugo.in_group(&club);
+    let order = books::confirm_entry(cx, group, &entry.id).await.unwrap();
+    let refused = site.try_to_sign("Hana", &club, order.message.clone()).await;
+    assert_eq!(
+        refused.unwrap_err().code.as_str(),
+        "/problems/would-be-refused"
+    );
+    site.sign("Hugo", &club, order.message).await;
+    assert_eq!(site.balance("Hedy", &club).await, 30_000);
+}
+
+#[tokio::test]
+async fn only_an_approved_payment_is_a_task_and_only_until_it_is_paid() {
+    let (site, club) = DefaultSite::with_club().await;
+    site.fund(&club, &HIKERS).await;
+    site.request_payment("Hedy", &club, 90_000).await;
+    assert_eq!(
+        site.decide(&club, &HIKERS, Choice::No).await,
+        Status::Rejected
+    );
+    assert_eq!(site.tasks("Hana", &club).await, []);
+
+    site.request_payment("Hedy", &club, 4_280).await;
+    site.decide(&club, &HIKERS, Choice::Yes).await;
+    assert_eq!(site.balance("Hana", &club).await, 95_720);
+    assert_eq!(site.tasks("Hana", &club).await, [TaskKind::Pay]);
+
+    let payment = site.books("Hana", &club).await.to_pay.remove(0);
+    assert_eq!(payment.payee, "Lakeside");
+    let hana = site.visit("Hana").await;
+    let (cx, group) = hana.in_group(&club);
+    books::mark_paid(cx, group, &payment.id, "TX-17")
+        .await
+        .unwrap();
+    assert_eq!(site.tasks("Hana", &club).await, []);
+}
+
+async fn set_monthly_dues(site: &DefaultSite, club: &str, amount: u64, first_day: &str) {
+    let hana = site.visit("Hana").await;
+    let (cx, group) = hana.in_group(club);
+    let rate = json!({ "amount": amount, "every": "month", "first_day": first_day });
+    let dues = input(json!({ "rate": rate }));
+    books::set_dues(cx, group, dues).await.unwrap();
+}
+
+async fn owed(site: &DefaultSite, club: &str, name: &str) -> u64 {
+    let visit = site.visit(name).await;
+    let (cx, group) = visit.in_group(club);
+    let account = books::own_dues(cx, group).await.unwrap().own.unwrap();
+    account.owed.to_string().parse().unwrap()
+}
+
+#[tokio::test]
+async fn dues_fall_due_at_midnight_and_a_debt_outlasts_their_end() {
+    let (site, club) = DefaultSite::with_club().await;
+    set_monthly_dues(&site, &club, 1_000, "2026-02-01").await;
+    site.wait_until("2026-01-31T23:59:59Z").await;
+    assert_eq!(owed(&site, &club, "Hedy").await, 0);
+    site.wait(1).await;
+    assert_eq!(owed(&site, &club, "Hedy").await, 1_000);
+    assert_eq!(site.tasks("Hedy", &club).await, [TaskKind::PayDues]);
+
+    // Hedy pays for two and a half months.
+    site.record_income("Hana", &club, 2_500, Some(HEDY)).await;
+    assert_eq!(owed(&site, &club, "Hedy").await, 1_000);
+    site.confirm("Hugo", &club).await;
+    site.wait_until("2026-03-31T12:00Z").await;
+    assert_eq!(site.tasks("Hedy", &club).await, []);
+
+    set_monthly_dues(&site, &club, 0, "2026-05-01").await;
+    site.wait_until("2026-12-31T12:00Z").await;
+    assert_eq!(owed(&site, &club, "Hedy").await, 500);
+    assert_eq!(owed(&site, &club, "Hugo").await, 3_000);
+}

@@ -1,0 +1,107 @@
+//! Members sign orders and ballots with their passkeys.
+
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_protocol::intake::{
+    BallotRequest, OrderRequest, Problem, ReceiptState, Service, Submission,
+};
+use folkmoot_rules::{Choice, ProposalId, Status};
+use folkmoot_services::preflight::{self, Mode, Relayer};
+use folkmoot_wallets::normalize_text_signature;
+use harness::keys::Passkey;
+
+use super::{DefaultSite, ORIGIN};
+
+impl DefaultSite {
+    /// Seals, checks, signs and submits a message, and waits for its effects.
+    pub async fn sign(&self, name: &str, group: &str, message: ExecuteMsg) {
+        self.try_to_sign(name, group, message).await.unwrap();
+    }
+
+    /// Like [`Self::sign`], for a message that may be refused.
+    pub async fn try_to_sign(
+        &self,
+        name: &str,
+        group: &str,
+        message: ExecuteMsg,
+    ) -> Result<(), Problem> {
+        let wallet = Passkey::of(name).wallet();
+        let visit = self.visit(name).await;
+        let cx = visit.context();
+        let relayer = Relayer {
+            service: Box::new(self.relayer.intake.clone()),
+            node: Some(&self.world.client),
+        };
+        let group = cx.group(group)?;
+        let prepared = preflight::prepare(cx, &relayer, group, &wallet, message, Mode::Store);
+        let prepared = Box::pin(prepared).await?;
+        let request = OrderRequest {
+            wallet: wallet.key().to_owned(),
+            act: Box::new(prepared.act),
+            expires: None,
+            number: None,
+        };
+        let form = self.service().order_form(&prepared.group, &request).await?;
+        let order = Submission::Order(form.unsigned(request));
+        self.submit(name, &prepared.group, order, &form.message.text)
+            .await
+    }
+
+    pub async fn vote(
+        &self,
+        name: &str,
+        group: &str,
+        proposal: ProposalId,
+        choice: Choice,
+    ) -> Result<(), Problem> {
+        let request = BallotRequest {
+            choice,
+            wallet: Passkey::of(name).key(),
+            reason: String::new(),
+            expires: None,
+        };
+        let form = self
+            .service()
+            .ballot_form(group, proposal, &request)
+            .await?;
+        let ballot = form.unsigned(request);
+        let submission = Submission::Ballot { proposal, ballot };
+        self.submit(name, group, submission, &form.message.text)
+            .await
+    }
+
+    /// Has these members vote on their group's newest proposal while it is open. Returns its status afterwards.
+    pub async fn decide(&self, group: &str, voters: &[&str], choice: Choice) -> Status {
+        self.wait(1).await;
+        let view = self.world.contract(group).group().await.unwrap();
+        let proposal = ProposalId(view.proposals);
+        for name in voters {
+            if self.world.proposal(group, proposal).await.status == Status::Open {
+                self.vote(name, group, proposal, choice).await.unwrap();
+            }
+        }
+        self.wait(1).await;
+        self.world.proposal(group, proposal).await.status
+    }
+
+    fn service(&self) -> &dyn Service {
+        &self.relayer.intake
+    }
+
+    async fn submit(
+        &self,
+        name: &str,
+        group: &str,
+        unsigned: Submission,
+        text: &str,
+    ) -> Result<(), Problem> {
+        let passkey = Passkey::of(name);
+        let assertion = passkey.assertion(text, ORIGIN);
+        let signature = normalize_text_signature(&passkey.wallet(), &assertion, text).unwrap();
+        let signed = unsigned.with_signatures(vec![signature]);
+        let id = self.service().submit(group, signed).await?;
+        self.relayer.settle().await;
+        let receipt = self.service().receipt(&id).await?;
+        assert_eq!(receipt.state, ReceiptState::Carried, "{:?}", receipt.reason);
+        Ok(())
+    }
+}

@@ -1,0 +1,57 @@
+//! A meeting's notice and motions.
+
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_rules::{Choice, ProposalId, SeatId, Status};
+use folkmoot_services::meetings::{self, MeetingRecord};
+use serde_json::json;
+
+use crate::default_site::{DefaultSite, HIKERS, input, unix_time};
+
+const START: &str = "2026-02-01T19:00Z";
+
+async fn call_meeting(site: &DefaultSite, club: &str) -> i64 {
+    let hana = site.visit("Hana").await;
+    let (cx, group) = hana.in_group(club);
+    let meeting = input(json!({ "title": "Assembly", "at": unix_time(START) }));
+    meetings::call(cx, group, meeting).await.unwrap()
+}
+
+#[tokio::test]
+async fn only_a_member_without_mail_needs_the_notice_on_paper() {
+    let (site, club) = DefaultSite::with_club().await;
+    let id = call_meeting(&site, &club).await;
+    let hana = site.visit("Hana").await;
+    let (cx, group) = hana.in_group(&club);
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await.unwrap();
+    let unreached = meetings::unreached_members(cx, group, &meeting, &record).await;
+    let unreached = unreached.unwrap();
+    assert_eq!(unreached.without_mail, [SeatId(1)]);
+    assert_eq!(unreached.waiting, [SeatId(2), SeatId(3)]);
+}
+
+#[tokio::test]
+async fn a_motion_takes_votes_only_once_its_meeting_has_begun() {
+    let (site, club) = DefaultSite::with_club().await;
+    let id = call_meeting(&site, &club).await;
+    let proposal = ProposalSpec {
+        title: "Walk on Sundays".to_owned(),
+        text: Text::None,
+        actions: Vec::new(),
+        parties: Vec::new(),
+    };
+    let hugo = site.visit("Hugo").await;
+    let (cx, group) = hugo.in_group(&club);
+    let motion = meetings::hold_for_meeting(cx, group, id, ExecuteMsg::Propose { proposal }).await;
+    site.sign("Hugo", &club, motion.unwrap()).await;
+
+    site.wait_until("2026-02-01T18:55Z").await;
+    let early = site.vote("Hedy", &club, ProposalId(1), Choice::Yes).await;
+    assert_eq!(early.unwrap_err().code.as_str(), "/problems/notice-period");
+    site.wait_until(START).await;
+    site.decide(&club, &HIKERS, Choice::Yes).await;
+    site.wait_until("2026-02-01T21:00Z").await;
+    let hedy = site.visit("Hedy").await;
+    let (_, group) = hedy.in_group(&club);
+    let motion = group.proposal(ProposalId(1)).unwrap();
+    assert_eq!(motion.view.status, Status::Executed);
+}

@@ -1,0 +1,109 @@
+//! A joint venture of two clubs, and its books.
+
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_rules::{Choice, SeatId};
+use folkmoot_services::books::{self, DebtStep, TaskKind};
+use folkmoot_services::{Error, ventures};
+use harness::builders::DAY;
+use serde_json::json;
+
+use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, input};
+
+/// The Hikers put in $400 and hold the account, and the Swimmers put in $200. Hana and Sam represent them.
+pub struct Venture {
+    pub site: DefaultSite,
+    pub hikers: String,
+    pub swimmers: String,
+    pub address: String,
+}
+
+impl Venture {
+    /// Each club has $1,000, and an open proposal to join.
+    pub async fn proposed() -> Self {
+        let (site, hikers) = DefaultSite::with_club().await;
+        let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
+        site.fund(&hikers, &HIKERS).await;
+        site.fund(&swimmers, &SWIMMERS).await;
+
+        let hana = site.visit("Hana").await;
+        let (cx, club) = hana.in_group(&hikers);
+        let partners = json!([{ "name": "Swimmers", "share": "20000" }]);
+        let terms = json!({ "name": "Summer Committee", "share": "40000", "partners": partners });
+        let issued = ventures::start(cx, &site, club, input(terms), None)
+            .await
+            .unwrap();
+        let (_, secret) = issued.links[0].link.rsplit_once('/').unwrap();
+        let sam = site.visit("Sam").await;
+        let (cx, club) = sam.in_group(&swimmers);
+        let plan = ventures::accept(cx, &site, club, secret).await.unwrap();
+
+        for (name, address) in [("Sam", &swimmers), ("Hana", &hikers)] {
+            let visit = site.visit(name).await;
+            let (cx, club) = visit.in_group(address);
+            let proposal = ventures::proposal(cx, &site, club, &plan.id, Some(SeatId(1)));
+            let proposal = proposal.await.unwrap();
+            site.sign(name, address, ExecuteMsg::Propose { proposal })
+                .await;
+        }
+        Self {
+            site,
+            hikers,
+            swimmers,
+            address: plan.venture.unwrap(),
+        }
+    }
+
+    /// Both clubs have joined, and both shares are confirmed.
+    pub async fn funded() -> Self {
+        let venture = Box::pin(Self::proposed()).await;
+        let site = &venture.site;
+        site.decide(&venture.hikers, &HIKERS, Choice::Yes).await;
+        site.decide(&venture.swimmers, &SWIMMERS, Choice::Yes).await;
+        for (payer, confirmer) in [("Sam", "Hana"), ("Hana", "Sam")] {
+            let debts = site.books(payer, &venture.address).await.debts;
+            let share = debts
+                .iter()
+                .find(|debt| matches!(debt.step, Some(DebtStep::Pay)));
+            let visit = site.visit(payer).await;
+            let (cx, group) = visit.in_group(&venture.address);
+            let order = books::record_debt(cx, group, &share.unwrap().id).unwrap();
+            site.sign(payer, &order.group, order.message).await;
+            site.confirm(confirmer, &venture.address).await;
+        }
+        venture
+    }
+}
+
+#[tokio::test]
+async fn a_joint_payment_needs_both_clubs_and_falls_to_the_account_holder() {
+    let Venture {
+        site,
+        hikers,
+        swimmers,
+        address,
+    } = Venture::funded().await;
+    assert_eq!(site.balance("Hedy", &hikers).await, 60_000);
+    assert_eq!(site.balance("Sol", &swimmers).await, 80_000);
+
+    site.request_payment("Sam", &address, 50_000).await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    assert_eq!(site.balance("Sol", &address).await, 60_000);
+    site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
+    assert_eq!(site.balance("Sol", &address).await, 10_000);
+    assert_eq!(site.tasks("Hana", &hikers).await, [TaskKind::Pay]);
+    assert_eq!(site.tasks("Sam", &swimmers).await, []);
+
+    let stranger = site.visit("Zed").await;
+    let refused = stranger.context().group(&address).err();
+    assert_eq!(refused, Some(Error::members_only()));
+}
+
+#[tokio::test]
+async fn a_share_returns_if_the_partner_never_decides() {
+    let Venture { site, hikers, .. } = Venture::proposed().await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    assert_eq!(site.balance("Hana", &hikers).await, 60_000);
+    assert_eq!(site.tasks("Hana", &hikers).await, []);
+    site.wait(90 * DAY).await;
+    assert_eq!(site.balance("Hana", &hikers).await, 100_000);
+}

@@ -1,6 +1,7 @@
 //! Times the verification of a secret election with 5,000 voters and up to 3 marks among 10 candidates, on one thread.
 //!
-//! Run it with `cargo bench -p folkmoot-booth`. The voters use the four signature formats in equal numbers.
+//! Run it with `cargo bench -p folkmoot-booth --bench verify -- [VOTERS]`.
+//! The voters use the four signature formats in equal numbers.
 
 #![expect(
     clippy::print_stdout,
@@ -24,11 +25,13 @@ const CANDIDATES: u8 = 10;
 
 fn main() {
     // `cargo test --all-targets` also runs this, without the flag.
-    let voters = if std::env::args().any(|arg| arg == "--bench") {
+    let default = if std::env::args().any(|arg| arg == "--bench") {
         5_000
     } else {
         10
     };
+    let chosen = std::env::args().find_map(|arg| arg.parse().ok());
+    let voters = chosen.unwrap_or(default);
     let json = serde_json::to_vec(&counted(election(voters))).unwrap();
     let start = Instant::now();
     let verified = verify(&Record::from_json(&json).unwrap()).unwrap();

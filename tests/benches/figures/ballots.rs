@@ -17,34 +17,31 @@ use tokio::task::JoinSet;
 
 use crate::common::{Failure, config, digits, found, say, varied_ballots};
 
-const VOTERS: usize = 2_000;
-/// More ballots than fit in one transaction or one block.
-const MANY: usize = 5_000;
 const CONNECTIONS: usize = 32;
 
 /// Measures ballot throughput with blocks so frequent that they aren't the bottleneck.
-pub async fn measure() -> Result<(), Failure> {
+pub async fn measure(count: usize) -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
-    let voters = Voters::found(folder.path(), VOTERS).await?;
+    let voters = Voters::found(folder.path(), count).await?;
     let (taken_in, carried, _) = voters
         .vote(folder.path(), Duration::from_millis(100))
         .await?;
     say(&format!(
-        "signed ballots: {VOTERS} verified and answered in {taken_in:.2?}, {:.0} a second; counted by the contract {:.0} a second",
-        VOTERS as f64 / taken_in.as_secs_f64(),
-        VOTERS as f64 / carried.as_secs_f64(),
+        "signed ballots: {count} verified and answered in {taken_in:.2?}, {:.0} a second; counted by the contract {:.0} a second",
+        count as f64 / taken_in.as_secs_f64(),
+        count as f64 / carried.as_secs_f64(),
     ));
     Ok(())
 }
 
 /// Measures how many blocks a large vote takes on a chain with a typical block interval.
-pub async fn measure_many() -> Result<(), Failure> {
+pub async fn measure_many(count: usize) -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
-    let voters = Voters::found(folder.path(), MANY).await?;
+    let voters = Voters::found(folder.path(), count).await?;
     let interval = Duration::from_secs(6);
     let (taken_in, _, blocks) = voters.vote(folder.path(), interval).await?;
     say(&format!(
-        "signed ballots: {MANY} of one group, handed in within {taken_in:.1?}, were carried {blocks} blocks of 6 s later"
+        "signed ballots: {count} of one group, handed in within {taken_in:.1?}, were carried {blocks} blocks of 6 s later"
     ));
     Ok(())
 }

@@ -13,6 +13,7 @@ use folkmoot_group::msg::{
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_localnet::{BlockMode, Config, Handle};
 use folkmoot_rules::{BallotFields, Choice, Rule, Seconds};
+use test_support::dice::Dice;
 
 pub type Failure = Box<dyn std::error::Error + Send + Sync>;
 
@@ -44,12 +45,9 @@ pub fn digits(index: usize) -> String {
     format!("{:064x}", index + 1)
 }
 
-/// A repeatable pseudorandom number below `limit` (SplitMix64). Different `salt`s are independent.
+/// A repeatable pseudorandom number below `limit`. Different `salt`s are independent.
 pub fn pick(nth: usize, salt: u64, limit: usize) -> usize {
-    let mut bits = (nth as u64 + (salt << 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    ((bits ^ (bits >> 31)) % limit as u64) as usize
+    Dice::new(nth as u64 + (salt << 32)).below(limit)
 }
 
 fn charter() -> CharterSpec {

@@ -21,6 +21,7 @@ use serde_json::{Value, json};
 use tonic::transport::Channel;
 
 use super::common::Failure;
+use super::scale::Scale;
 
 #[derive(Clone)]
 struct Bench {
@@ -147,25 +148,32 @@ pub async fn measure_memory(events: u64) -> Result<(), Failure> {
 }
 
 /// Measures appends, projections and streaming, while growing the log to `events` events.
-pub async fn measure(events: usize) -> Result<(), Failure> {
+pub async fn measure(events: usize, scale: Scale) -> Result<(), Failure> {
     let (_host, bench) = start().await?;
-    bench.lag().await?;
+    bench.lag(scale.choose(200, 2)).await?;
+    let each = scale.choose(1_000, 2);
     let begun = Instant::now();
-    let client = async |bench: Bench| {
+    let client = |bench: Bench| async move {
         bench
-            .one_by_one(1_000)
+            .one_by_one(each)
             .await
             .map_err(|error| error.to_string())
     };
     for done in try_join_all((0..32).map(|_| tokio::spawn(client(bench.clone())))).await? {
         done?;
     }
-    rate("gRPC append, 32 clients", 32_000, begun);
+    rate("gRPC append, 32 clients", 32 * each, begun);
     bench.projected().await?;
-    rate("32 clients, until the read models have them", 32_000, begun);
-    bench.batches("batches of 1,000", 50_000, need).await?;
+    rate(
+        "32 clients, until the read models have them",
+        32 * each,
+        begun,
+    );
     bench
-        .batches("resources in batches", 100_000, resource)
+        .batches("batches of 1,000", scale.choose(50_000, 50), need)
+        .await?;
+    bench
+        .batches("resources in batches", scale.choose(100_000, 50), resource)
         .await?;
     bench
         .batches(
@@ -255,8 +263,8 @@ impl Bench {
         Ok(begun.elapsed())
     }
 
-    async fn lag(&self) -> Result<(), Failure> {
-        let ticks = (0..200).map(|tick| async move {
+    async fn lag(&self, ticks: u32) -> Result<(), Failure> {
+        let ticks = (0..ticks).map(|tick| async move {
             tokio::time::sleep(Duration::from_millis(50) * tick).await;
             try_join_all((0..50).map(|_| self.one_by_one(1))).await?;
             self.projected().await

@@ -1,17 +1,20 @@
 //! The benchmarks behind docs/performance.md. Run one with `cargo bench --package stories --bench figures -- NAME`:
 //!
-//! - No name: the throughput of vote transactions and signed ballots.
+//! - `throughput`, or no name: the throughput of vote transactions and signed ballots.
 //! - `ballots`: the number of blocks that a large vote takes.
 //! - `town`: one relayer serving a thousand groups.
 //! - `small`: a relayer of five groups on a rate-limited node.
 //! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
 //! - `journal`, `pages`: building the journal, and serving the web app.
-//! - `history PROPOSALS`: the web app for a group with a long history.
+//! - `history [PROPOSALS]`: the web app for a group with a long history.
 //! - `group-size [SMALL LARGE [ROUNDS]]`: the same work in a small and a large private group, on the binary that
 //!   `FOLKMOOT` names.
-//! - `sites-delay [ROUNDS]`, `sites [SITES VOTERS]`, `sites-cost [SMALL LARGE]`: joint decisions between sites, on that
-//!   binary too.
-//! - `commons [EVENTS]`, `memory EVENTS`, `search [RESOURCES]`: the commons' event store, memory and search.
+//! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
+//!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
+//! - `sites-delay [ROUNDS]`, `sites [SITES VOTERS]`, `sites-cost [SMALL LARGE]`: joint decisions between sites, on
+//!   `FOLKMOOT` too.
+//! - `commons [EVENTS]`, `memory [EVENTS]`, `search [RESOURCES]`: the commons' event store, memory and search.
+//! - `tiny [NAME…]`: those benchmarks, or all, at a tiny size. It only checks that they work.
 //!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
 //! block. A signed ballot is timed from its posting to the relayer until the contract has counted it. Each voter has
@@ -25,15 +28,36 @@ mod group_size;
 mod pages;
 mod process;
 mod relayer;
+mod scale;
 mod sites;
+mod vote_cost;
 mod votes;
 
 use std::time::Duration;
 
-use common::Failure;
+use common::{Failure, say};
+use scale::Scale;
+use vote_cost::Sizes;
 
-/// The default duration of the `crowd` load test.
-const STORM: Duration = Duration::from_secs(600);
+/// Each benchmark's name and arguments.
+const BENCHMARKS: [(&str, &str); 16] = [
+    ("throughput", ""),
+    ("ballots", ""),
+    ("town", ""),
+    ("small", ""),
+    ("crowd", "[SECONDS]"),
+    ("journal", ""),
+    ("pages", ""),
+    ("history", "[PROPOSALS]"),
+    ("group-size", "[SMALL LARGE [ROUNDS]]"),
+    ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
+    ("sites-delay", "[ROUNDS]"),
+    ("sites", "[SITES VOTERS]"),
+    ("sites-cost", "[SMALL LARGE]"),
+    ("commons", "[EVENTS]"),
+    ("memory", "[EVENTS]"),
+    ("search", "[RESOURCES]"),
+];
 
 #[tokio::main]
 async fn main() -> Result<(), Failure> {
@@ -45,36 +69,78 @@ async fn main() -> Result<(), Failure> {
     let words: Vec<String> = words.filter(|word| !word.starts_with("--")).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match words.as_slice() {
-        [] => {
-            votes::measure().await?;
-            ballots::measure().await
+        [] => run(&["throughput"], Scale::Full).await,
+        ["tiny"] => run_tiny(&BENCHMARKS.map(|(name, _)| name)).await,
+        ["tiny", names @ ..] => run_tiny(names).await,
+        words => run(words, Scale::Full).await,
+    }
+}
+
+async fn run_tiny(names: &[&str]) -> Result<(), Failure> {
+    for name in names {
+        say(&format!("\n--- {name}"));
+        run(&[name], Scale::Tiny).await?;
+    }
+    Ok(())
+}
+
+fn usage() -> String {
+    let all = BENCHMARKS.map(|(name, arguments)| format!("{name} {arguments}").trim().to_owned());
+    format!("expected one of: {}, tiny [NAME…]", all.join(", "))
+}
+
+async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
+    let block_time = Duration::from_secs(scale.choose(6, 2));
+    match words {
+        ["throughput"] => {
+            votes::measure(scale.choose(5_000, 20)).await?;
+            ballots::measure(scale.choose(2_000, 20)).await
         }
-        ["town"] => relayer::measure_town().await,
-        ["journal"] => pages::measure_journal().await,
-        ["pages"] => pages::measure_pages().await,
+        ["town"] => relayer::measure_town(scale.choose(200, 1), block_time).await,
+        ["journal"] => pages::measure_journal(scale.choose(5_000, 100), scale.choose(500, 2)).await,
+        ["pages"] => pages::measure_pages(scale.choose(200, 1)).await,
+        ["history"] => pages::measure_history(scale.choose(2_000, 2)).await,
         ["history", proposals] => pages::measure_history(proposals.parse()?).await,
-        ["group-size"] => group_size::measure([200, 20_000], group_size::ROUNDS).await,
+        ["group-size"] => {
+            group_size::measure(
+                [200, scale.choose(20_000, 200)],
+                scale.choose(group_size::ROUNDS, 1),
+            )
+            .await
+        }
         ["group-size", small, large] => {
             group_size::measure([small.parse()?, large.parse()?], group_size::ROUNDS).await
         }
         ["group-size", small, large, rounds] => {
             group_size::measure([small.parse()?, large.parse()?], rounds.parse()?).await
         }
-        ["sites-delay"] => sites::measure_delay(sites::ROUNDS).await,
+        ["vote-cost"] => vote_cost::measure(scale.choose(Sizes::FULL, Sizes::TINY)).await,
+        ["vote-cost", votes, crowd, idle_seconds] => {
+            let sizes = Sizes {
+                votes: votes.parse()?,
+                crowd: crowd.parse()?,
+                idle_seconds: idle_seconds.parse()?,
+            };
+            vote_cost::measure(sizes).await
+        }
+        ["sites-delay"] => sites::measure_delay(scale.choose(sites::ROUNDS, 2)).await,
         ["sites-delay", rounds] => sites::measure_delay(rounds.parse()?).await,
-        ["sites"] => sites::measure_federation(10, 5_000).await,
-        ["sites", count, voters] => sites::measure_federation(count.parse()?, voters.parse()?).await,
-        ["sites-cost"] => sites::measure_cost([5, 5_000]).await,
+        ["sites"] => sites::measure_federation(scale.choose(10, 3), scale.choose(5_000, 5)).await,
+        ["sites", count, voters] => {
+            sites::measure_federation(count.parse()?, voters.parse()?).await
+        }
+        ["sites-cost"] => sites::measure_cost([5, scale.choose(5_000, 10)]).await,
         ["sites-cost", small, large] => sites::measure_cost([small.parse()?, large.parse()?]).await,
-        ["commons"] => commons::measure(1_000_000).await,
-        ["commons", events] => commons::measure(events.parse()?).await,
+        ["commons"] => commons::measure(scale.choose(1_000_000, 1_000), scale).await,
+        ["commons", events] => commons::measure(events.parse()?, scale).await,
+        ["memory"] => commons::measure_memory(scale.choose(1_000_000, 3_000)).await,
         ["memory", events] => commons::measure_memory(events.parse()?).await,
-        ["search"] => commons::measure_search(100_000).await,
+        ["search"] => commons::measure_search(scale.choose(100_000, 100)).await,
         ["search", resources] => commons::measure_search(resources.parse()?).await,
-        ["small"] => relayer::measure_small().await,
-        ["ballots"] => ballots::measure_many().await,
-        ["crowd"] => crowd::measure(STORM).await,
-        ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, journal, pages, history PROPOSALS, group-size [SMALL LARGE [ROUNDS]], sites-delay [ROUNDS], sites [SITES VOTERS], sites-cost [SMALL LARGE], commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
+        ["small"] => relayer::measure_small(block_time).await,
+        ["ballots"] => ballots::measure_many(scale.choose(5_000, 20)).await,
+        ["crowd"] => crowd::measure(Duration::from_secs(scale.choose(600, 2)), scale).await,
+        ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?), scale).await,
+        _ => Err(usage().into()),
     }
 }

@@ -182,9 +182,9 @@ pub async fn measure_history(proposals: u64) -> Result<(), Failure> {
     Ok(())
 }
 
-pub async fn measure_journal() -> Result<(), Failure> {
+pub async fn measure_journal(members: usize, proposals: u64) -> Result<(), Failure> {
     let (town, folder) = (Town::with(vec![]).await?, tempfile::tempdir()?);
-    let groups = BTreeSet::from([town.group(0..5_000, 500).await?]);
+    let groups = BTreeSet::from([town.group(0..members, proposals).await?]);
     let proxy = faults::Proxy::before(&town.chain.rpc_url()).await?;
     proxy.set(faults::Fault::Late(Duration::from_millis(20)));
     let (store, client) = (
@@ -203,7 +203,7 @@ pub async fn measure_journal() -> Result<(), Failure> {
             .map(|one| one.ballots.len())
             .sum();
         say(&format!(
-            "5,000 members, 500 proposals, {ballots} ballots, node 20 ms away: {what} in {:.1?}",
+            "{members} members, {proposals} proposals, {ballots} ballots, node 20 ms away: {what} in {:.1?}",
             begun.elapsed()
         ));
     }
@@ -228,10 +228,11 @@ pub async fn measure_journal() -> Result<(), Failure> {
     Ok(())
 }
 
-pub async fn measure_pages() -> Result<(), Failure> {
-    let (town, folder) = (Town::with(accounts(200)?).await?, tempfile::tempdir()?);
+/// Measures `count` groups of a hundred members.
+pub async fn measure_pages(count: usize) -> Result<(), Failure> {
+    let (town, folder) = (Town::with(accounts(count)?).await?, tempfile::tempdir()?);
     let mut groups = Vec::new();
-    for nth in 0..200 {
+    for nth in 0..count {
         groups.push(town.group(nth * 100..(nth + 1) * 100, 5).await?);
     }
     seal(folder.path())?;
@@ -245,7 +246,9 @@ pub async fn measure_pages() -> Result<(), Failure> {
         wait_for(&http, &format!("{}/groups/{record}", relayer.api)).await?;
     }
     say(&format!(
-        "200 groups, 20,000 members, 100,000 ballots: all shown after {:.0?}, {} MB",
+        "{count} groups, {} members, {} ballots: all shown after {:.0?}, {} MB",
+        count * 100,
+        count * 500,
         begun.elapsed(),
         relayer.memory()?.0
     ));
@@ -269,7 +272,7 @@ pub async fn measure_pages() -> Result<(), Failure> {
         read(&http, &relayer.api, &visits, page).await?;
     }
     let mut streams = Vec::new();
-    for group in groups.iter().cycle().take(2_000) {
+    for group in groups.iter().cycle().take(count * 10) {
         let mut stream = http
             .get(format!("{}/groups/{group}/events", relayer.api))
             .send()
@@ -284,7 +287,7 @@ pub async fn measure_pages() -> Result<(), Failure> {
     ));
     let begun = Instant::now();
     // Half the members of ten groups vote, so that no proposal is decided before its last ballot.
-    let members = (0..1_000).step_by(2);
+    let members = (0..count.min(10) * 100).step_by(2);
     let voting: JoinSet<_> = members
         .map(|member| {
             vote(
@@ -349,6 +352,9 @@ async fn read(
         if reading.len() == READERS {
             answers.extend(reading.join_next().await.transpose()?.transpose()?);
         }
+    }
+    for answer in reading.join_all().await {
+        answers.push(answer?);
     }
     answers.sort_unstable();
     let largest = answers

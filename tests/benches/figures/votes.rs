@@ -12,11 +12,10 @@ use tokio::task::JoinSet;
 
 use crate::common::{Failure, config, digits, found, say, sign, varied_vote};
 
-const VOTERS: usize = 5_000;
 const CONNECTIONS: usize = 32;
 
-pub async fn measure() -> Result<(), Failure> {
-    let voters = (0..VOTERS)
+pub async fn measure(count: usize) -> Result<(), Failure> {
+    let voters = (0..count)
         .map(|index| LocalSigner::from_hex(&digits(index).into()))
         .collect::<Result<Vec<_>, _>>()?;
     let addresses = voters
@@ -28,7 +27,7 @@ pub async fn measure() -> Result<(), Failure> {
     let chain = folkmoot_localnet::spawn(config(&addresses)).await?;
     let start = started.elapsed();
     say(&format!(
-        "start of the embedded chain with {VOTERS} funded accounts: {start:.1?}"
+        "start of the embedded chain with {count} funded accounts: {start:.1?}"
     ));
 
     let client = Client::connect(&chain.rpc_url()).await?;
@@ -36,9 +35,9 @@ pub async fn measure() -> Result<(), Failure> {
     let group = found(&chain, &client, &voters[0], wallets).await?;
     let signed = sign_votes(&client, &group, &voters, &addresses).await?;
     let taken = cast(&chain, &client, &group, signed).await?;
-    let per_second = VOTERS as f64 / taken.as_secs_f64();
+    let per_second = count as f64 / taken.as_secs_f64();
     say(&format!(
-        "signed vote transactions: {VOTERS} in {taken:.2?}, {per_second:.0} a second over {CONNECTIONS} connections"
+        "signed vote transactions: {count} in {taken:.2?}, {per_second:.0} a second over {CONNECTIONS} connections"
     ));
     chain.shutdown().await?;
     Ok(())
@@ -70,6 +69,7 @@ async fn cast(
     group: &str,
     signed: Vec<Signed>,
 ) -> Result<Duration, Failure> {
+    let count = signed.len();
     let signed = Arc::new(signed);
     let mut lanes = JoinSet::new();
     let mut connections = Vec::new();
@@ -95,7 +95,7 @@ async fn cast(
         };
         let view: ProposalView = client.smart(group, &query).await?;
         let seats = view.tally.seats;
-        if seats.yes + seats.no + seats.abstain == VOTERS as u128 {
+        if seats.yes + seats.no + seats.abstain == count as u128 {
             return Ok(begun.elapsed());
         }
         tokio::time::sleep(Duration::from_millis(5)).await;

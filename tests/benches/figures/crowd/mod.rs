@@ -18,6 +18,7 @@ use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 
 use crate::common::{Failure, digits, say, yes};
 use crate::process::{Process, Task, seal};
+use crate::scale::Scale;
 use town::Town;
 
 /// The junk requests per second.
@@ -50,7 +51,8 @@ struct Seen {
 type Garbage = Vec<(String, Option<Value>)>;
 
 /// Measures a baseline, and then runs the load for `storm`.
-pub async fn measure(storm: Duration) -> Result<(), Failure> {
+pub async fn measure(storm: Duration, scale: Scale) -> Result<(), Failure> {
+    let calm_time = scale.choose(CALM, PACE);
     let town = Town::found().await?;
     let folder = tempfile::tempdir()?;
     seal(folder.path())?;
@@ -62,15 +64,15 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
         has_pages: false,
     };
     let relayer = Process::start(folder.path(), &task).await?;
-    let garbage = garbage(&town).await?;
+    let garbage = garbage(&town, scale.choose(STRANGERS, 10)).await?;
     let from_requests = relayer.node_requests().await?;
-    let calm = live(&town, &relayer, CALM).await?;
+    let calm = live(&town, &relayer, calm_time).await?;
     let calm_requests = relayer.node_requests().await? - from_requests;
     calm.tell("members alone");
 
-    let (crowd, answered) = crowd(&relayer, garbage);
+    let (crowd, answered) = crowd(&relayer, garbage, scale.choose(LANES, 1));
     // Let the connections allocate their memory before the first reading.
-    sleep(CALM / 6).await;
+    sleep(calm_time / 6).await;
     let ((before, _), from) = (relayer.memory()?, answered.load(Ordering::Relaxed));
     let from_requests = relayer.node_requests().await?;
     let begun = Instant::now();
@@ -92,6 +94,9 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
     ));
     relayer.stop()?;
     town.end().await?;
+    if scale == Scale::Tiny {
+        return Ok(());
+    }
     check(&calm, &stormy, rate, after.saturating_sub(before))
 }
 
@@ -149,9 +154,9 @@ fn ballots(group: &str, proposal: u64) -> String {
     format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
 }
 
-async fn garbage(town: &Town) -> Result<Garbage, Failure> {
+async fn garbage(town: &Town, strangers: usize) -> Result<Garbage, Failure> {
     let (question, mut all) = (town.open_question().await?, Vec::new());
-    for nth in 0..STRANGERS {
+    for nth in 0..strangers {
         let mallory = EthereumSigner::from_hex(&digits(1_000 + nth).into())?;
         all.extend(garbage_of(town, &question, &mallory)?);
     }
@@ -192,10 +197,10 @@ fn garbage_of(
 }
 
 /// Sends junk from a thousand client addresses until the returned tasks are dropped. Also returns a response counter.
-fn crowd(relayer: &Process, garbage: Garbage) -> (JoinSet<()>, Arc<AtomicU64>) {
+fn crowd(relayer: &Process, garbage: Garbage, connections: u32) -> (JoinSet<()>, Arc<AtomicU64>) {
     let (answered, garbage) = (Arc::new(AtomicU64::new(0)), Arc::new(garbage));
     let mut lanes = JoinSet::new();
-    for lane in 0..LANES {
+    for lane in 0..connections {
         let (answered, garbage) = (Arc::clone(&answered), Arc::clone(&garbage));
         let api = relayer.api.clone();
         lanes.spawn(async move {

@@ -67,22 +67,40 @@ impl Bulk {
         members: usize,
         adjust: fn(&mut CharterSpec),
     ) -> Result<Self, Failure> {
+        let mut bulk = Self::connect(site).await?;
+        bulk.instantiate(template, adjust).await?;
+        let keys = (1..=members).map(|member| ethereum(&data::key_name(member)));
+        let wallets = keys.map(|key| Wallet::Ethereum(key.address()));
+        bulk.found_with_wallets(template, wallets.collect()).await?;
+        Ok(bulk)
+    }
+
+    /// Has no group until [`Self::instantiate`] creates one.
+    pub async fn connect(site: &Site) -> Result<Self, Failure> {
         let passphrase = passphrase_of_file(&site.home.join("passphrase"))?;
         let keystore = Keystore::open(&site.home.join("keys"), passphrase)?;
         let database = site.home.join("folkmoot.pages.sqlite");
-        let mut bulk = Self {
+        Ok(Self {
             client: site.client().await?,
             group: String::new(),
-            members,
+            members: 0,
             operator: keystore.load(&"operator".parse()?)?,
             database: SqliteConnection::connect(&format!("sqlite:{}", database.display())).await?,
             unsaved: Vec::new(),
             sealed: 0,
-        };
-        bulk.instantiate(template, adjust).await?;
+        })
+    }
+
+    /// Gives the new group a member for each wallet and the template's bylaws, and completes its founding.
+    pub async fn found_with_wallets(
+        &mut self,
+        template: &str,
+        wallets: Vec<Wallet>,
+    ) -> Result<(), Failure> {
+        self.members = wallets.len();
         let mut seats = Vec::new();
-        for member in 1..=members {
-            seats.push(bulk.seat(member)?);
+        for (member, wallet) in (1..).zip(wallets) {
+            seats.push(self.seat(member, wallet)?);
         }
         let messages = seats
             .chunks(MAX_SEATS_A_MESSAGE)
@@ -90,16 +108,16 @@ impl Bulk {
                 seats: seats.to_vec(),
             });
         for some in Vec::from_iter(messages).chunks(MESSAGES) {
-            bulk.send(some).await?;
+            self.send(some).await?;
         }
-        let mut view: Value = bulk.client.smart(template, &QueryMsg::Bylaws {}).await?;
+        let mut view: Value = self.client.smart(template, &QueryMsg::Bylaws {}).await?;
         let bylaws = serde_json::from_value(view["bylaws"].take())?;
-        bulk.send(&[ExecuteMsg::SetBylaws(bylaws), ExecuteMsg::Found {}])
-            .await?;
-        Ok(bulk)
+        self.send(&[ExecuteMsg::SetBylaws(bylaws), ExecuteMsg::Found {}])
+            .await
     }
 
-    async fn instantiate(
+    /// Creates a group without members, to which all later calls apply.
+    pub async fn instantiate(
         &mut self,
         template: &str,
         adjust: fn(&mut CharterSpec),
@@ -114,14 +132,19 @@ impl Bulk {
         let quick = Procedure::new("quick", covers, Round::new(rule, SHORT_VOTE));
         charter.procedures.insert(0, quick);
         adjust(&mut charter);
+        let earlier = self.client.contracts_by_code(1).await?;
+        let name = match earlier.len() {
+            1 => "Corner Shop".to_owned(),
+            number => format!("Corner Shop {number}"),
+        };
         let begin = InstantiateMsg {
-            name: "Corner Shop".to_owned(),
+            name: name.clone(),
             charter,
             seats: Vec::new(),
             founded: false,
         };
         let from = self.operator.address("wasm")?;
-        let creation = instantiate2(&from, None, 1, "Corner Shop", &begin, vec![], b"shop")?;
+        let creation = instantiate2(&from, None, 1, &name, &begin, vec![], name.as_bytes())?;
         let mut messages = vec![creation];
         for member in 2..2 + CLERKS {
             let gift = vec![folkmoot_chain::coin(1, "ustake")];
@@ -134,7 +157,7 @@ impl Bulk {
         send_all(&self.client, &self.operator, messages).await?;
         let mut groups = self.client.contracts_by_code(1).await?.into_iter();
         self.group = groups
-            .find(|group| group != template)
+            .find(|group| !earlier.contains(group))
             .ok_or("no new group")?;
         sqlx::query("INSERT INTO registers (grp, privacy, currency) VALUES ($1, 'members', 'EUR')")
             .bind(&self.group)
@@ -143,10 +166,8 @@ impl Bulk {
         Ok(())
     }
 
-    fn seat(&mut self, member: usize) -> Result<SeatSpec, Failure> {
-        let mut wallets = vec![Wallet::Ethereum(
-            ethereum(&data::key_name(member)).address(),
-        )];
+    fn seat(&mut self, member: usize, wallet: Wallet) -> Result<SeatSpec, Failure> {
+        let mut wallets = vec![wallet];
         if member == 1 {
             wallets.push(Wallet::Cosmos(self.operator.address("wasm")?));
         } else if member < 2 + CLERKS {

@@ -4,7 +4,7 @@
 
 pub mod bulk;
 pub mod data;
-mod member;
+pub mod member;
 mod pages;
 mod report;
 mod run;
@@ -14,11 +14,11 @@ pub mod site;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use test_support::program::{self, BINARY};
+
 use self::run::{Run, Work};
 use crate::common::Failure;
 
-/// The environment variable with the path of the binary to measure.
-const BINARY: &str = "FOLKMOOT";
 /// The environment variable with a folder in which the sites are kept, so that later runs needn't set them up.
 const SITES: &str = "FOLKMOOT_FIGURES_SITES";
 
@@ -31,7 +31,7 @@ const MIN_MEMBERS: usize = 200;
 const MAX_ROUNDS: usize = MIN_MEMBERS / 2 / Work::ALL.len();
 
 pub fn binary() -> Result<PathBuf, Failure> {
-    let binary = std::env::var_os(BINARY).map(PathBuf::from);
+    let binary = program::named_by(BINARY);
     Ok(binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?)
 }
 

@@ -13,7 +13,7 @@ pub enum Viewer {
 }
 
 /// The pages below the group's path that need nothing else to be opened.
-const OF_THE_GROUP: [(&str, &str); 31] = [
+const OF_THE_GROUP: [(&str, &str); 30] = [
     ("Proposals", "proposals"),
     ("Proposals, searched", "proposals?search=solar+roof"),
     ("Members", "seats"),
@@ -25,7 +25,6 @@ const OF_THE_GROUP: [(&str, &str); 31] = [
     ("Money", "treasury"),
     ("Bookkeeping", "books"),
     ("Dues", "dues"),
-    ("Dues, a report", "dues?amount=20&first-day=2025-01-01"),
     ("Delegations", "delegations"),
     ("Discussion", "talk"),
     ("Polls", "polls"),
@@ -72,6 +71,12 @@ pub fn all(group: &Group) -> Vec<(&'static str, Viewer, String)> {
             "Its record",
             Viewer::Member,
             group.at(&format!("{past}/record")),
+        ),
+        // Only officers may read it. While nobody holds a role, that is the first member.
+        (
+            "Dues, a report",
+            Viewer::Inviter,
+            group.at("dues?amount=20&first-day=2025-01-01"),
         ),
         ("A meeting", Viewer::Inviter, group.meeting.clone()),
         (

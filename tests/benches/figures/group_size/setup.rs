@@ -67,7 +67,7 @@ pub async fn prepare(binary: &Path, home: &Path, members: usize) -> Result<Group
     let started = Instant::now();
     let group = populate(&site, members).await?;
     site.catch_up().await?;
-    site.stop()?;
+    site.stop();
     fs::write(home.join(DESCRIPTION), serde_json::to_vec(&group)?)?;
     say(&format!(
         "set up {members} members in {:.0?}",

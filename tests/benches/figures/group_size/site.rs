@@ -1,14 +1,13 @@
 //! Runs `folkmoot serve` as a child process, and reads what it uses from `/proc`.
 
 use std::collections::HashMap;
-use std::fs::{self, File};
-use std::io::{BufRead, BufReader};
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::{Client, Node};
 use serde::Deserialize;
+use test_support::program::{self, Daemon};
 
 use crate::common::Failure;
 
@@ -17,11 +16,14 @@ const POLL: Duration = Duration::from_millis(200);
 const QUIET_TIME: Duration = Duration::from_millis(600);
 /// The most CPU time that a quiet site uses in that time.
 const QUIET_CPU: Duration = Duration::from_millis(30);
+/// The unit of the times in `/proc/PID/stat`.
+const TICK: Duration = Duration::from_millis(10);
 const PATIENCE: Duration = Duration::from_secs(300);
 
 /// The part of `running.json` that the benchmark needs.
-#[derive(Default, Deserialize)]
+#[derive(Deserialize)]
 struct Running {
+    url: String,
     api: String,
     admin: String,
     node: String,
@@ -29,7 +31,7 @@ struct Running {
 
 /// Dropping it kills the process.
 pub struct Site {
-    process: Child,
+    process: Daemon,
     running: Running,
     pub home: PathBuf,
 }
@@ -39,6 +41,7 @@ pub struct Reading {
     at: Instant,
     /// Nanoseconds on a CPU, by thread. The total in `/proc/PID/stat` counts only in steps of 10 ms.
     threads: HashMap<PathBuf, u64>,
+    total_cpu: Duration,
     written: u64,
 }
 
@@ -77,33 +80,27 @@ impl Site {
             home.join("relay.toml"),
             format!("founders = [\"anybody\"]\n{settings}"),
         )?;
-        let process = Command::new(binary)
-            .args(["serve", "--json", "--listen", "127.0.0.1:0", "--home"])
-            .arg(home)
-            .stdout(Stdio::piped())
-            .stderr(File::create(home.join("log"))?)
-            .spawn()?;
-        let mut site = Self {
+        let (process, running) = program::serve(binary, home);
+        let site = Self {
             process,
-            running: Running::default(),
+            running: serde_json::from_value(running)?,
             home: home.to_owned(),
         };
-        let output = site.process.stdout.as_mut().ok_or("no output")?;
-        if BufReader::new(output).read_line(&mut String::new())? == 0 {
-            let log = fs::read_to_string(home.join("log"))?;
-            return Err(format!("the site did not start: {log}").into());
-        }
-        site.running = serde_json::from_slice(&fs::read(home.join("running.json"))?)?;
         site.catch_up().await?;
         Ok(site)
     }
 
     /// Stops the site as its host would, so that it saves its state.
-    pub fn stop(mut self) -> Result<(), Failure> {
-        let id = self.process.id().to_string();
-        Command::new("sh").args(["-c", "kill $0", &id]).status()?;
-        self.process.wait()?;
-        Ok(())
+    pub fn stop(self) {
+        self.process.stop();
+    }
+
+    pub fn pid(&self) -> u32 {
+        self.process.id()
+    }
+
+    pub fn public_url(&self) -> &str {
+        &self.running.url
     }
 
     pub fn origin(&self) -> String {
@@ -161,19 +158,21 @@ impl Site {
         Ok(Reading {
             at: Instant::now(),
             threads,
+            total_cpu: total_cpu(self.pid())?,
             written: self.counter("io", "write_bytes:")?,
         })
     }
 
-    /// Misses the threads that have ended meanwhile. The site ends a thread only after ten idle seconds.
     pub fn since(&self, before: &Reading) -> Result<Usage, Failure> {
         let now = self.read()?;
         let threads = now.threads.iter().map(|(thread, time)| {
             time.saturating_sub(before.threads.get(thread).copied().unwrap_or_default())
         });
+        // The threads' counters miss any thread that has ended meanwhile. The total doesn't, but has two rounded parts.
+        let at_least = (now.total_cpu - before.total_cpu).saturating_sub(2 * TICK);
         Ok(Usage {
             elapsed: now.at - before.at,
-            cpu: Duration::from_nanos(threads.sum()),
+            cpu: Duration::from_nanos(threads.sum()).max(at_least),
             written: now.written - before.written,
         })
     }
@@ -191,9 +190,13 @@ impl Site {
     }
 }
 
-impl Drop for Site {
-    fn drop(&mut self) {
-        // The process may have exited already.
-        drop(self.process.kill().and_then(|()| self.process.wait()));
+/// Returns a process's user and system time, including that of threads that have ended.
+pub fn total_cpu(pid: u32) -> Result<Duration, Failure> {
+    let stat = fs::read_to_string(format!("/proc/{pid}/stat"))?;
+    let (_, after_name) = stat.rsplit_once(") ").ok_or("no process name")?;
+    let mut total = Duration::ZERO;
+    for ticks in after_name.split(' ').skip(11).take(2) {
+        total += TICK * ticks.parse::<u32>()?;
     }
+    Ok(total)
 }

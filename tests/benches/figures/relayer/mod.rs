@@ -18,25 +18,23 @@ use crate::process::{Process, Task, seal};
 pub use small::measure as measure_small;
 use town::{MEMBERS, Town, rolled_up};
 
-const JOINT: usize = 200;
 const DISTANCE: Duration = Duration::from_millis(20);
-const BLOCK: Duration = Duration::from_secs(6);
 const POLL: Duration = Duration::from_secs(1);
 /// The number of idle blocks over which requests are counted.
 const IDLE_BLOCKS: u64 = 10;
 /// The number of blocks within which all votes must be rolled up.
 const MAX_BLOCKS: u64 = 20;
 
-pub async fn measure_town() -> Result<(), Failure> {
+pub async fn measure_town(ventures: usize, block_time: Duration) -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
     let begun = Instant::now();
-    let mut town = Town::found(folder.path(), JOINT).await?;
+    let mut town = Town::found(folder.path(), ventures).await?;
     let groups = town.all().len();
     say(&format!(
         "{groups} groups founded in {:.0?}",
         begun.elapsed()
     ));
-    let chain = town.goes_on(BLOCK).await?;
+    let chain = town.goes_on(block_time).await?;
     let near = Client::connect(&chain.rpc_url()).await?;
     let far = Proxy::before(&chain.rpc_url()).await?;
     far.set(Fault::Late(DISTANCE));
@@ -153,7 +151,8 @@ async fn ask_all(
     }
     let blocks = near.status().await?.height - begun;
     say(&format!(
-        "{JOINT} joint proposals opened, and all groups asked, in {blocks} blocks"
+        "{} joint proposals opened, and all groups asked, in {blocks} blocks",
+        above.len()
     ));
     let mirrors = town.groups.iter().enumerate().map(|(place, group)| {
         let own = if place % MEMBERS == 0 { round } else { 0 };

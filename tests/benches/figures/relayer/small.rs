@@ -1,23 +1,24 @@
 //! Benchmarks a relayer that serves five groups through a rate-limited public node.
 
 use std::num::NonZeroU32;
+use std::time::Duration;
 
 use faults::{Fault, Proxy};
 use folkmoot_chain::Client;
 use folkmoot_rules::ProposalId;
 
 use super::town::Town;
-use super::{BLOCK, DISTANCE, POLL, sum, tell_idle, tell_start, wait_for_blocks};
+use super::{DISTANCE, POLL, sum, tell_idle, tell_start, wait_for_blocks};
 use crate::ballots::{carry, sign};
 use crate::common::{Failure, say};
 use crate::process::{Process, Task, seal};
 
 const MOST_A_SECOND: NonZeroU32 = NonZeroU32::new(5).expect("it is not 0");
 
-pub async fn measure() -> Result<(), Failure> {
+pub async fn measure(block_time: Duration) -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
     let mut town = Town::found(folder.path(), 1).await?;
-    let chain = town.goes_on(BLOCK).await?;
+    let chain = town.goes_on(block_time).await?;
     let near = Client::connect(&chain.rpc_url()).await?;
     let far = Proxy::before(&chain.rpc_url()).await?;
     far.set(Fault::Late(DISTANCE));

@@ -1,7 +1,6 @@
 //! A site with one members-only group, whose first member uses the command line.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::time::Duration;
 
 use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
@@ -9,6 +8,7 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, QueryMsg};
 use folkmoot_rules::{Choice, Ratio, Rule, Seconds, Status, Translation};
 use harness::builders::ethereum;
 use serde_json::Value;
+use test_support::program;
 
 use super::wait::eventually;
 use crate::common::{Failure, ballot};
@@ -64,11 +64,10 @@ impl Partner {
 
     /// Runs a command as member 1, who has the operator's key.
     pub async fn run(&self, arguments: &[&str]) -> Result<Value, Failure> {
-        let mut command = Command::new(&self.binary);
+        let mut command = program::command(&self.binary, &self.site.home);
         command
             .args(arguments)
             .arg("--json")
-            .env("FOLKMOOT_HOME", &self.site.home)
             .env("FOLKMOOT_RELAYER", self.site.origin());
         let output = tokio::task::spawn_blocking(move || command.output()).await??;
         if !output.status.success() {

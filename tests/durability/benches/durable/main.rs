@@ -31,6 +31,7 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>
 const USAGE: &str =
     "say: votes [COUNT], site COUNT BINARY, site-restarts FOLDER BINARY, or idle [DAYS]";
 const GROUPS: usize = 25;
+/// A run with too few votes for one round has smaller groups.
 const MEMBERS: usize = 200;
 const CONNECTIONS: usize = 32;
 /// Long enough for a round, and short enough that old proposals are closed, as they are on a site that has run for years.
@@ -122,7 +123,8 @@ impl Member {
 /// Runs rounds in which every group gets a new proposal and all its members vote on it. Given a `folkmoot` binary, it
 /// then also measures a site that runs on this chain.
 async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
-    let members = (0..GROUPS * MEMBERS).map(Member::new);
+    let group_size = usize::try_from(count)?.div_ceil(GROUPS).clamp(1, MEMBERS);
+    let members = (0..GROUPS * group_size).map(Member::new);
     let mut members = members.collect::<Result<Vec<_>>>()?;
     let funded = members.iter().map(|member| (member.address.clone(), 1));
     let chain = spawn(Config {
@@ -152,7 +154,7 @@ async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
                 .await?
                 .tally
                 .seats;
-            assert_eq!(seats.yes + seats.no + seats.abstain, MEMBERS as u128);
+            assert_eq!(seats.yes + seats.no + seats.abstain, group_size as u128);
         }
         println!(
             "round {round}: {:.0} votes a second",
@@ -179,7 +181,7 @@ async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
 }
 
 async fn found(client: &Client, members: &mut [Member]) -> Result<Vec<String>> {
-    for (number, members) in members.chunks_mut(MEMBERS).enumerate() {
+    for (number, members) in members.chunks_mut(members.len() / GROUPS).enumerate() {
         let seat = |(number, member): (usize, &Member)| SeatSpec {
             name: format!("Member {number}"),
             holder: Holder::person(vec![Wallet::Cosmos(member.address.clone())]),
@@ -211,7 +213,10 @@ async fn sign_round(
     proposal: ProposalId,
 ) -> Result<Vec<Vec<u8>>> {
     let mut votes = Vec::new();
-    for (group, members) in groups.iter().zip(members.chunks_mut(MEMBERS)) {
+    for (group, members) in groups
+        .iter()
+        .zip(members.chunks_mut(members.len() / GROUPS))
+    {
         let propose = ExecuteMsg::Propose {
             proposal: ProposalSpec {
                 title: format!("Proposal {proposal}"),

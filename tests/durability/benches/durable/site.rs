@@ -1,12 +1,11 @@
 //! Measures the startup of a whole site, by running `folkmoot serve` as a child process.
 
-use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::{Client, Node};
 use serde_json::Value;
+use test_support::program::{self, Daemon};
 
 use crate::{GROUPS, Result, memory};
 
@@ -14,26 +13,15 @@ const RUNS: usize = 5;
 
 /// Dropping it kills the process, as a crash would.
 struct Site {
-    process: Child,
+    process: Daemon,
     /// The content of `running.json`.
     addresses: Value,
 }
 
 impl Site {
     async fn start(binary: &Path, home: &Path) -> Result<Self> {
-        let process = Command::new(binary)
-            .args(["serve", "--json", "--listen", "127.0.0.1:0", "--home"])
-            .arg(home)
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .spawn()?;
-        let addresses = Value::Null;
-        let mut site = Self { process, addresses };
-        let output = site.process.stdout.as_mut().ok_or("no output")?;
-        if BufReader::new(output).read_line(&mut String::new())? == 0 {
-            return Err(format!("the site in {} did not start", home.display()).into());
-        }
-        site.addresses = serde_json::from_slice(&std::fs::read(home.join("running.json"))?)?;
+        let (process, addresses) = program::serve(binary, home);
+        let site = Self { process, addresses };
         site.wait_for("admin", "/readyz").await?;
         Ok(site)
     }
@@ -64,12 +52,6 @@ impl Site {
             }
             tokio::time::sleep(pause).await;
         }
-    }
-}
-
-impl Drop for Site {
-    fn drop(&mut self) {
-        drop(self.process.kill().and_then(|()| self.process.wait()));
     }
 }
 

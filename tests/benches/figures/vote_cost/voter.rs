@@ -1,0 +1,160 @@
+//! A member with a passkey, who sends the requests that the vote form's script sends.
+//!
+//! Voters share one HTTP client, because hundreds of them compete with the site for the same cores.
+
+use std::time::Duration;
+
+use folkmoot_group::wallet::Wallet;
+use folkmoot_rules::ProposalId;
+use harness::browser::{Browser, between};
+use harness::keys::Passkey;
+use reqwest::{Client, RequestBuilder, Url};
+use serde::Deserialize;
+
+use crate::common::{Failure, varied_vote};
+use crate::group_size::site::Site;
+
+/// Shorter than the time after which the site closes an idle connection.
+const MAX_IDLE: Duration = Duration::from_secs(5);
+const MAX_POLLS: usize = 300;
+
+pub fn http_client() -> Result<Client, Failure> {
+    Ok(Client::builder().pool_idle_timeout(MAX_IDLE).build()?)
+}
+
+#[derive(Deserialize)]
+struct Challenge {
+    challenge: String,
+    text: String,
+}
+
+/// The part of the sign page's data that a passkey needs.
+#[derive(Deserialize)]
+struct SigningSetup {
+    text: String,
+}
+
+struct Page {
+    url: Url,
+    html: String,
+}
+
+impl Page {
+    fn require(&self, text: &str) -> Result<(), Failure> {
+        if !self.html.contains(text) {
+            return Err(format!("{} lacks {text}: {}", self.url, self.html).into());
+        }
+        Ok(())
+    }
+}
+
+pub struct Voter {
+    passkey: Passkey,
+    seat: usize,
+    /// The origin that the passkey signs.
+    public_url: String,
+    group_url: String,
+    cookies: String,
+    csrf: String,
+}
+
+impl Voter {
+    pub fn new(site: &Site, group: &str, seat: usize) -> Self {
+        Self {
+            passkey: Passkey::of(&format!("member {seat} of {group}")),
+            seat,
+            public_url: site.public_url().to_owned(),
+            group_url: format!("{}/groups/{group}", site.origin()),
+            cookies: String::new(),
+            csrf: String::new(),
+        }
+    }
+
+    pub fn wallet(&self) -> Wallet {
+        self.passkey.wallet()
+    }
+
+    /// Signs in with a borrowed browser, and keeps the cookies.
+    pub async fn sign_in(&mut self, browser: &mut Browser) -> Result<(), Failure> {
+        browser.cookies.clear();
+        browser.open("/wallet?back=/account").await;
+        browser
+            .send("challenge", &[("wallet", &self.passkey.key())])
+            .await;
+        let Challenge { challenge, text } = serde_json::from_str(&browser.shows(200, "").html)?;
+        let signature = self.passkey.sign(&text, &self.public_url);
+        let fields = [("challenge", &*challenge), ("signature", &signature)];
+        browser
+            .send("connect", &fields)
+            .await
+            .shows(200, "This device");
+        self.csrf.clone_from(&browser.cookies["folkmoot-csrf"]);
+        let cookies = browser
+            .cookies
+            .iter()
+            .map(|(name, value)| format!("{name}={value}"));
+        self.cookies = Vec::from_iter(cookies).join("; ");
+        Ok(())
+    }
+
+    /// Opens a proposal, votes, and waits until the ballot is counted. Returns the receipt's ID.
+    pub async fn vote(
+        &self,
+        http: &Client,
+        proposal: ProposalId,
+        poll: Duration,
+    ) -> Result<String, Failure> {
+        let url = format!("{}/proposals/{proposal}", self.group_url);
+        self.load(http.get(&url)).await?;
+        let (choice, _) = varied_vote(self.seat, proposal.0);
+        let fields = [
+            ("form", "vote1"),
+            ("csrf", &self.csrf),
+            ("choice", choice.as_str()),
+        ];
+        let sign_page = self.load(http.post(&url).form(&fields)).await?;
+
+        let setup = between(&sign_page.html, "data-setup=\"", "\"");
+        let setup = setup.replace("&#34;", "\"").replace("&#39;", "'");
+        let SigningSetup { text } = serde_json::from_str(&setup)?;
+        let signature = self.passkey.sign(&text, &self.public_url);
+        let fields = [
+            ("form", "sign"),
+            ("csrf", &self.csrf),
+            ("signature", &signature),
+        ];
+        let mut receipt = self.load(http.post(sign_page.url).form(&fields)).await?;
+        for _ in 0..MAX_POLLS {
+            if !receipt.html.contains("data-state=\"received\"") {
+                break;
+            }
+            tokio::time::sleep(poll).await;
+            receipt = self.load(http.get(receipt.url)).await?;
+        }
+        receipt.require("data-state=\"counted\"")?;
+        let id = receipt.url.path().strip_prefix("/receipts/");
+        Ok(id.ok_or("not a receipt")?.to_owned())
+    }
+
+    /// Returns to the proposal, which must now show the member's vote.
+    pub async fn see_own_vote(
+        &self,
+        http: &Client,
+        proposal: ProposalId,
+        receipt: &str,
+    ) -> Result<(), Failure> {
+        let url = format!("{}/proposals/{proposal}?receipt={receipt}", self.group_url);
+        self.load(http.get(url)).await?.require("You voted")
+    }
+
+    async fn load(&self, request: RequestBuilder) -> Result<Page, Failure> {
+        let response = request.header("cookie", &self.cookies).send().await?;
+        let status = response.status();
+        let url = response.url().clone();
+        let html = response.text().await?;
+        if !status.is_success() {
+            return Err(format!("{url} answered {status}: {html}").into());
+        }
+        Ok(Page { url, html })
+    }
+}

@@ -1,6 +1,5 @@
 //! Parses wallet addresses and passkeys into the accounts and keys that sign.
 
-use cosmwasm_crypto::secp256r1_verify;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::{Signer, ethereum_account};
 use thiserror::Error;
@@ -90,12 +89,7 @@ fn point(key: &str) -> Result<Vec<u8>, AccountError> {
     if bytes.len() != PASSKEY || !matches!(bytes.first(), Some(2 | 3)) {
         return Err(malformed());
     }
-    // Verify a dummy signature with r = s = 1. That returns an error only if the key isn't on the curve.
-    let mut ones = [0; 64];
-    for at in [31, 63] {
-        ones[at] = 1;
-    }
-    match secp256r1_verify(&[1; 32], &ones, &bytes) {
+    match p256::PublicKey::from_sec1_bytes(&bytes) {
         Ok(_) => Ok(bytes),
         Err(_) => Err(wrong(
             "it is not a point of P-256, so it can't be a passkey's key",

@@ -25,9 +25,15 @@ pub(crate) enum Answer {
     Document(&'static str, String),
     /// A path, and cookies to set. A cookie with an empty value is deleted.
     Redirect(String, Vec<(&'static str, String)>),
+    /// The path of a vote's next step. Unlike other forms, a vote deletes no personal data.
+    NextVotingStep(String),
     /// The content that the browser shows is still current.
     Unchanged,
 }
+
+/// Marks a response after which the database's log needn't be scrubbed.
+#[derive(Clone, Copy)]
+pub(super) struct NothingDeleted;
 
 impl Answer {
     pub(crate) fn json(body: impl Serialize) -> Self {

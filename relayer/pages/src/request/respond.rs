@@ -1,11 +1,12 @@
 //! Turns a handler's result into an HTTP response, with its cookies and security headers.
 
+use axum::Extension;
 use axum::http::{HeaderName, StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
 use folkmoot_http::{ApiError, PROBLEM_JSON};
 use folkmoot_words::say;
 
-use super::answer::{Answer, Reply};
+use super::answer::{Answer, NothingDeleted, Reply};
 use super::compression::{accepts_gzip, gzip};
 use super::context::{CSRF, RequestContext};
 use crate::error::Refusal;
@@ -84,6 +85,9 @@ impl RequestContext {
             Ok(Answer::Redirect(path, more)) => {
                 cookies.extend(more);
                 Redirect::to(paths::local(&path)).into_response()
+            }
+            Ok(Answer::NextVotingStep(path)) => {
+                (Extension(NothingDeleted), Redirect::to(&path)).into_response()
             }
             Ok(Answer::Document(kind, text)) => self.body(kind, text.into()).into_response(),
             Ok(Answer::Unchanged) => StatusCode::NO_CONTENT.into_response(),

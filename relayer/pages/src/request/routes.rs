@@ -12,7 +12,7 @@ use folkmoot_http::PROBLEM_JSON;
 use folkmoot_services::remote::has_page;
 use futures::future::BoxFuture;
 
-use super::answer::{Answer, Reply};
+use super::answer::{Answer, NothingDeleted, Reply};
 use super::client_addr::KnownMember;
 use super::context::RequestContext;
 use super::renderer::poll_on_blocking_threads;
@@ -282,8 +282,8 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
         head.extensions.insert(upload);
     }
     let response = next.run(Request::from_parts(head.clone(), body)).await;
-    // Any form may have deleted personal data.
-    if !head.method.is_safe() {
+    // Any form may have deleted personal data, unless it says otherwise.
+    if !head.method.is_safe() && response.extensions().get::<NothingDeleted>().is_none() {
         pages.0.db.scrub().await;
     }
     if response

@@ -16,7 +16,7 @@ use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::invitations::waiting_notice;
 use crate::paths;
-use crate::request::{Answer, Reply, RequestContext, Submission};
+use crate::request::{Reply, RequestContext, Submission};
 use crate::token::random_token;
 
 /// How long a sign-in message is valid.
@@ -226,7 +226,7 @@ async fn store_and_redirect(
     };
     let token = req.site.tokens.put(&request, req.from, req.clock()).await?;
     let path = format!("/sign/{token}");
-    Ok(Answer::redirect(match is_sign_in {
+    Ok(request.kind.continue_at(match is_sign_in {
         true => paths::with(&path, &[("back", req.local_url())]),
         false => path,
     }))

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use crate::error::Refusal;
 use crate::invitations::restore_list;
-use crate::request::{RequestContext, Submission};
+use crate::request::{Answer, RequestContext, Submission};
 use crate::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
@@ -85,6 +85,14 @@ impl Expiring for SigningRequest {
 }
 
 impl SigningKind {
+    /// Redirects to the page for signing, or to the receipt.
+    pub(super) fn continue_at(&self, path: String) -> Answer {
+        match self {
+            Self::Ballot { .. } => Answer::NextVotingStep(path),
+            _ => Answer::redirect(path),
+        }
+    }
+
     /// Returns the ballot or order without its signatures, or `None` if the message stays on this site.
     pub(super) fn unsigned(&self) -> Option<intake::Submission> {
         match self {

@@ -1,5 +1,7 @@
 //! The page on which a member reviews and signs a request.
 
+use std::time::Duration;
+
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_services::meetings::Signature;
 use folkmoot_services::ventures::{PlannedPartner, planned_partners};
@@ -19,8 +21,12 @@ use super::summary::summarise;
 use crate::discussion::minutes;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::token::id_of;
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
 use crate::{books, paths};
+
+/// How long a ballot may take to be counted before the browser is sent to poll its receipt.
+const COUNT_TIMEOUT: Duration = Duration::from_millis(500);
 
 fn expired() -> Refusal {
     Refusal::missing("paper-gone")
@@ -43,6 +49,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         return Ok(Answer::json(&request.message.text));
     }
     let mut page = Page::named(req, if is_sign_in { "sign-in" } else { "sign" });
+    let is_ballot = matches!(request.kind, SigningKind::Ballot { .. });
     let mut form = Form::new(req, "sign");
     let answer = form.field("signature", Control::Area, |answer| Ok(answer.to_owned()));
     match form
@@ -51,6 +58,8 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         .map(|answer| verify(req, &request, &answer))
     {
         Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature).await,
+        // The last signature is stored below, in the same write as the receipt.
+        Some(Ok(signature)) if request.missing() == 1 && is_ballot => request.add(signature),
         Some(Ok(signature)) => {
             let add = |request: &mut SigningRequest| request.add(signature);
             request = tokens.update(token, now, add).await?.ok_or_else(expired)?;
@@ -67,19 +76,22 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
             return Ok(next);
         }
         match request.submit(req).await {
-            Ok(receipt) => {
-                let remember = |kept: &mut SigningRequest| kept.receipt = Some(receipt.clone());
-                // If this fails, submitting again returns the same receipt.
-                drop(tokens.update(token, now, remember).await);
-                request.receipt = Some(receipt);
-            }
+            Ok(receipt) => request.receipt = Some(receipt),
             Err(refusal) => page.refusal(&refusal),
+        }
+        // If this fails, submitting again returns the same receipt.
+        drop(tokens.replace(&id_of(token), &request).await);
+        if is_ballot && request.receipt.is_some() && req.site.host.get().is_some() {
+            // A site's own chain counts a ballot at once, so the first view of the receipt can usually be the last.
+            let before = req.chain.position;
+            let site = &req.site;
+            site.model_once(COUNT_TIMEOUT, |model| model.position > before)
+                .await;
         }
     }
     if let Some(receipt) = &request.receipt {
-        return Ok(Answer::redirect(format!(
-            "/receipts/{receipt}?paper={token}"
-        )));
+        let path = format!("/receipts/{receipt}?paper={token}");
+        return Ok(request.kind.continue_at(path));
     }
     if is_elsewhere {
         page.warning(say!(req.words, "prepared-elsewhere"));

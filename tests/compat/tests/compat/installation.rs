@@ -4,7 +4,7 @@
 //! receipts would expire as the fixtures age.
 
 use std::path::Path;
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Output};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -58,15 +58,7 @@ impl Clock for RecordedClock {
 
 /// Today's command line, which sees nothing of the test's environment.
 pub fn program(home: &Path) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot-under-test"));
-    command
-        .env_clear()
-        // Pass on the variable that `scripts/coverage` sets.
-        .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
-        .env("TZ", "UTC")
-        .env("FOLKMOOT_HOME", home)
-        .stdin(Stdio::null());
-    command
+    test_support::program::command(env!("CARGO_BIN_EXE_folkmoot-under-test"), home)
 }
 
 /// Copies one of a release's folders to a temporary one.
@@ -142,7 +134,6 @@ impl Installation {
                     .map(|one| one.replace(RECORDED_URL.0, RECORDED_URL.1)),
             )
             .arg("--json")
-            .current_dir(self.home.path())
             .env("FOLKMOOT_PASSPHRASE", PASSPHRASE)
             .env("FOLKMOOT_NODES", format!("[{node:?}]"))
             .env("FOLKMOOT_NODE", node)

@@ -250,6 +250,9 @@ impl Follower {
 
     /// Stores events that no block contains. The stored cursor must cover them, or a rollback might not cancel them.
     async fn store_events(&self, events: &[Event]) -> Result<(), JournalError> {
+        if events.is_empty() {
+            return Ok(());
+        }
         let is_unsaved = self.unsaved.can_wait(self.cursor.now().height.0);
         let cursor = is_unsaved.then(|| serde_json::to_string(&self.cursor));
         let cursor = cursor.transpose()?;
@@ -366,9 +369,7 @@ impl Follower {
             .values()
             .flat_map(|one| self.derived_events(address, &group.history, one))
             .collect();
-        if !derived.is_empty() {
-            self.store_events(&derived).await?;
-        }
+        self.store_events(&derived).await?;
         // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
         let before = before
             .filter(|before| state.unreadable.is_subset(&before.unreadable))

@@ -1,7 +1,6 @@
 //! A typed client for the CometBFT JSON-RPC API.
 
 use std::num::NonZeroU32;
-use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -12,10 +11,10 @@ use prost::Message;
 use tendermint::block::Height as BlockHeight;
 use tendermint::node::info::TxIndexStatus;
 use tendermint_rpc::endpoint::{
-    abci_info, abci_query, block, block_results, broadcast::tx_sync, status, tx, tx_search,
+    abci_info, abci_query, block, block_results, broadcast::tx_sync, status, tx,
 };
 use tendermint_rpc::query::Query;
-use tendermint_rpc::{Method, Order, SimpleRequest};
+use tendermint_rpc::{Method, SimpleRequest};
 
 use super::decode;
 use super::endpoint::Endpoint;
@@ -187,7 +186,10 @@ impl Client {
         self.shared.highest_seen.store(height, Ordering::Relaxed);
     }
 
-    async fn ask<R: SimpleRequest + Clone>(&self, request: R) -> Result<R::Output, ChainError> {
+    pub(super) async fn ask<R: SimpleRequest + Clone>(
+        &self,
+        request: R,
+    ) -> Result<R::Output, ChainError> {
         let ask = |node: Arc<Endpoint>| {
             let request = request.clone();
             async move { node.ask(request).await }
@@ -285,71 +287,6 @@ impl Client {
             }
             Ok(answer.value)
         })
-    }
-
-    /// Returns, in ascending order, the heights in `range` that have a transaction with this attribute, such as
-    /// `transfer.recipient`. Returns `None` if no node indexes transactions.
-    ///
-    /// # Errors
-    /// Fails if no node responds.
-    pub async fn heights_with(
-        &self,
-        attribute: &str,
-        value: &str,
-        range: &RangeInclusive<u64>,
-    ) -> Result<Option<Vec<u64>>, ChainError> {
-        /// Pages are small because each result is a whole transaction with all its events.
-        const PAGE: u8 = 30;
-        let mut heights: Vec<u64> = Vec::new();
-        loop {
-            let from = heights
-                .last()
-                .map_or(*range.start(), |last| last.saturating_add(1));
-            let query = Query::eq(attribute, value)
-                .and_gte("tx.height", from)
-                .and_lte("tx.height", *range.end());
-            let found = match self
-                .ask(tx_search::Request::new(
-                    query,
-                    false,
-                    1,
-                    PAGE,
-                    Order::Ascending,
-                ))
-                .await
-            {
-                Err(error) if error.is_unindexed() => return Ok(None),
-                found => found?.txs,
-            };
-            let before = heights.len();
-            heights.extend(
-                found
-                    .iter()
-                    .map(|tx| tx.height.value())
-                    .filter(|height| (from..=*range.end()).contains(height)),
-            );
-            if heights.len() - before < PAGE.into() {
-                heights.dedup();
-                return Ok(Some(heights));
-            }
-        }
-    }
-
-    /// Returns the number of transactions that [`Client::heights_with`] would have to fetch.
-    ///
-    /// # Errors
-    /// Fails if no node responds, or none indexes transactions.
-    pub async fn count_with(
-        &self,
-        attribute: &str,
-        value: &str,
-        range: &RangeInclusive<u64>,
-    ) -> Result<u64, ChainError> {
-        let query = Query::eq(attribute, value)
-            .and_gte("tx.height", *range.start())
-            .and_lte("tx.height", *range.end());
-        let request = tx_search::Request::new(query, false, 1, 1, Order::Ascending);
-        Ok(self.ask(request).await?.total_count.into())
     }
 }
 

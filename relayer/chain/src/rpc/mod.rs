@@ -10,6 +10,7 @@ mod lenient_json;
 mod pagination;
 mod queries;
 mod rate_limit;
+mod search;
 pub(crate) mod websocket;
 
 pub use client::Client;

@@ -81,12 +81,8 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         }
         // If this fails, submitting again returns the same receipt.
         drop(tokens.replace(&id_of(token), &request).await);
-        if is_ballot && request.receipt.is_some() && req.site.host.get().is_some() {
-            // A site's own chain counts a ballot at once, so the first view of the receipt can usually be the last.
-            let before = req.chain.position;
-            let site = &req.site;
-            site.model_once(COUNT_TIMEOUT, |model| model.position > before)
-                .await;
+        if is_ballot && request.receipt.is_some() {
+            wait_for_count(req).await;
         }
     }
     if let Some(receipt) = &request.receipt {
@@ -103,6 +99,16 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         _ => Vec::new(),
     };
     show(page, &request, form, &partners)
+}
+
+/// A site's own chain counts a ballot at once, so after this wait the first view of the receipt is usually the last.
+async fn wait_for_count(req: &RequestContext) {
+    if req.site.host.get().is_some() {
+        let before = req.chain.position;
+        req.site
+            .model_once(COUNT_TIMEOUT, |model| model.position > before)
+            .await;
+    }
 }
 
 /// Verifies a wallet's response. A sign-in gets the same checks as one that the page's script posts.

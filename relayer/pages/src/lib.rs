@@ -26,7 +26,6 @@ mod invitations;
 mod mail;
 mod notifications;
 mod partner_checks;
-mod paths;
 mod recovery;
 mod register;
 mod request;
@@ -44,6 +43,8 @@ mod user_agent;
 mod ventures;
 mod views;
 mod wizards;
+
+use folkmoot_services::paths;
 
 /// Internal.
 #[doc(hidden)]

@@ -1,0 +1,146 @@
+//! One thing that a member should know or do, and the ways to word it.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::context::Context;
+
+/// Its texts are plain text in the reader's language.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Notice {
+    pub kind: Kind,
+    /// Stays the same for as long as the notice exists. It is stored once the notice is mailed, so a release that
+    /// changes a key mails the notice again.
+    pub key: String,
+    /// The address of the reader's own group, even for a notice of a joint group. Shared resources belong to none.
+    pub group: Option<String>,
+    /// When it arose, in Unix seconds, if that is known.
+    pub since: Option<u64>,
+    /// The deadline, or the start of a booking or a meeting, in Unix seconds.
+    pub until: Option<u64>,
+    /// One line for mail and feeds. It never quotes a comment.
+    pub headline: String,
+    pub title: String,
+    /// Short facts that the home page shows under the title.
+    pub details: Vec<String>,
+    /// The page on which the reader can deal with it.
+    pub path: String,
+    /// The label of a button that leads to that page.
+    pub action: Option<String>,
+    pub picture: Option<Picture>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Vote,
+    /// Anything else that needs an answer.
+    Task,
+    /// A reply, a mention, or a comment on the reader's proposal.
+    Comment,
+    /// One of the reader's own bookings, which needs nothing from them.
+    Booking,
+    /// A meeting that hasn't begun.
+    Meeting,
+    /// Something that happened lately and needs no answer, such as a joint result.
+    Update,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Picture {
+    /// The logo of the group with this address.
+    Logo(String),
+    /// The initials of the person with this name.
+    Person(String),
+}
+
+impl Notice {
+    /// Builds a notice that belongs to no group, and whose headline is its title.
+    pub fn new(kind: Kind, key: String, title: String, path: String) -> Self {
+        Self {
+            kind,
+            key,
+            group: None,
+            since: None,
+            until: None,
+            headline: title.clone(),
+            title,
+            details: Vec::new(),
+            path,
+            action: None,
+            picture: None,
+        }
+    }
+
+    /// Builds a task. `title` says what the reader should do.
+    pub fn task(cx: Context<'_>, group: &Group, key: String, title: String, path: String) -> Self {
+        let name = cx.words.foreign(group.name());
+        Self {
+            group: Some(group.address().to_owned()),
+            headline: format!("{name}: {title}"),
+            details: vec![name],
+            action: Some(say!(cx.words, "inbox-review")),
+            picture: Some(Picture::Logo(group.address().to_owned())),
+            ..Self::new(Kind::Task, key, title, path)
+        }
+    }
+
+    /// Builds a notice that needs no answer. `title` says what happened at the Unix time `at`.
+    pub fn update(
+        cx: Context<'_>,
+        group: &Group,
+        key: String,
+        title: String,
+        path: String,
+        at: u64,
+    ) -> Self {
+        let mut notice = Self::task(cx, group, key, title, path);
+        notice.kind = Kind::Update;
+        notice.since = Some(at);
+        notice.details.push(cx.words.day(at, cx.now()));
+        notice.action = None;
+        notice
+    }
+
+    /// Builds a task whose title is the message `need-<what>`. `about` names its subject, such as an amount, and `id`
+    /// tells it from others that have the same `what` and `path`.
+    pub fn need(
+        cx: Context<'_>,
+        group: &Group,
+        what: &str,
+        id: &str,
+        about: String,
+        path: String,
+    ) -> Self {
+        let mut notice = Self::need_by(cx, group, what, &about, path, None);
+        notice.key = format!("{}/{id}", notice.key);
+        notice.details.push(about);
+        notice
+    }
+
+    /// Like [`Self::need`], but the deadline identifies the task, and only the headline has `about`.
+    pub fn need_by(
+        cx: Context<'_>,
+        group: &Group,
+        what: &str,
+        about: &str,
+        path: String,
+        deadline: Option<u64>,
+    ) -> Self {
+        let words = cx.words;
+        let key = format!("todo/{what}{path}/{}", deadline.unwrap_or(0));
+        let title = words.term("need", what);
+        let headline = say!(
+            words,
+            deadline.map_or("digest-line-open", |_| "digest-line"),
+            group = words.foreign(group.name()),
+            what = title.as_str(),
+            about = about,
+            at = deadline.map(|at| words.full_moment(at)).unwrap_or_default()
+        );
+        Self {
+            headline,
+            until: deadline,
+            ..Self::task(cx, group, key, title, path)
+        }
+    }
+}

@@ -41,6 +41,9 @@ pub fn command(binary: impl AsRef<Path>, folder: &Path) -> Command {
         .env("TZ", "UTC")
         .env("FOLKMOOT_HOME", std::path::absolute(folder).unwrap())
         .stdin(Stdio::null());
+    // Loading the system's certificates is slow, and tests call only their own servers.
+    #[cfg(unix)]
+    command.env("SSL_CERT_FILE", "/dev/null");
     command
 }
 

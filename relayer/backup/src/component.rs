@@ -96,6 +96,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "payments_made",
             "bank_statements",
             "books_settings",
+            "endorsements",
         ],
     },
 ];

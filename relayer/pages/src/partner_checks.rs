@@ -1,4 +1,4 @@
-//! Adds the attachments that check partners' votes and joint payments to those that carry a link's content.
+//! Adds the attachments that check partners' votes to those that carry a link's content.
 
 use std::sync::{Arc, Weak};
 
@@ -123,14 +123,9 @@ impl Attachments for WithChecks {
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {
         let (content_before, checks_before) = split(page.after.as_deref());
         let (content, checks) = split(Some(&page.cursor));
-        let (site, _) = self.site()?;
-        let refreshed = site.copies.refresh(&site.db).await;
-        refreshed.map_err(|error| error.to_string())?;
-        let chain = site.exchange.chain();
-        let env = site.checks_env(&chain)?;
-        let noted = exchange::note_entries(env, link).await;
-        noted.map_err(|error| error.to_string())?;
         if checks != checks_before {
+            let (site, chain) = self.site()?;
+            let env = site.checks_env(&chain)?;
             let accepted = exchange::accept(env, link, &page.items, checks).await;
             accepted.map_err(|error| error.to_string())?;
             site.review_partner_votes().await;

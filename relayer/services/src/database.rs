@@ -34,7 +34,8 @@ pub fn schema() -> Schema {
                 "0019_venture_pairings.sql",
                 "0020_link_evidence.sql",
                 "0021_shared_items.sql",
-                "0022_treasurer.sql"
+                "0022_treasurer.sql",
+                "0023_endorsements.sql"
             ]
         ),
         postgres: migrations!(
@@ -54,7 +55,8 @@ pub fn schema() -> Schema {
                 "0012_venture_pairings.sql",
                 "0013_link_evidence.sql",
                 "0014_shared_items.sql",
-                "0015_treasurer.sql"
+                "0015_treasurer.sql",
+                "0016_endorsements.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

@@ -60,6 +60,7 @@ const ROWS: &str = r#"
     INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1, 0);
     INSERT INTO bank_statements VALUES ('g', '[]', '{}', 'AA==');
     INSERT INTO books_settings VALUES ('g', 'layouts', '[]');
+    INSERT INTO endorsements VALUES ('g', 'account/1', 1, 0, 1, 0, '{}');
     INSERT INTO bookmarks VALUES ('checkpoints', '[]');
     INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);
     INSERT INTO identities VALUES ('account', 'private', 'member', 'wallet');

@@ -18,7 +18,7 @@ use super::serve::site::{Site, eventually};
 use super::visitor::Visitor;
 
 #[test]
-fn the_account_holder_pays_on_the_signed_vote_of_a_third_site() {
+fn the_account_holder_pays_what_it_approved_with_a_third_site() {
     three_sites(&Net::start());
 }
 
@@ -61,10 +61,6 @@ fn three_sites(net: &Net) {
         (&status["to_pay"], &status["unconfirmed"]),
         (&json!([]), &Value::Null)
     );
-
-    let mut visitor = Visitor::at(&url(&lake));
-    let copy = visitor.open(&format!("/groups/{at_the_lake}/proposals/{number}"));
-    assert_has(&copy.html, &["accepts votes of “Rowers” under the code"]);
 
     let page = format!("/groups/{venture}/proposals/{number}");
     let file = download_vote(&town, &page, "Rowers", "counted the ballots");

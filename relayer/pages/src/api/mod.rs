@@ -16,6 +16,7 @@ mod routes;
 mod sign_in;
 mod texts;
 mod threads;
+mod to_check;
 mod ventures;
 
 pub use openapi::site_api_paths;

@@ -15,6 +15,9 @@ use crate::request::{Answer, RequestContext};
 pub(super) type Outcome = Result<Option<Answer>, Refusal>;
 
 pub(crate) async fn handle(req: &RequestContext, group: &Group, status: &Status) -> Outcome {
+    if let Some(answer) = super::checks::handle(req, group).await? {
+        return Ok(Some(answer));
+    }
     let form = req.form_value("form");
     match form {
         "" => Ok(None),

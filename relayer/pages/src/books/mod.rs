@@ -3,6 +3,7 @@
 pub(crate) mod actions;
 pub(crate) mod bank_details;
 pub(crate) mod cancelling;
+mod checks;
 pub(crate) mod decisions;
 pub(crate) mod dues;
 mod forms;

@@ -8,6 +8,7 @@ use folkmoot_services::books::{
 };
 use folkmoot_words::say;
 
+use super::checks::ToCheck;
 use super::forms;
 use super::links::{Photo, receipt_link};
 use crate::paths;
@@ -21,6 +22,7 @@ pub(crate) struct Work<'a> {
     to_confirm: Vec<Card<'a>>,
     /// Says who confirms an entry.
     confirming: String,
+    to_check: ToCheck<'a>,
     to_pay: Vec<Card<'a>>,
     to_pay_pager: Pager,
     to_return: Vec<Card<'a>>,
@@ -61,6 +63,7 @@ impl<'a> Work<'a> {
                 Some(_) => "to-confirm-joint",
                 None => "to-confirm-about",
             }),
+            to_check: ToCheck::new(req, &status.to_check),
             to_pay: Vec::new(),
             to_pay_pager,
             to_return: status
@@ -95,9 +98,6 @@ impl<'a> Work<'a> {
                 true => work.to_pay.push(card),
                 false => work.debts.push(card),
             }
-        }
-        for sentence in &status.unconfirmed {
-            page.warning(sentence.clone());
         }
         if !req.query_param("paid").is_empty() {
             page.success(req.t("marked-paid"));

@@ -65,6 +65,7 @@ mod partner_checks;
 mod partner_links;
 mod partners;
 mod payments;
+mod payments_to_check;
 mod permissions;
 mod personal_data;
 mod plain_words;

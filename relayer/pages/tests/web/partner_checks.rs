@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::books::{form, upload};
 use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
 use super::paired::{Members, press_answer};
+use super::payments_to_check::confirm_twice;
 use super::remote_steps::save_page;
 use super::setup::Setup;
 use super::two_sites::{TwoSites, settle_sites};
@@ -15,18 +16,18 @@ use super::venture::{TERMS, Venture, at};
 use super::{Browser, DAY, between};
 
 const HAND_OVER: &str = "must transfer";
-const UNCONFIRMED: &str = "been able to confirm it";
+pub(super) const UNCONFIRMED: &str = "id=\"to-check\"";
 const PUT_BACK: &str = "Put a cancelled payment back in the books";
 const MUTATIONS: usize = 60;
 
 /// The Swimmers hold the $600 of a joint group on the Hikers' site.
-async fn funded() -> (TwoSites, Members) {
+pub(super) async fn funded() -> (TwoSites, Members) {
     static SETUP: Setup = Setup::new();
     SETUP.copy(|| funded_with(&[])).await
 }
 
 /// Like [`funded`], with a vote in the joint group for each member.
-async fn funded_with_votes_by_members() -> (TwoSites, Members) {
+pub(super) async fn funded_with_votes_by_members() -> (TwoSites, Members) {
     static SETUP: Setup = Setup::new();
     SETUP.copy(|| funded_with(&[("votes", "members")])).await
 }
@@ -45,7 +46,12 @@ async fn funded_with(more_terms: &[(&str, &str)]) -> (TwoSites, Members) {
     (sites, members)
 }
 
-async fn request_payment(site: &Venture, member: &mut Browser, group: &str, amount: &str) {
+pub(super) async fn request_payment(
+    site: &Venture,
+    member: &mut Browser,
+    group: &str,
+    amount: &str,
+) {
     let request = [
         ("form", "review"),
         ("title", "Barbecue"),
@@ -83,7 +89,7 @@ fn movements<'a>(page: &'a mut Value, joint: &str) -> &'a mut Vec<Value> {
 async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     let (sites, mut members) = Box::pin(with_approved_payment()).await;
     let TwoSites { town, country } = &sites;
-    let (hikers, [sam, ..]) = &mut members;
+    let (hikers, [sam, sue, _]) = &mut members;
     hikers[1]
         .open(&at(&town.venture, "proposals/1"))
         .await
@@ -115,7 +121,7 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     country.accept_json(&again).await;
     sam.open(&books)
         .await
-        .shows(200, UNCONFIRMED)
+        .shows(200, "already been used for the same payee and amount")
         .lacks("form-mark-paid");
     country.accept_json(&honest.to_string()).await;
     country.set_connected(true).await;
@@ -123,23 +129,9 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
 
     town.leave(&town.hikers, hikers, "$66.67").await;
     sites.wait(1).await;
+    confirm_twice(sam, sue, "a refund to a former partner").await;
     pay(sam, "Pay $66.67 to “Hikers”").await;
     sam.lacks(UNCONFIRMED);
-}
-
-/// Checks how many cents of joint money the account holder's site would pay at most. It does nothing on PostgreSQL.
-async fn assert_limit(site: &Venture, cents: &str) {
-    let config = &site.club.config;
-    if config.postgres.is_some() {
-        return;
-    }
-    let file = config.database.with_extension("pages.sqlite");
-    let db = sqlx::SqlitePool::connect(file.to_str().unwrap()).await;
-    let db = db.unwrap();
-    let query = sqlx::query_scalar("SELECT body FROM link_evidence WHERE kind = 'joints'");
-    let body: String = query.fetch_one(&db).await.unwrap();
-    let joints: Value = serde_json::from_str(&body).unwrap();
-    assert_eq!(joints["all"][0]["funds"]["balance"], cents);
 }
 
 /// The club that puts a cancelled payment's money back. The other club confirms that.
@@ -181,7 +173,6 @@ async fn cancel_and_return(sites: &TwoSites, members: &mut Members, recorder: Re
         .lacks("form-return-payment");
     sam.open("/").await.lacks(PUT_BACK);
     assert_balance(sam, &country.venture, "$600").await;
-    assert_limit(country, "60000").await;
 }
 
 /// Cancels a payment that passed while the holder's site was down, and then one that both clubs have approved.
@@ -199,7 +190,7 @@ async fn cancel_unconfirmed_and_confirmed(recorder: Recorder) {
     members.1[0]
         .open(&books)
         .await
-        .shows(200, "cancel it and vote again")
+        .shows(200, "We have recorded $600")
         .lacks("form-mark-paid");
     Box::pin(cancel_and_return(&sites, &mut members, recorder)).await;
 
@@ -208,17 +199,16 @@ async fn cancel_unconfirmed_and_confirmed(recorder: Recorder) {
     sites.wait(3 * DAY).await;
     let sam = members.1[0].open(&books).await;
     sam.shows(200, "Pay $500").lacks(UNCONFIRMED);
-    assert_limit(country, "10000").await;
     Box::pin(cancel_and_return(&sites, &mut members, recorder)).await;
 }
 
 #[tokio::test]
-async fn the_holders_return_raises_its_limit_only_for_an_approved_payment() {
+async fn the_holder_can_return_a_payment_whether_or_not_it_voted_for_it() {
     Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Swimmers)).await;
 }
 
 #[tokio::test]
-async fn a_partners_return_raises_the_holders_limit_only_for_an_approved_payment() {
+async fn a_partner_can_return_a_payment_whether_or_not_the_holder_voted_for_it() {
     Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Hikers)).await;
 }
 
@@ -230,7 +220,7 @@ fn summary<'a>(page: &'a mut Value, group: &str) -> &'a mut Value {
 }
 
 #[tokio::test]
-async fn the_account_holder_hands_over_only_after_its_own_decision_to_leave() {
+async fn the_account_holder_hands_over_only_what_two_members_have_confirmed() {
     let (sites, (_, mut swimmers)) = Box::pin(funded()).await;
     let TwoSites { town, country } = &sites;
     let honest = json!(town.shared_page().await);
@@ -253,7 +243,8 @@ async fn the_account_holder_hands_over_only_after_its_own_decision_to_leave() {
     let sam = swimmers[0].open(&books).await;
     save_page(sam, "unconfirmed-handover");
     sam.shows(200, UNCONFIRMED).lacks(HAND_OVER);
-    sam.open("/").await.lacks("$600");
+    let [sam, sue, _] = &mut swimmers;
+    confirm_twice(sam, sue, "asks us to pay $600").await;
 
     country.accept_json(&honest.to_string()).await;
     country.set_connected(true).await;
@@ -262,8 +253,13 @@ async fn the_account_holder_hands_over_only_after_its_own_decision_to_leave() {
         .leave(&country.swimmers, &mut swimmers, "$200")
         .await;
     sites.wait(1).await;
-    let sam = swimmers[0].open(&books).await;
-    sam.shows(200, "must transfer $400").lacks(UNCONFIRMED);
+    // The confirmation of another amount doesn't carry over.
+    let [sam, sue, _] = &mut swimmers;
+    confirm_twice(sam, sue, "asks us to pay $400").await;
+    sam.open(&books)
+        .await
+        .shows(200, "must transfer $400")
+        .lacks(UNCONFIRMED);
 }
 
 #[tokio::test]

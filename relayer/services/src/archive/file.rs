@@ -7,6 +7,7 @@ use sqlx::any::AnyRow;
 use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
 use super::discussion::{ArchivedDiscussion, PostFilter};
+use super::endorsements::EndorsementRow;
 use crate::context::Context;
 use crate::database::{Database, Flag, insert_rows};
 use crate::error::Error;
@@ -29,6 +30,8 @@ pub struct Archive {
     payments_made: Vec<PaymentRow>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     books_settings: Vec<SettingRow>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    endorsements: Vec<EndorsementRow>,
     pub(super) discussion: ArchivedDiscussion,
 }
 
@@ -132,6 +135,7 @@ impl Archive {
             texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
             payments_made: rows(cx.db, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
             books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1").await?,
+            endorsements: EndorsementRow::read(cx.db, group.address()).await?,
             discussion: ArchivedDiscussion::read(cx, group, includes).await?,
         })
     }
@@ -154,6 +158,9 @@ impl Archive {
             return Err(Error::conflict("group-has-data"));
         }
         self.store_register(db).await?;
+        for row in &self.endorsements {
+            row.store(db, &self.group).await?;
+        }
         self.discussion.store(db).await?;
         transaction.commit().await?;
         Ok(cx.registers.refresh(cx.db).await?)

@@ -1,6 +1,7 @@
 //! Takes a group's register and discussion to another host of the same chain.
 
 mod discussion;
+mod endorsements;
 mod file;
 pub(crate) mod references;
 pub mod routes;

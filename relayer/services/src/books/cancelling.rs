@@ -19,7 +19,7 @@ use super::records::{EntryKind, Income, IncomeItem};
 use super::store::{self, Made};
 use super::transfers::{find_payment, is_cancelled};
 use super::types::{DraftEntry, Order, PaymentToReturn};
-use super::{cancellations, confirmation, income, lines};
+use super::{cancellations, income, lines};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
@@ -226,9 +226,7 @@ pub async fn return_payment(
         may_be_dues: false,
     };
     let record = Income::of(EntryKind::Return(payment.id()), vec![item]);
-    let draft = income::draft(cx, payment.books, &record, key).await?;
-    confirmation::note_return(cx, payment.books, &draft.entry, &record.kind).await?;
-    Ok(draft)
+    income::draft(cx, payment.books, &record, key).await
 }
 
 /// Returns what a proposal's page must say about cancellations: that its payment has been cancelled, or that the payment

@@ -1,165 +1,340 @@
 //! Keeps an account holder from paying on the word of another site.
+//!
+//! A payment that a joint group's site reports can be made if the holder's own group voted Yes on it, or if two of its
+//! members have confirmed it. The answer is worked out on each reading, so no refusal is permanent.
+
+use std::collections::{BTreeSet, HashMap};
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::EntryStep;
-use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Movement, home_number};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
-use super::cancellations::key_in;
+use super::custody::{bank_for, is_same};
+use super::handovers::{self, Handover};
+use super::holder_evidence::{self, Consent, own_entries};
+use super::names::{member_names, named, quoted};
 use super::payment_reference::PaymentReference;
-use super::records::{EntryKind, Income, Payment};
-use super::transfers::{self, Transfer};
+use super::records::Payment;
+use super::second_member::{Endorsements, require_voter};
+use super::to_check::{self, PaymentToCheck};
+use super::transfers::{Transfer, all_payments, key};
 use super::types::{DebtStep, Status};
-use super::{debts, handovers, store};
+use super::{debts, lines, store};
 use crate::context::Context;
 use crate::error::Error;
-use crate::trust::approvals::{self, Approvals};
+use crate::ledger_cache::PaymentPosition;
+use crate::trust::approvals::Cause;
 use crate::trust::findings;
-use crate::ventures::agreed::Agreed;
 
-/// Decides which of a group's payments may be listed.
-pub(super) struct Confirmation<'a> {
+#[derive(Default)]
+pub(super) struct Check {
+    /// Set while the payment must not be made.
+    pub(super) to_check: Option<PaymentToCheck>,
+    /// Set if the payment exceeds the money that the holder has recorded.
+    pub(super) warning: Option<String>,
+}
+
+/// Checks any number of payments, and reads the evidence about each joint group once.
+pub(super) struct Checks<'a> {
     cx: Context<'a>,
-    payer: &'a Group,
-    /// `None` for a group on this site.
-    approvals: Option<Approvals<'a>>,
+    by_payer: HashMap<String, Evidence>,
 }
 
-impl<'a> Confirmation<'a> {
-    /// For the payments that are to be made. One that has been marked, recorded or returned has used up its approval,
-    /// even if the joint group's site has since dropped or renamed it.
-    pub(super) async fn of(cx: Context<'a>, payer: &'a Group) -> Result<Self, Error> {
-        let mut confirmation = Self::after_marks(cx, payer, true).await?;
-        if let Some(approvals) = &mut confirmation.approvals {
-            approvals.take_recorded();
-        }
-        Ok(confirmation)
-    }
+struct Evidence {
+    is_known_holder: bool,
+    consents: Vec<Consent>,
+    /// The amount that has left the bank, by the payment's key. The other site may no longer list the payment.
+    paid: HashMap<String, Uint256>,
+}
 
-    async fn after_marks(
-        cx: Context<'a>,
-        payer: &'a Group,
-        counts_cancelled: bool,
-    ) -> Result<Self, Error> {
-        let payer = cx.chain.group(payer.address()).unwrap_or(payer);
-        let approvals = Approvals::of(cx.db, cx.chain, payer).await?;
-        let mut confirmation = Self {
+/// A transfer that another site asks a group on this site to make.
+struct Reported<'r> {
+    holder: &'r Group,
+    payer: &'r Group,
+    key: String,
+    /// The payee's name, for a sentence.
+    payee: String,
+    amount: &'r Coin,
+    /// The part of `amount` that is the payer's. A handover also has the money of federations.
+    own_part: Uint256,
+    proposal: Option<ProposalId>,
+    /// The key of the message that says why two members must confirm it, if they must.
+    doubt: Option<&'static str>,
+}
+
+impl<'a> Checks<'a> {
+    pub(super) fn new(cx: Context<'a>) -> Self {
+        Self {
             cx,
-            payer,
-            approvals,
-        };
-        if confirmation.approvals.is_none() {
-            return Ok(confirmation);
+            by_payer: HashMap::new(),
         }
-        let mut used: Vec<String> = Vec::new();
-        for (_, entry) in own_entries(cx, payer) {
-            let record = Income::find(cx, payer, &entry.reference, &entry.amount);
-            if let Some(EntryKind::Return(id)) = record.map(|record| record.kind) {
-                used.extend(key_in(&id).map(str::to_owned));
-            }
-        }
-        for (key, mark) in store::made(cx.db, payer.address()).await? {
-            if (counts_cancelled || !mark.cancelled) && !used.contains(&key) {
-                used.push(key);
-            }
-        }
-        for key in used {
-            confirmation.take(&key, None);
-        }
-        Ok(confirmation)
     }
 
-    /// Whether the payment with this key is confirmed. A confirmation covers one payment, in one currency.
-    pub(super) fn take(&mut self, key: &str, denom: Option<&str>) -> bool {
-        let Some(approvals) = &mut self.approvals else {
-            return true;
-        };
-        let Some((payee, proposal, amount)) = parse_key(key) else {
-            return false;
-        };
+    pub(super) async fn payment(
+        &mut self,
+        payer: &Group,
+        position: PaymentPosition,
+    ) -> Result<Check, Error> {
+        let cx = self.cx;
+        if payer.remote().is_none() {
+            return Ok(Check::default());
+        }
+        let holder = bank_for(cx.chain, payer, position.index);
+        let movement = &payer.history.movements[position.index];
+        let is_group = cx.chain.group(&movement.other).is_some();
         // The other site chooses the addresses of its groups, and could give one a record with its own bank details.
-        let is_disguised = self.cx.chain.group(payee).is_some()
-            && Payment::find(self.cx, self.payer, payee).is_some();
-        approvals.take(proposal, payee, amount, denom) && !is_disguised
+        let is_disguised = is_group && Payment::find(cx, payer, &movement.other).is_some();
+        let stays = Transfer::of(cx, payer, position).is_some_and(|payment| payment.is_internal());
+        if holder.remote().is_some() || stays {
+            return Ok(Check::default());
+        }
+        let evidence = self.evidence(holder, payer).await?;
+        let doubt = if is_disguised {
+            Some("check-why-disguised")
+        } else if !evidence.covers(movement) {
+            Some(match movement.cause == Movement::PARTNER_SETTLED {
+                true => "check-why-refund",
+                false => "check-why-no-vote",
+            })
+        } else if evidence.is_used_up(cx, holder, payer, position).await? {
+            Some("check-why-repeat")
+        } else {
+            (!evidence.is_known_holder).then_some("check-why-not-holder")
+        };
+        let payee = lines::payment(cx, payer, position).party;
+        let reported = Reported {
+            holder,
+            payer,
+            key: key(movement, position),
+            payee: payee.unwrap_or_else(|| cx.words.foreign(&movement.other)),
+            amount: &movement.coin,
+            own_part: movement.coin.amount,
+            proposal: movement.proposal,
+            doubt,
+        };
+        evidence.check(cx, &reported).await
+    }
+
+    pub(super) async fn handover(&mut self, handover: &Handover<'_>) -> Result<Check, Error> {
+        let cx = self.cx;
+        let holder = handover.from_bank;
+        let payer = handover.joint;
+        let is_reported = payer.remote().is_some()
+            && holder.remote().is_none()
+            && !is_same(holder, handover.to_bank);
+        let Some(entry) = handover.waiting.filter(|_| is_reported) else {
+            return Ok(Check::default());
+        };
+        let evidence = self.evidence(holder, payer).await?;
+        let was_approved = evidence.consents.iter().any(|consent| {
+            consent.cause == Cause::Handover
+                && consent.payee == handover.successor.address()
+                && consent.amount == handover.amount
+        });
+        let reported = Reported {
+            holder,
+            payer,
+            key: format!("{} {}", handover.to_bank.address(), entry.reference),
+            payee: quoted(cx, handover.to_bank),
+            amount: &handover.amount,
+            own_part: entry.amount.amount,
+            proposal: None,
+            doubt: (!was_approved).then_some("check-why-handover"),
+        };
+        evidence.check(cx, &reported).await
+    }
+
+    async fn evidence(&mut self, holder: &Group, payer: &Group) -> Result<&Evidence, Error> {
+        let cx = self.cx;
+        if !self.by_payer.contains_key(payer.address()) {
+            let consents = holder_evidence::consents(cx, holder, payer).await?;
+            let has_approvals = consents.iter().any(|consent| consent.mirror.is_none());
+            let evidence = Evidence {
+                is_known_holder: has_approvals
+                    || holder_evidence::is_known_holder(cx, holder, payer).await?,
+                consents,
+                paid: paid(cx, holder, payer).await?,
+            };
+            self.by_payer.insert(payer.address().to_owned(), evidence);
+        }
+        Ok(&self.by_payer[payer.address()])
     }
 }
 
-/// Call this before the treasurer records or confirms an entry. If it returns a cancelled payment to joint books on another
-/// site, it raises the limit on payments only if this site had approved that payment and hasn't made it.
-pub(super) async fn note_return(
+/// Returns what has left the holder's bank account for each of a joint group's payments, by key.
+async fn paid(
     cx: Context<'_>,
-    books: &Group,
-    entry: &Entry,
-    kind: &EntryKind,
-) -> Result<(), Error> {
-    let (Some(remote), EntryKind::Return(id)) = (books.remote(), kind) else {
-        return Ok(());
-    };
-    let is_signed = own_entries(cx, books).iter().any(|(_, own)| *own == entry);
-    if entry.reversal || is_signed {
-        return Ok(());
+    holder: &Group,
+    payer: &Group,
+) -> Result<HashMap<String, Uint256>, Error> {
+    let mut all = HashMap::new();
+    for (key, mark) in store::made(cx.db, payer.address()).await? {
+        if let Some((_, amount)) = payee_and_amount(&key).filter(|_| !mark.cancelled) {
+            all.insert(key, amount);
+        }
     }
-    let key = key_in(id).unwrap_or_default();
-    let coin = &entry.amount;
-    let is_same_amount = parse_key(key).is_some_and(|(_, _, amount)| amount == coin.amount);
-    let mut confirmation = Confirmation::after_marks(cx, books, false).await?;
-    let was_approved = is_same_amount && confirmation.take(key, Some(&coin.denom));
-    approvals::note_return(cx.db, remote, &entry.reference, was_approved, cx.now()).await
+    for (movement, position) in all_payments(&payer.history.movements) {
+        if !is_same(bank_for(cx.chain, payer, position.index), holder) {
+            all.remove(&key(movement, position));
+        }
+    }
+    Ok(all)
 }
 
-fn parse_key(key: &str) -> Option<(&str, ProposalId, Uint256)> {
+fn payee_and_amount(key: &str) -> Option<(&str, Uint256)> {
     let mut parts = key.split('-');
     let payee = parts.next()?;
-    let proposal = parts.nth(1)?.parse().ok()?;
-    Some((payee, ProposalId(proposal), parts.next()?.parse().ok()?))
+    Some((payee, parts.nth(2)?.parse().ok()?))
 }
 
-/// Returns the entries that this site has recorded or confirmed through a copy's link, and hasn't discarded. Each has its
-/// path from the link's joint group.
-fn own_entries<'a>(cx: Context<'a>, copy: &Group) -> Vec<(&'a [String], &'a Entry)> {
-    let proxy = copy
-        .remote()
-        .and_then(|remote| cx.chain.proxy(&remote.proxy));
-    let mut all: Vec<(&[String], &Entry)> = Vec::new();
-    for request in proxy.into_iter().flat_map(|proxy| &proxy.requests) {
-        if let ExecuteMsg::PartnerEntry { path, step, entry } = &request.message {
-            let own = (path.as_slice(), entry);
-            all.retain(|other| *other != own);
-            if matches!(step, EntryStep::Record | EntryStep::Confirm) {
-                all.push(own);
+impl Evidence {
+    /// Returns the causes of the consents that have a payment's payee and amount.
+    fn causes(&self, payment: &Movement) -> Vec<Cause> {
+        let consents = self.consents.iter();
+        let alike = consents
+            .filter(|consent| consent.payee == payment.other && consent.amount == payment.coin);
+        alike.map(|consent| consent.cause).collect()
+    }
+
+    fn covers(&self, payment: &Movement) -> bool {
+        let cause = match payment.cause == Movement::PARTNER_SETTLED {
+            true => Some(Cause::Refund),
+            false => payment.proposal.map(home_number).map(Cause::Decision),
+        };
+        cause.is_some_and(|cause| self.causes(payment).contains(&cause))
+    }
+
+    /// Whether other payments have taken every consent for this payee and amount. A payment that was made still counts
+    /// after the other site has dropped or renumbered it.
+    async fn is_used_up(
+        &self,
+        cx: Context<'_>,
+        holder: &Group,
+        payer: &Group,
+        position: PaymentPosition,
+    ) -> Result<bool, Error> {
+        let payment = &payer.history.movements[position.index];
+        let mut others = BTreeSet::new();
+        for (earlier, place) in all_payments(&payer.history.movements[..position.index]) {
+            if earlier.other == payment.other
+                && earlier.coin == payment.coin
+                && self.covers(earlier)
+            {
+                others.insert(key(earlier, place));
             }
         }
+        for paid in self.paid.keys() {
+            if payee_and_amount(paid) == Some((payment.other.as_str(), payment.coin.amount)) {
+                others.insert(paid.clone());
+            }
+        }
+        others.remove(&key(payment, position));
+        let mut used = 0;
+        for other in others {
+            let subject = to_check::subject(&to_check::id(payer, &other, &payment.coin));
+            if !Endorsements::load(cx, holder, &subject).await?.is_agreed() {
+                used += 1;
+            }
+        }
+        Ok(used >= self.causes(payment).len())
     }
-    all
+
+    /// Returns the sentence about the holder's own records, and whether the payment exceeds them.
+    fn figure(&self, cx: Context<'_>, reported: &Reported<'_>) -> (String, bool) {
+        let denom = reported.amount.denom.as_str();
+        let recorded = holder_evidence::recorded(cx, reported.payer, denom);
+        let paid = self
+            .paid
+            .values()
+            .copied()
+            .fold(Uint256::zero(), Uint256::saturating_add);
+        let sent = self.paid.get(&reported.key).copied().unwrap_or_default();
+        let sentence = say!(
+            cx.words,
+            "check-figure",
+            venture = quoted(cx, reported.payer),
+            recorded = cx.words.money(&Coin::new(recorded, denom)),
+            paid = cx.words.money(&Coin::new(paid, denom))
+        );
+        (
+            sentence,
+            reported.own_part.saturating_sub(sent) > recorded.saturating_sub(paid),
+        )
+    }
+
+    async fn check(&self, cx: Context<'_>, reported: &Reported<'_>) -> Result<Check, Error> {
+        let words = cx.words;
+        let (figure, is_above) = self.figure(cx, reported);
+        let mut check = Check {
+            to_check: None,
+            warning: is_above.then(|| format!("{figure} {}", say!(words, "check-above"))),
+        };
+        let Some(doubt) = reported.doubt else {
+            return Ok(check);
+        };
+        let holder = cx
+            .model
+            .group(reported.holder.address())
+            .unwrap_or(reported.holder);
+        let id = to_check::id(reported.payer, &reported.key, reported.amount);
+        let answers = Endorsements::load(cx, holder, &to_check::subject(&id)).await?;
+        if answers.is_agreed() {
+            return Ok(check);
+        }
+        let mut details = vec![say!(words, doubt)];
+        details.extend((!is_above).then_some(figure));
+        for (message, seats) in [
+            ("check-confirmed-by", answers.endorsers()),
+            ("check-objected-by", answers.objectors()),
+        ] {
+            if !seats.is_empty() {
+                details.push(say!(
+                    words,
+                    message,
+                    names = member_names(words, holder, &seats)
+                ));
+            }
+        }
+        if let Some(at) = answers.agreed_at() {
+            details.push(say!(words, "check-agreed-at", day = words.full_date(at)));
+        }
+        check.to_check = Some(PaymentToCheck {
+            id,
+            heading: say!(
+                words,
+                "check-heading",
+                venture = quoted(cx, reported.payer),
+                amount = words.money(reported.amount),
+                payee = reported.payee.as_str()
+            ),
+            money: reported.amount.into(),
+            payer: named(reported.payer),
+            account_holder: named(holder),
+            proposal: reported.proposal,
+            details,
+            warning: check.warning.clone(),
+            may_confirm: answers.may_endorse(cx),
+            may_object: require_voter(cx, holder)
+                .is_ok_and(|own| !answers.objectors().contains(&own)),
+        });
+        Ok(check)
+    }
 }
 
-/// Whether a payment to a joint group may be listed for the treasurer who is to make it.
-async fn is_confirmed(cx: Context<'_>, transfer: &Transfer<'_>) -> Result<bool, Error> {
-    let Transfer { payer, payee, .. } = *transfer;
-    if payer.remote().is_none() {
-        // The agreed account holder keeps its own share, whomever the other site now names.
-        if payee.remote().is_none() || transfer.is_internal() {
-            return Ok(true);
-        }
-        let agreed = Agreed::of(cx.db, payer.address(), payee.address()).await?;
-        return Ok(agreed.is_none_or(|agreed| !agreed.is_holder));
+/// Returns the payments in a group's books that wait for two members.
+pub(super) async fn waiting(cx: Context<'_>, group: &Group) -> Result<Vec<PaymentToCheck>, Error> {
+    Ok(Box::pin(super::status::status(cx, group)).await?.to_check)
+}
+
+async fn check_debt(cx: Context<'_>, transfer: &Transfer<'_>) -> Result<Check, Error> {
+    let found = all_payments(&transfer.payer.history.movements)
+        .find(|(payment, _)| std::ptr::eq(*payment, transfer.payment));
+    match found {
+        Some((_, position)) => Checks::new(cx).payment(transfer.payer, position).await,
+        None => Err(Error::missing("not-waiting")),
     }
-    let mut confirmation = Confirmation::after_marks(cx, payer, true).await?;
-    let Some(approvals) = &mut confirmation.approvals else {
-        return Ok(true);
-    };
-    for other in transfers::between(cx, payer, payee) {
-        let coin = &other.payment.coin;
-        let proposal = other.payment.proposal.unwrap_or(ProposalId(0));
-        let is_approved = approvals.take(proposal, payee.address(), coin.amount, Some(&coin.denom));
-        if other.entry == transfer.entry {
-            return Ok(is_approved);
-        }
-    }
-    Ok(false)
 }
 
 /// Whether the debt with this ID, which the caller is asked to pay, may be listed.
@@ -169,7 +344,7 @@ pub(super) async fn is_debt_confirmed(
     id: &str,
 ) -> Result<bool, Error> {
     match debts::find(cx, group, id) {
-        Some(transfer) => is_confirmed(cx, &transfer).await,
+        Some(transfer) => Ok(check_debt(cx, &transfer).await?.to_check.is_none()),
         None => Ok(false),
     }
 }
@@ -195,50 +370,18 @@ fn was_recorded(cx: Context<'_>, transfer: &Transfer<'_>) -> bool {
         })
 }
 
-/// Returns the IDs of the handovers that another site asks this site's group to make, and that this site can't confirm.
+/// Returns the handovers that wait for two members, by their IDs.
 pub(super) async fn unconfirmed_handovers(
     cx: Context<'_>,
     group: &Group,
-) -> Result<Vec<String>, Error> {
-    let mut unconfirmed = Vec::new();
-    let mut current: Option<(&str, Option<Approvals<'_>>)> = None;
+) -> Result<HashMap<String, PaymentToCheck>, Error> {
+    let mut checks = Checks::new(cx);
+    let mut unconfirmed = HashMap::new();
     for handover in handovers::concerning(cx.chain, group) {
-        let (Some(id), Some(entry)) = (handover.id(), handover.waiting) else {
-            continue;
-        };
-        let joint = handover.joint;
-        if current
-            .as_ref()
-            .is_none_or(|(address, _)| *address != joint.address())
-        {
-            current = Some((
-                joint.address(),
-                Approvals::of(cx.db, cx.chain, joint).await?,
-            ));
-        }
-        if let Some((_, Some(approvals))) = &mut current
-            && handover.from_bank.remote().is_none()
-            && !approvals.take_handover(
-                handover.successor.address(),
-                &entry.amount,
-                handover.amount.amount,
-            )
-        {
-            unconfirmed.push(id);
-        }
+        let check = checks.handover(&handover).await?;
+        unconfirmed.extend(handover.id().zip(check.to_check));
     }
     Ok(unconfirmed)
-}
-
-/// Says that a joint group's site asks for a payment that isn't listed.
-pub(super) fn sentence(cx: Context<'_>, venture: &str, coin: &Coin) -> String {
-    let words = cx.words;
-    say!(
-        words,
-        "payment-unconfirmed",
-        venture = words.quoted(venture),
-        amount = words.money(coin)
-    )
 }
 
 /// Withholds the transfers that rest on another site's word alone, and warns about doubtful ones.
@@ -268,10 +411,8 @@ pub(super) async fn review(
             .then(|| debts::find(cx, group, &debt.id))
             .flatten()
         {
-            if !is_confirmed(cx, &transfer).await? {
-                status
-                    .unconfirmed
-                    .push(sentence(cx, &debt.payee.name, &debt.money.coin()));
+            if let Some(payment) = check_debt(cx, &transfer).await?.to_check {
+                status.to_check.push(payment);
                 continue;
             }
             if debt.needs_transfer && was_recorded(cx, &transfer) {
@@ -280,20 +421,18 @@ pub(super) async fn review(
         }
         status.debts.push(debt);
     }
-    if status.handovers.is_empty() {
-        return Ok(());
-    }
-    let unconfirmed = unconfirmed_handovers(cx, group).await?;
+    let mut unconfirmed = unconfirmed_handovers(cx, group).await?;
     for handover in std::mem::take(&mut status.handovers) {
-        match unconfirmed.contains(&handover.id) {
-            true => status.unconfirmed.push(sentence(
-                cx,
-                &handover.venture.name,
-                &handover.money.coin(),
-            )),
-            false => status.handovers.push(handover),
+        match unconfirmed.remove(&handover.id) {
+            Some(payment) => status.to_check.push(payment),
+            None => status.handovers.push(handover),
         }
     }
+    status.unconfirmed = status
+        .to_check
+        .iter()
+        .map(|payment| payment.heading.clone())
+        .collect();
     Ok(())
 }
 

@@ -10,7 +10,6 @@ use super::access::{
     is_account_holder, is_frozen, joint_order, not_the_treasurer, own_order, own_partners,
     require_books,
 };
-use super::confirmation;
 use super::decisions::{proposal_of, propose};
 use super::names::member_name;
 use super::records::{EntryKind, Income, describe};
@@ -170,9 +169,6 @@ pub async fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<O
     match confirmer(cx, group, recorded) {
         Some(Confirmer::Member) => Ok(own_order(group, ExecuteMsg::ConfirmEntry(entry))),
         Some(Confirmer::Partner(partner)) => {
-            if let Some(record) = Income::find(cx, group, &entry.reference, &entry.amount) {
-                confirmation::note_return(cx, group, &entry, &record.kind).await?;
-            }
             Ok(joint_order(cx, group, partner, EntryStep::Confirm, entry))
         }
         Some(Confirmer::Decision) => {

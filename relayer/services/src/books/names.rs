@@ -26,6 +26,11 @@ pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
     }
 }
 
+pub(super) fn member_names(words: &Words, group: &Group, seats: &[SeatId]) -> String {
+    let names = seats.iter().map(|seat| member_name(words, group, *seat));
+    words.list(names)
+}
+
 /// Quotes a group's name for a sentence, and tells it from any namesake.
 pub(super) fn quoted(cx: Context<'_>, group: &Group) -> String {
     say!(cx.words, "quoted", text = label(cx.chain, cx.words, group))

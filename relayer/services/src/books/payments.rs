@@ -17,7 +17,7 @@ use tokio::sync::Mutex;
 use super::access::{
     belongs_to, has_own_account, is_running, keeper, not_the_treasurer, recorder, require_books,
 };
-use super::confirmation::{Confirmation, sentence};
+use super::confirmation::Checks;
 use super::custody::{bank_for, is_same, with_held};
 use super::input::{check_line, iban_fault};
 use super::lines::{self, Source};
@@ -25,6 +25,7 @@ use super::names::named;
 use super::records::Payment;
 use super::repeats::Receipts;
 use super::store::{self, Made};
+use super::to_check::PaymentToCheck;
 use super::transfers::{
     Transfer, all_payments, is_cancellable, is_cancelled, is_payment, key, positioned,
 };
@@ -45,6 +46,7 @@ pub(super) struct Due<'a> {
     pub(super) movement: &'a Movement,
     pub(super) position: PaymentPosition,
     pub(super) key: String,
+    warning: Option<String>,
 }
 
 /// One list can have the payments of several groups, so a joint group's or a committee's ID includes its address.
@@ -112,38 +114,32 @@ pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due
     Ok(by_confirmation(cx, group).await?.0)
 }
 
-/// Returns a sentence for each payment that a joint group's site asks this group to make, and that this site can't confirm.
-pub(super) async fn unconfirmed(cx: Context<'_>, group: &Group) -> Result<Vec<String>, Error> {
+/// Returns the payments that wait for two members.
+pub(super) async fn unconfirmed(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Vec<PaymentToCheck>, Error> {
     let payers = with_held(cx.chain, group);
     if payers.iter().all(|payer| payer.remote().is_none()) {
         return Ok(Vec::new());
     }
-    let withheld = by_confirmation(cx, group).await?.1.into_iter();
-    let sentences =
-        withheld.map(|payment| sentence(cx, payment.payer.name(), &payment.movement.coin));
-    Ok(sentences.collect())
+    Ok(by_confirmation(cx, group).await?.1)
 }
 
 /// Returns the payments that may be made, and those that are withheld. Only the account holder's site checks them.
 async fn by_confirmation<'a>(
     cx: Context<'a>,
     group: &'a Group,
-) -> Result<(Vec<Due<'a>>, Vec<Due<'a>>), Error> {
+) -> Result<(Vec<Due<'a>>, Vec<PaymentToCheck>), Error> {
     let mut sorted = (Vec::new(), Vec::new());
-    let mut current: Option<(&Group, Confirmation<'_>)> = None;
-    for payment in reported(cx, group).await? {
-        let payer = payment.payer;
-        let known = current.take().filter(|(other, _)| is_same(other, payer));
-        let mut confirmation = match known {
-            Some((_, confirmation)) => confirmation,
-            None => Confirmation::of(cx, payer).await?,
-        };
-        let denom = Some(payment.movement.coin.denom.as_str());
-        match payment.bank.remote().is_some() || confirmation.take(&payment.key, denom) {
-            true => sorted.0.push(payment),
-            false => sorted.1.push(payment),
+    let mut checks = Checks::new(cx);
+    for mut payment in reported(cx, group).await? {
+        let check = checks.payment(payment.payer, payment.position).await?;
+        payment.warning = check.warning;
+        match check.to_check {
+            Some(waiting) => sorted.1.push(waiting),
+            None => sorted.0.push(payment),
         }
-        current = Some((payer, confirmation));
     }
     Ok(sorted)
 }
@@ -165,6 +161,7 @@ async fn reported<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>,
                     movement,
                     position,
                     key,
+                    warning: None,
                 });
             }
         }
@@ -219,6 +216,7 @@ pub(super) async fn list(
         let warnings = [
             after_restore::warning(cx, restores, due_at),
             item.warning.take(),
+            payment.warning.clone(),
             cancellations::is_on_hold(payer, payment.position)
                 .then(|| say!(cx.words, "cancel-is-proposed")),
             receipts

@@ -104,7 +104,7 @@ async fn is_confirmed(cx: Context<'_>, task: &Task<'_>) -> Result<bool, Error> {
         TaskKind::PayShare => confirmation::is_debt_confirmed(cx, task.group, &task.key).await?,
         TaskKind::HandOver => {
             let unconfirmed = confirmation::unconfirmed_handovers(cx, task.group).await?;
-            !unconfirmed.contains(&task.key)
+            !unconfirmed.contains_key(&task.key)
         }
         _ => true,
     })

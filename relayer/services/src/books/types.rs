@@ -11,6 +11,8 @@ use folkmoot_rules::{ProposalId, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::to_check::PaymentToCheck;
+
 /// A message for the caller to sign. Its texts have yet to be sealed.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct Order {
@@ -58,7 +60,10 @@ pub struct Status {
     pub to_confirm: Vec<EntryToConfirm>,
     /// Includes the payments of the joint groups and committees whose money this group holds.
     pub to_pay: Vec<PaymentToMake>,
-    /// A sentence for each payment that a joint group's site asks for, and that this site can't confirm. Omitted if empty.
+    /// The payments that another site reports, and that wait for two members. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub to_check: Vec<PaymentToCheck>,
+    /// The heading of each payment in `to_check`. Omitted if empty.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unconfirmed: Vec<String>,
     /// The cancelled payments whose money has yet to return to the books.

@@ -37,6 +37,7 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM invitation_lists WHERE grp = $1",
     "DELETE FROM join_requests WHERE grp = $1",
     "DELETE FROM bank_details WHERE grp = $1",
+    "DELETE FROM endorsements WHERE grp = $1",
     "DELETE FROM bank_statements WHERE grp = $1",
     "DELETE FROM books_settings WHERE grp = $1",
     "UPDATE payments_made SET reference = '' WHERE grp = $1",

@@ -10,6 +10,7 @@ use crate::error::Error;
 pub async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();
     all.extend(super::books::tasks(cx, group).await?);
+    all.extend(crate::books::to_check::notices(cx, group).await?);
     Ok(all)
 }
 

@@ -7,9 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::env::Env;
 use super::items::Item;
-use super::joints::Joints;
 use super::store::{Changes, Kind, Store, damaged};
-use super::{decisions_in, decisions_out, federations_out, index, records_in, records_out};
+use super::{decisions_out, federations_out, index, records_in, records_out, relayed};
 use crate::error::Error;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -45,22 +44,6 @@ pub async fn note_votes(env: Env<'_>, link: &LinkStatus) -> Result<bool, Error> 
         true => index::refresh(env, proxy, epoch).await,
         false => Ok(false),
     }
-}
-
-/// Notes the treasurer's new entries in the partner's books. Call it before storing the partner's content, which can name
-/// another account holder than the one that the treasurer saw.
-pub async fn note_entries(env: Env<'_>, link: &LinkStatus) -> Result<(), Error> {
-    if link.side != LinkSide::Below {
-        return Ok(());
-    }
-    let store = store(env, link);
-    let mut joints = Joints::load(store).await?;
-    if !joints.read_entries(env, link).await? {
-        return Ok(());
-    }
-    let mut changes = Changes::default();
-    changes.put(Kind::Joints, "", &joints)?;
-    store.save(changes, env.chain.now.at).await
 }
 
 async fn joint_items(
@@ -133,7 +116,7 @@ pub async fn accept(
     let (store, now) = (store(env, link), env.chain.now.at);
     let mut changes = Changes::default();
     if link.side == LinkSide::Below {
-        decisions_in::accept(env, link, items, &mut changes).await?;
+        relayed::keep(env, link, items, &mut changes).await?;
     } else if counts_votes(link) {
         note_votes(env, link).await?;
         for item in items {

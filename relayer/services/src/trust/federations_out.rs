@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::decisions_out;
 use super::env::Env;
 use super::items::{Above, Item, Level, Mirror};
-use super::joints::Relayed;
+use super::relayed::Relayed;
 use super::store::{Kind, Store};
 use crate::error::Error;
 use crate::membership::has_joined;

@@ -1,16 +1,13 @@
 //! Reports the results of the checks to members and to the host.
 
 use folkmoot_journal::{Group, Model, Proxy};
-use folkmoot_protocol::links::fingerprint;
 use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_rules::{ProposalId, Seconds};
 use folkmoot_words::say;
 
-use super::decisions_in::Unconfirmed;
 use super::index::Checked;
 pub use super::index::Finding;
-use super::joints::Joints;
-use super::signed::{PartnerVote, vote_of, voter};
+use super::signed::{PartnerVote, vote_of};
 use super::store::{self, Kind, Store};
 use crate::context::Context;
 use crate::database::Database;
@@ -128,31 +125,6 @@ pub async fn own_record(
     record.ok_or_else(missing)
 }
 
-/// Returns the name and the link's fingerprint of each group on a third site whose signatures this site checks for a joint
-/// group. The joint group's site supplied their keys, so only comparing the fingerprints proves whose they are.
-pub async fn third_sites(cx: Context<'_>, joint: &Group) -> Result<Vec<(String, String)>, Error> {
-    let Some(remote) = joint.remote() else {
-        return Ok(Vec::new());
-    };
-    let store = Store {
-        db: cx.db,
-        proxy: &remote.proxy,
-    };
-    let joints = Joints::load(store).await?;
-    let mut all = Vec::new();
-    for known in joints.established_for(cx.chain, store.proxy, joint) {
-        let partners = known.partners.iter().filter(|partner| !partner.has_left);
-        let overseers = known.overseers.iter().filter(|overseer| !overseer.has_left);
-        let links = partners.filter_map(|partner| partner.link.as_ref());
-        for link in links.chain(overseers.map(|overseer| &overseer.link)) {
-            if let Ok(id) = link.terms.link_id() {
-                all.push((voter(&link.terms).name.clone(), fingerprint(&id)));
-            }
-        }
-    }
-    Ok(all)
-}
-
 /// Returns the host's check of the recent findings.
 pub async fn health(db: &Database, chain: &Model) -> Result<Check, Error> {
     let now = chain.now.at;
@@ -167,9 +139,6 @@ pub async fn health(db: &Database, chain: &Model) -> Result<Check, Error> {
             };
             faults.push((proxy, checked.proposal, reason));
         }
-    }
-    for (proxy, unconfirmed) in store::since::<Unconfirmed>(db, Kind::Unconfirmed, from).await? {
-        faults.push((proxy, unconfirmed.proposal, unconfirmed.reason));
     }
     let count = faults.len();
     let Some((proxy, proposal, reason)) = faults.pop() else {

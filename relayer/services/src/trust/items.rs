@@ -4,6 +4,7 @@ use cosmwasm_std::{HexBinary, Uint128};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{Cast, ContentView};
+use folkmoot_journal::hash_of;
 use folkmoot_protocol::links::proxy::limits::MAX_FIELD;
 use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_protocol::links::{Attachment, SignedStatement, Terms};
@@ -202,6 +203,12 @@ impl Item {
             Self::JointAbove(above) => above.check_limits(),
             Self::JointRefund(_) | Self::JointHandover(_) => Ok(()),
         }
+    }
+}
+
+impl Decision {
+    pub fn content_hash(&self) -> Option<HexBinary> {
+        hash_of(self.version, &self.title, &self.content).map(HexBinary::from)
     }
 }
 

@@ -1,26 +1,22 @@
-//! Checks what other sites claim: a partner's vote against its record, and a joint payment against the partners' votes.
+//! Checks a partner's vote against its record.
 //!
-//! `record`, `signed`, `roster`, `recount`, `reviews` and `funds` are the checks, and use no database or chain. `exchange`
-//! sends and receives their inputs as attachments, and stores the results. `findings` and `approvals` read those results.
+//! `record` and `signed` are the checks, and use no database or chain. `exchange` sends and receives their inputs as
+//! attachments, and stores the results, which `findings` reads. `decisions_out`, `federations_out` and `relayed` supply
+//! the evidence without which an account holder on release 0.1.1 lists no payment.
 
-pub mod approvals;
-mod decisions_in;
+pub(crate) mod approvals;
 mod decisions_out;
 mod env;
 pub mod exchange;
 mod federations_out;
 pub mod findings;
-pub mod funds;
 mod index;
 pub mod items;
-mod joints;
 pub mod record;
 mod records_in;
 mod records_out;
-pub mod recount;
+mod relayed;
 pub mod reported;
-mod reviews;
-pub mod roster;
 pub mod signed;
 mod store;
 

@@ -194,12 +194,7 @@ impl VoteRecord {
 }
 
 /// Adds one seat's vote to a tally.
-pub(super) fn add(
-    tally: &mut Tally,
-    rule: &Rule,
-    cast: &Cast,
-    weight: u64,
-) -> Result<(), TallyError> {
+fn add(tally: &mut Tally, rule: &Rule, cast: &Cast, weight: u64) -> Result<(), TallyError> {
     match cast {
         Cast::Choice(choice) | Cast::Carried { choice, .. } => tally.add_ballot(*choice, weight),
         Cast::Upstream { ballot, .. } => {

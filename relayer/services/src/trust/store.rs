@@ -35,16 +35,10 @@ pub(super) enum Kind {
     RecordPart,
     /// The record of this site's own vote, by mirror.
     OwnRecord,
-    /// The established rules, partners and funds of the joint group on the other site, and of the federations above it.
-    Joints,
-    /// A joint decision that has taken effect here, by its ID.
-    Decision,
-    /// A joint decision that this site couldn't confirm, by its number.
-    Unconfirmed,
-    /// Money that may leave the joint books, by its ID.
+    /// The number and size of the [`Kind::Relayed`] items.
+    RelayedTotals,
+    /// A payment that release 0.1.1 approved, by its ID.
     Approval,
-    /// Whether the cancelled payment that an entry returns had an approval, by the entry's reference.
-    Return,
 }
 
 impl Kind {
@@ -62,11 +56,8 @@ impl Kind {
             Self::Finding => "finding",
             Self::RecordPart => "record-part",
             Self::OwnRecord => "own-record",
-            Self::Joints => "joints",
-            Self::Decision => "decision",
-            Self::Unconfirmed => "unconfirmed",
+            Self::RelayedTotals => "joints",
             Self::Approval => "approved",
-            Self::Return => "return",
         }
     }
 }
@@ -116,11 +107,6 @@ impl Changes {
             body: serde_json::to_string(value).map_err(damaged)?,
         });
         Ok(())
-    }
-
-    pub fn has(&self, kind: Kind, name: &str) -> bool {
-        let mut rows = self.rows.iter();
-        rows.any(|row| row.kind == kind && row.name == name)
     }
 }
 

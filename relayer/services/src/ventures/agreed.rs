@@ -5,66 +5,21 @@ use folkmoot_presets::{Preset, Setting, deciding};
 use folkmoot_protocol::site_api::ventures::VentureVotes;
 use folkmoot_rules::Seconds;
 
-use super::plan::{INVITER, Plan, PlanKind};
+use super::plan::{Plan, PlanKind};
 use super::store;
 use crate::database::Database;
 use crate::error::Error;
 
-pub struct Agreed {
-    pub charter: CharterSpec,
-    /// In order of their seats.
-    pub founders: Vec<Founder>,
-    /// Whether this site's group holds the account.
-    pub is_holder: bool,
-}
-
-pub struct Founder {
-    pub is_own: bool,
-    /// Whether it is on another site than the joint group.
-    pub is_elsewhere: bool,
-    /// Its votes, if they are fixed.
-    pub weight: u64,
-    pub members: u64,
-}
-
-impl Agreed {
-    /// Returns `None` unless the group was among the founders, and the joint group had books from the start.
-    pub async fn of(db: &Database, group: &str, proxy: &str) -> Result<Option<Self>, Error> {
-        let mut plans = store::of_group(db, group, 0).await?.into_iter();
-        let plan = plans.find(|plan| {
-            plan.venture.as_deref() == Some(proxy)
-                && plan.kind() == PlanKind::Venture
-                && plan.denom.is_some()
-        });
-        let Some(plan) = plan else {
-            return Ok(None);
-        };
-        let (Some(original), Some(link)) = (&plan.original, plan.link_with(INVITER)) else {
-            return Ok(None);
-        };
-        let site = |number| plan.remote(number).map(|remote| &remote.site);
-        // This site stored no size for its own group, but the cap in its terms follows from it.
-        let cap = link.terms.max_members;
-        let own_members = cap - cap.div_ceil(5);
-        let founders = plan
-            .partners
-            .iter()
-            .enumerate()
-            .map(|(number, partner)| Founder {
-                is_own: number == original.number,
-                is_elsewhere: site(number) != site(INVITER),
-                weight: partner.weight.unwrap_or(1),
-                members: partner
-                    .remote
-                    .as_ref()
-                    .map_or(own_members, |remote| remote.members),
-            });
-        Ok(Some(Self {
-            charter: charter(&plan, None)?,
-            founders: founders.collect(),
-            is_holder: plan.account_holder == original.number,
-        }))
-    }
+/// Whether a group was to hold the account of the joint group behind a proxy.
+pub(crate) async fn is_holder(db: &Database, group: &str, proxy: &str) -> Result<bool, Error> {
+    let plans = store::of_group(db, group, 0).await?;
+    Ok(plans.iter().any(|plan| {
+        let own = plan.original.as_ref().map(|original| original.number);
+        plan.venture.as_deref() == Some(proxy)
+            && plan.kind() == PlanKind::Venture
+            && plan.denom.is_some()
+            && own == Some(plan.account_holder)
+    }))
 }
 
 /// A group can grow by a quarter. Only its own host counts its members, so more would let that host take over.

@@ -1,15 +1,13 @@
 //! The checks of what other sites claim, starting from the published test vectors.
 
-mod decisions;
 mod fuzz;
-mod payments;
 mod records;
 
 use std::sync::LazyLock;
 
 use folkmoot_protocol::links::Attachment;
 use folkmoot_services::link_vectors;
-use folkmoot_services::trust::items::{Decision, Item, Roster};
+use folkmoot_services::trust::items::{Decision, Item};
 use folkmoot_services::trust::signed::PartnerVote;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -27,14 +25,6 @@ fn item(place: usize) -> Item {
 
 fn partner_vote() -> PartnerVote {
     vector("/partner_vote")
-}
-
-/// The bakery is on the joint group's site, the farm on a third one, and the dairy holds the account.
-fn roster() -> Roster {
-    let Item::JointRoster(roster) = item(1) else {
-        panic!("no roster");
-    };
-    *roster
 }
 
 /// The bakery and the farm agree to pay 50,000.

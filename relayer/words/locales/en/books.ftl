@@ -143,7 +143,6 @@ field-repeated-receipt = Warning
 receipt-repeated = The same receipt is attached to { $title }, a payment of { $amount } that was approved already.
 receipt-repeated-open = The same receipt is attached to { $title }, another open request for { $amount }.
 to-pay = To pay
-payment-unconfirmed = The site of { $venture } asks you to pay { $amount }, but this site hasn't been able to confirm it from the partners' signed votes and the money that you hold. Don't pay it. If this message stays, ask the partners. If they voted on this payment, they can cancel it and vote again.
 payment-vote-flagged = The vote of { $group } has no matching record. Ask that group before you pay.
 transfer-recorded-before = Your group has already recorded this transfer, but the other site doesn't list it. If you have made it, don't make it again.
 nothing-to-pay = No approved payment is waiting.

@@ -41,7 +41,6 @@ partner-vote-totals = The vote of { $group } matches its totals. Its site doesn'
 partner-vote-mismatch = The vote of { $group } doesn't match the record that its site sent. Ask its members how they voted before you act on this decision.
 partner-vote-overdue = The site of { $group } has sent no record of its vote. Ask its members how they voted before you act on this decision.
 partner-vote-waiting = The record of the vote of { $group } is on its way.
-partner-vote-keys = This site accepts votes of { $group } under the code { $code }. Ask that group once whether its terms show the same code.
 partner-vote-download = Download the signed vote
 partner-vote-reported = The joint group is on the site of { $group }, so that partner sends no signed vote. This page shows what its site reports. To check that, run “folkmoot verify” on this file.
 reported-vote-download = Download the reported vote

@@ -83,11 +83,11 @@ registers-missing-remedy = Restore a backup, or ask each group to import its arc
 ## Votes of partners on other sites
 
 checkup-partner-votes = Partners' votes
-partner-votes-agree = No vote or decision from another site has failed its check in the last 30 days.
+partner-votes-agree = No vote from another site has failed its check in the last 30 days.
 partner-votes-differ =
     { $count ->
-        [one] A vote or decision from another site has failed its check.
-       *[other] { $count } votes or decisions from other sites have failed their check.
+        [one] A vote from another site has failed its check.
+       *[other] { $count } votes from other sites have failed their check.
     } Proposal { $proposal } with { $site }: { $reason }
 partner-votes-remedy = Tell the groups concerned, and ask the other site's host. `folkmoot verify` checks a vote that a member has downloaded from the proposal's page.
 

@@ -143,7 +143,6 @@ field-repeated-receipt = Aviso
 receipt-repeated = El mismo recibo está adjunto a { $title }, un pago de { $amount } que ya se aprobó.
 receipt-repeated-open = El mismo recibo está adjunto a { $title }, otra solicitud abierta de { $amount }.
 to-pay = Por pagar
-payment-unconfirmed = El sitio de { $venture } pide que pagues { $amount }, pero este sitio no ha podido confirmarlo con los votos firmados de los grupos socios y el dinero que guardáis. No lo pagues. Si este aviso sigue aquí, pregunta a los grupos socios. Si votaron este pago, pueden cancelarlo y volver a votar.
 payment-vote-flagged = El voto de { $group } no tiene un acta que coincida. Pregunta a ese grupo antes de pagar.
 transfer-recorded-before = Tu grupo ya ha anotado esta transferencia, pero el otro sitio no la muestra. Si ya la has hecho, no la repitas.
 nothing-to-pay = No hay pagos aprobados pendientes.

@@ -41,7 +41,6 @@ partner-vote-totals = El voto de { $group } coincide con sus totales. Su sitio n
 partner-vote-mismatch = El voto de { $group } no coincide con el acta que envió su sitio. Pregunta a sus miembros qué votaron antes de actuar según esta decisión.
 partner-vote-overdue = El sitio de { $group } no ha enviado el acta de su voto. Pregunta a sus miembros qué votaron antes de actuar según esta decisión.
 partner-vote-waiting = El acta del voto de { $group } está en camino.
-partner-vote-keys = Este sitio acepta los votos de { $group } con el código { $code }. Pregunta una vez a ese grupo si sus condiciones muestran el mismo código.
 partner-vote-download = Descargar el voto firmado
 partner-vote-reported = El grupo conjunto está en el sitio de { $group }, así que ese socio no envía un voto firmado. Esta página muestra lo que comunica su sitio. Para comprobarlo, ejecuta «folkmoot verify» con este archivo.
 reported-vote-download = Descargar el voto comunicado

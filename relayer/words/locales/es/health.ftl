@@ -112,11 +112,11 @@ link-health-skew-remedy = Corrige el reloj de este ordenador, o avisa a quien al
 ## Backups
 
 checkup-partner-votes = Votos de los grupos socios
-partner-votes-agree = Ningún voto ni decisión de otro sitio ha fallado la comprobación en los últimos 30 días.
+partner-votes-agree = Ningún voto de otro sitio ha fallado la comprobación en los últimos 30 días.
 partner-votes-differ =
     { $count ->
-        [one] Un voto o una decisión de otro sitio ha fallado la comprobación.
-       *[other] { $count } votos o decisiones de otros sitios han fallado la comprobación.
+        [one] Un voto de otro sitio ha fallado la comprobación.
+       *[other] { $count } votos de otros sitios han fallado la comprobación.
     } Propuesta { $proposal } con { $site }: { $reason }
 partner-votes-remedy = Avisa a los grupos afectados y pregunta a quien aloja el otro sitio. `folkmoot verify` comprueba un voto descargado de la página de la propuesta.
 

@@ -137,6 +137,12 @@ impl Report for StatusReport {
                 }
             }
             lines.extend(self.statement.iter().flat_map(statement::reading));
+            for heading in &data.unconfirmed {
+                lines.push(format!(
+                    "To check in the web app: {}",
+                    display::line(heading)
+                ));
+            }
             for payment in &data.to_return {
                 lines.push(format!("To put back: {}", display::line(&payment.heading)));
                 lines.push(indent(&format!("ID: {}", payment.id)));

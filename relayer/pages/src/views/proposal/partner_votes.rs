@@ -17,8 +17,6 @@ use crate::ui::{Link, Page};
 pub(super) struct PartnerVotes {
     /// A sentence about each vote, and its file.
     rows: Vec<(String, Link)>,
-    /// A sentence about each third site whose votes this site checks before it lists a payment.
-    keys: Vec<String>,
 }
 
 impl askama::filters::HtmlSafe for PartnerVotes {}
@@ -51,19 +49,6 @@ impl PartnerVotes {
             let href = paths::with(&path, &[("partner", partner.address())]);
             rows.push((sentence, req.nav_link("reported-vote-download", href)));
         }
-        let mut keys = Vec::new();
-        let mut actions = asked.content.actions.iter();
-        if actions.any(|action| !action.coins().is_empty()) {
-            for (name, code) in findings::third_sites(req.services(), asker).await? {
-                let group = req.words.quoted(&name);
-                keys.push(say!(
-                    req.words,
-                    "partner-vote-keys",
-                    group = group,
-                    code = code
-                ));
-            }
-        }
         if has_left_site(group, proposal) && req.seat_in(group).is_some() {
             let path = paths::proposal(group.address(), proposal.view.proposal);
             let link = req.nav_link("own-record-download", format!("{path}/vote-record.json"));
@@ -73,7 +58,7 @@ impl PartnerVotes {
             };
             rows.push((req.t(key), link));
         }
-        Ok(Self { rows, keys })
+        Ok(Self { rows })
     }
 }
 

@@ -81,6 +81,13 @@ pub const WEB_APP: &[Class<&str>] = &[
         },
     ),
     (
+        &["endorsements"],
+        Treatment {
+            archive: Partly("members confirm payments and the bank account again"),
+            ..OF_THE_GROUP
+        },
+    ),
+    (
         &["registers"],
         Treatment {
             erasure: Partly("only its version changes, which empties caches"),

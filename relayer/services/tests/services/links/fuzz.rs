@@ -4,11 +4,8 @@ use folkmoot_protocol::links::proxy::statement::Statement;
 use folkmoot_protocol::links::{Attachment, Envelope, Terms, wallet_signature};
 use folkmoot_rules::{Signal, UpstreamBallot};
 use folkmoot_services::link_vectors::signed_note;
-use folkmoot_services::trust::funds::Funds;
 use folkmoot_services::trust::items::Item;
 use folkmoot_services::trust::record;
-use folkmoot_services::trust::recount::{confirm, roll_up};
-use folkmoot_services::trust::roster::Established;
 use folkmoot_services::trust::signed::{PartnerVote, Vote};
 use folkmoot_services::ventures::SignedNote;
 use folkmoot_wallets::check_text_signature;
@@ -17,7 +14,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use super::{decision, partner_vote, roster, vector};
+use super::{decision, partner_vote, vector};
 
 /// An error is shown to a host, so it mustn't quote a whole message.
 const MAX_ERROR_BYTES: usize = 1_000;
@@ -127,52 +124,25 @@ proptest! {
     }
 
     #[test]
-    fn a_changed_federation_item_is_refused_or_counted(change in change()) {
+    fn a_changed_federation_item_is_read_or_refused_briefly(change in change()) {
         let mirror = json!({ "proposal": 7, "is_fallback": false, "voters": decision().voters });
         let levels = json!([{ "group": "wasm1league", "mirror": mirror }]);
         let body = json!({ "levels": levels, "item": vector::<Value>("/attachments/2") });
         let read = |body| Item::read(&Attachment { kind: "joint_above".to_owned(), body });
         prop_assert!(read(body.clone()).is_ok());
-        match read(mutate(body, change)) {
-            Ok(Some(Item::JointAbove(above))) => {
-                let known = Established::first("wasm1dairy", &roster());
-                for mirror in above.levels.iter().filter_map(|level| level.mirror.as_ref()) {
-                    // The farm's signature is for the joint group's own proposal, and the dairy hasn't voted.
-                    let vote = roll_up(&known, (mirror, 2), &decision(), &[], 1);
-                    let ballot = vote.and_then(|vote| vote.ballot);
-                    prop_assert_ne!(ballot, Some(UpstreamBallot::Signal(Signal::Yes)));
-                }
-            }
-            other => prop_assert!(other.unwrap_err().len() < MAX_ERROR_BYTES),
+        if let Err(reason) = read(mutate(body, change)) {
+            prop_assert!(reason.len() < MAX_ERROR_BYTES);
         }
     }
 
     #[test]
-    fn a_changed_attachment_approves_nothing_else(place in 0..4_usize, change in change()) {
+    fn a_changed_attachment_is_passed_on_whole_or_refused_briefly(place in 0..4_usize, change in change()) {
         let changed = mutate(vector(&format!("/attachments/{place}")), change);
         let attachment = serde_json::from_value::<Attachment>(changed).ok();
-        let mut known = Established::first("wasm1dairy", &roster());
-        confirm(&known, &decision(), &[], 1).unwrap();
         match attachment.as_ref().map(Item::read) {
-            Some(Ok(Some(Item::JointDecision(changed))))
-                if confirm(&known, &changed, &[], 1).is_ok() =>
-            {
-                prop_assert_eq!(changed.proposal, decision().proposal);
-                prop_assert_eq!(changed.content_hash(), decision().content_hash());
-                prop_assert_eq!(changed.content.actions, decision().content.actions);
-            }
-            Some(Ok(Some(Item::JointRoster(changed)))) => {
-                drop(confirm(&Established::first("wasm1dairy", &changed), &decision(), &[], 1));
-                Funds::default().update(&Established::first("wasm1dairy", &changed));
-                known.update(&changed, 1);
-                let mut unsigned = decision();
-                unsigned.voters[1].signed = None;
-                prop_assert!(confirm(&known, &unsigned, &[], 1).is_err());
-            }
-            Some(Ok(Some(Item::JointRefund(refund)))) => {
-                let mut funds = Funds::default();
-                funds.update(&known);
-                prop_assert!(funds.refund(&known, &refund).is_none_or(|approval| approval.amount.is_zero()));
+            Some(Ok(Some(item))) => {
+                let passed_on = Item::read(&item.attachment().unwrap());
+                prop_assert_eq!(passed_on, Ok(Some(item)));
             }
             Some(Err(reason)) => prop_assert!(reason.len() < MAX_ERROR_BYTES),
             _ => {}

@@ -1,12 +1,14 @@
 //! A vote must follow from its record.
 
-use folkmoot_api::msg::Cast;
-use folkmoot_protocol::links::proxy::statement::hash;
-use folkmoot_rules::{Choice, SeatId, Signal, UpstreamBallot};
+use folkmoot_api::action::Ground;
+use folkmoot_api::msg::{Cast, ExecuteMsg, HouseSays, NoticeSpec};
+use folkmoot_protocol::links::proxy::statement::{Body, Statement, hash};
+use folkmoot_rules::{Choice, ReviewMode, SeatId, Signal, UpstreamBallot};
 use folkmoot_services::trust::record::{Ballots, Support, VoteRecord, check};
+use folkmoot_services::trust::signed::Vote;
 use serde_json::json;
 
-use super::partner_vote;
+use super::{decision, partner_vote};
 
 const SECRET_VOTE: &str = include_str!("../../../../booth/tests/records/secret-vote.json");
 
@@ -92,5 +94,54 @@ fn a_secret_vote_must_follow_from_its_count() {
         checked(inflated, &altered)
             .unwrap_err()
             .contains("the totals")
+    );
+}
+
+fn statement(message: ExecuteMsg, question: Option<&str>) -> String {
+    let statement = Statement {
+        number: 5,
+        previous: None,
+        time: 1,
+        height: 1,
+        reply_to: question.map(hash),
+        body: Body::Message(Box::new(message)),
+    };
+    json!(statement).to_string()
+}
+
+#[test]
+fn a_veto_must_follow_from_its_record() {
+    let decision = decision();
+    let proposal = decision.proposal;
+    let notice = NoticeSpec {
+        proposal,
+        version: 1,
+        content_hash: decision.content_hash().unwrap(),
+        title: decision.title,
+        mode: ReviewMode::Ratify,
+        until: 1,
+        min_height_delta: 0,
+    };
+    let question = statement(ExecuteMsg::TakeNotice(notice), None);
+    let says = HouseSays::Veto {
+        ground: Ground::CaptureOrMalice,
+    };
+    let veto = statement(ExecuteMsg::HearHouse { proposal, says }, Some(&question));
+    let vote = Vote::read(&question, &veto).unwrap();
+    let checked = |record: &VoteRecord| check(&json!(record).to_string(), "wasm1market", &vote);
+    let mut record = record();
+    assert!(
+        checked(&record)
+            .unwrap_err()
+            .contains("another kind of vote")
+    );
+    record.veto = Some(hash("the proposal to veto"));
+    assert_eq!(checked(&record), Ok(Support::Ballots));
+    record.electorate.seats = 50;
+    record.electorate.weight = 50;
+    assert!(
+        checked(&record)
+            .unwrap_err()
+            .contains("the veto didn't pass")
     );
 }

@@ -1,0 +1,131 @@
+//! An account holder can make every honest payment of a joint group on another site.
+
+use serde_json::json;
+
+use super::books::form;
+use super::joint_steps::{CONFIRM, PAY, follow, pay, today};
+use super::partner_checks::{UNCONFIRMED, funded, funded_with_votes_by_members, request_payment};
+use super::remote_steps::save_page;
+use super::two_sites::TwoSites;
+use super::venture::{Venture, at};
+use super::{Browser, DAY};
+
+const CHECK: &str = "Check a joint payment";
+const ABOVE: &str = "more than the rest";
+
+/// Has two members confirm the payment whose card has this text.
+pub(super) async fn confirm_twice(first: &mut Browser, second: &mut Browser, text: &str) {
+    for member in [first, &mut *second] {
+        follow(member, CHECK).await.shows(200, text).lacks(ABOVE);
+        save_page(member, "to-check");
+        member.send(&form(member, "confirm-payment"), &[]).await;
+    }
+    second.shows(200, "To pay").lacks(UNCONFIRMED);
+}
+
+async fn record_fee(site: &Venture, treasurer: &mut Browser) {
+    let day = today(treasurer, &site.venture).await;
+    let fields = [
+        ("amount", "5"),
+        ("income-for", "Fee"),
+        ("date", day.as_str()),
+    ];
+    site.act(
+        treasurer,
+        &at(&site.venture, "books"),
+        "record-charge",
+        &fields,
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn a_discarded_or_waiting_charge_blocks_no_refund() {
+    let (sites, (mut hikers, [mut sam, mut sue, mut sol])) = Box::pin(funded()).await;
+    let TwoSites { town, country } = &sites;
+    Box::pin(record_fee(country, &mut sam)).await;
+    sites.wait(1).await;
+    let hana = follow(&mut hikers[0], CONFIRM).await;
+    hana.send(&form(hana, "confirm-entry"), &[("button", "discard-entry")])
+        .await;
+    town.club.while_polling(hana.sign()).await;
+    sites.wait(DAY).await;
+    Box::pin(record_fee(country, &mut sam)).await;
+    sites.wait(1).await;
+    Box::pin(town.leave(&town.hikers, &mut hikers, "$400")).await;
+    sites.wait(1).await;
+
+    confirm_twice(&mut sam, &mut sue, "We have recorded $600").await;
+    pay(&mut sam, "Pay $400 to “Hikers”").await;
+    sol.open("/")
+        .await
+        .shows(200, "was confirmed by Sam and Sue")
+        .lacks(CHECK);
+}
+
+#[tokio::test]
+async fn a_payment_that_passed_without_the_holder_needs_two_different_members() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(funded_with_votes_by_members()).await;
+    let TwoSites { town, country } = &sites;
+    country.set_connected(false).await;
+    request_payment(town, &mut hikers[0], &town.venture, "500").await;
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    sites.wait(15 * DAY).await;
+    sites.wait(3 * DAY).await;
+    country.set_connected(true).await;
+    sites.wait(1).await;
+
+    let [sam, sue, _] = &mut swimmers;
+    let books = format!("/api/v1{}", at(&country.swimmers, "books"));
+    let (_, status) = sam.api_get(&books).await;
+    let payment = &status["to_check"][0];
+    assert_eq!(status["unconfirmed"], json!([payment["heading"]]));
+    let id = json!({ "id": payment["id"] });
+    let steps = [
+        (&*sam, "confirm"),
+        (&*sam, "confirm"),
+        (&*sam, "object"),
+        (&*sue, "confirm"),
+    ];
+    for (member, step) in steps {
+        let (code, _) = member
+            .api_post(&format!("{books}/to-check/{step}"), &id)
+            .await;
+        assert_eq!(code, 200, "{step}");
+        assert_eq!(member.api_get(&books).await.1["to_pay"], json!([]));
+    }
+    sam.open("/").await.lacks(CHECK).lacks(PAY);
+    sam.open(&at(&country.swimmers, "books"))
+        .await
+        .shows(200, "Objection from Sam")
+        .shows(200, "Confirmed by Sue");
+    sam.send(&form(sam, "confirm-payment"), &[]).await;
+    pay(sam, "Pay $500 to “Lakeside”").await;
+}
+
+#[tokio::test]
+async fn a_refund_that_the_last_release_approved_needs_no_confirmation() {
+    let (sites, (mut hikers, [mut sam, ..])) = Box::pin(funded()).await;
+    let TwoSites { town, country } = &sites;
+    Box::pin(town.leave(&town.hikers, &mut hikers, "$400")).await;
+    sites.wait(1).await;
+    sam.open("/").await.shows(200, CHECK).lacks(PAY);
+
+    let approval = json!({ "id": "refund-1", "cause": "refund", "payee": town.hikers, "amount": "40000", "denom": "books~USD" });
+    let stored = json!({ "payer": country.venture, "path": [], "approval": approval, "held": "0" });
+    let proxy = &country.venture;
+    let insert = format!(
+        "INSERT INTO link_evidence VALUES ('{proxy}', 'approved', 'refund-1', 0, '{stored}', 1)"
+    );
+    let insert = sqlx::raw_sql(sqlx::AssertSqlSafe(insert));
+    let config = &country.club.config;
+    if let Some(url) = &config.postgres {
+        let db = sqlx::PgPool::connect(&url.0).await.unwrap();
+        insert.execute(&db).await.unwrap();
+    } else {
+        let file = config.database.with_extension("pages.sqlite");
+        let db = sqlx::SqlitePool::connect(file.to_str().unwrap()).await;
+        insert.execute(&db.unwrap()).await.unwrap();
+    }
+    pay(&mut sam, "Pay $400 to “Hikers”").await;
+}

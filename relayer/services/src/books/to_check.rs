@@ -1,0 +1,147 @@
+//! Lets two members confirm a payment that another site reports, and tells the group about it.
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_journal::Group;
+use folkmoot_protocol::site_api::{Done, Route};
+use folkmoot_rules::ProposalId;
+use folkmoot_words::say;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::access::{denom, keeper};
+use super::confirmation;
+use super::custody::with_held;
+use super::names::{member_names, quoted};
+use super::routes::BooksItemId;
+use super::second_member::{self, Endorsements};
+use super::types::{Money, NamedGroup};
+use crate::context::Context;
+use crate::error::Error;
+use crate::notices::Notice;
+use crate::paths;
+use crate::permissions::Operation;
+use crate::secret::id_of;
+use crate::updates::RECENT;
+
+const SUBJECT: &str = "payment/";
+
+pub const CONFIRM_PAYMENT: Route<BooksItemId, Done> = Route::post(
+    "/api/v1/groups/{group}/books/to-check/confirm",
+    "confirmPayment",
+    "Confirm a payment that a joint group's site reports",
+)
+.session_only();
+
+pub const OBJECT_TO_PAYMENT: Route<BooksItemId, Done> = Route::post(
+    "/api/v1/groups/{group}/books/to-check/object",
+    "objectToPayment",
+    "Object to a payment that a joint group's site reports",
+)
+.session_only();
+
+/// A payment that a joint group's site reports. It can be made once two members of the account holder have confirmed it.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct PaymentToCheck {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    pub payer: NamedGroup,
+    pub account_holder: NamedGroup,
+    pub proposal: Option<ProposalId>,
+    /// Why it needs checking, how much the holder has recorded, and who has answered.
+    pub details: Vec<String>,
+    pub warning: Option<String>,
+    pub may_confirm: bool,
+    pub may_object: bool,
+}
+
+/// A confirmation covers one payee and amount. Its ID is also enough to announce it after the payment has been made.
+pub(super) fn id(payer: &Group, key: &str, coin: &Coin) -> String {
+    let hash = id_of(&format!("{key} {coin}"));
+    format!("{}-{}-{hash}", payer.address(), coin.amount)
+}
+
+pub(super) fn subject(id: &str) -> String {
+    format!("{SUBJECT}{id}")
+}
+
+fn parse_subject<'a>(cx: Context<'a>, subject: &str) -> Option<(&'a Group, Coin)> {
+    let mut parts = subject.strip_prefix(SUBJECT)?.split('-');
+    let payer = cx.chain.group(parts.next()?)?;
+    let amount: Uint256 = parts.next()?.parse().ok()?;
+    Some((payer, Coin::new(amount, denom(cx, payer)?)))
+}
+
+/// Returns the account holder of a payment that is waiting in a group's books.
+async fn holder_of<'a>(cx: Context<'a>, group: &Group, id: &str) -> Result<&'a Group, Error> {
+    let waiting = confirmation::waiting(cx, group).await?;
+    let payment = waiting.iter().find(|payment| payment.id == id);
+    let payment = payment.ok_or_else(|| Error::missing("not-waiting"))?;
+    cx.group(&payment.account_holder.address)
+}
+
+/// `group` is the payer or its account holder.
+pub async fn confirm(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
+    let holder = holder_of(cx, group, id).await?;
+    second_member::endorse(cx, holder, &subject(id)).await?;
+    Ok(())
+}
+
+/// Also takes back the caller's own confirmation.
+pub async fn object(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
+    let holder = holder_of(cx, group, id).await?;
+    second_member::object(cx, holder, &subject(id)).await
+}
+
+/// Asks the treasurer and then a second member to check each payment, and tells every member once they have.
+pub(crate) async fn notices(cx: Context<'_>, holder: &Group) -> Result<Vec<Notice>, Error> {
+    let words = cx.words;
+    let is_all_here = with_held(cx.chain, holder)
+        .iter()
+        .all(|payer| payer.remote().is_none());
+    if is_all_here || denom(cx, holder).is_none() || !cx.may(holder, Operation::ReadBooks) {
+        return Ok(Vec::new());
+    }
+    let path = paths::below(holder.address(), "books");
+    let mut all = Vec::new();
+    for payment in confirmation::waiting(cx, holder).await? {
+        let answers = Endorsements::load(cx, holder, &subject(&payment.id)).await?;
+        let is_asked = match answers.is_empty() {
+            true => payment.may_object && keeper(cx, holder, Operation::MarkPaid).is_some(),
+            false => answers.asks(cx),
+        };
+        if is_asked {
+            let amount = words.money(&payment.money.coin());
+            all.push(Notice::need(
+                cx,
+                holder,
+                "check-payment",
+                &payment.id,
+                amount,
+                path.clone(),
+            ));
+        }
+    }
+    let since = cx.now().saturating_sub(RECENT.0);
+    for subject in second_member::subjects_since(cx.db, holder, since).await? {
+        let Some((payer, amount)) = parse_subject(cx, &subject) else {
+            continue;
+        };
+        let answers = Endorsements::load(cx, holder, &subject).await?;
+        if let Some(at) = answers
+            .agreed_at()
+            .filter(|at| (since..=cx.now()).contains(at))
+        {
+            let title = say!(
+                words,
+                "update-payment-confirmed",
+                names = member_names(words, holder, &answers.endorsers()),
+                amount = words.money(&amount),
+                venture = quoted(cx, payer)
+            );
+            all.push(Notice::update(cx, holder, subject, title, path.clone(), at));
+        }
+    }
+    Ok(all)
+}

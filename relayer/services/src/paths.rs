@@ -7,6 +7,11 @@ pub const MEETING: &str = "meeting";
 /// The page on which a member gets a passkey for another host name.
 pub const NEW_ADDRESS: &str = "/new-address";
 
+/// The query parameter that selects the page of a discussion by one of its comments.
+pub const COMMENT: &str = "comment";
+
+pub const RECOVER: &str = "/recover";
+
 pub const HOST: &str = "/host";
 
 /// The page on which a group asks for oversight, or offers it.
@@ -33,6 +38,20 @@ pub fn documents(origin: &str, group: &str) -> String {
 /// Returns the path of an uploaded document. Unlike its ID, its hash stays the same on another host.
 pub fn document(group: &str, sha256: &str) -> String {
     below(group, &format!("documents/{sha256}"))
+}
+
+/// Returns the path of a proposal form, with some fields prefilled.
+pub fn propose(group: &str, kind: &str, fields: &[(&str, &str)]) -> String {
+    with(&below(group, &format!("propose/{kind}")), fields)
+}
+
+pub fn plan(id: &str) -> String {
+    format!("/ventures/{id}")
+}
+
+/// Returns the path of a draft or a sharing round.
+pub fn topic(group: &str, id: i64) -> String {
+    below(group, &format!("talk/{id}"))
 }
 
 pub fn thread(group: &str, id: i64) -> String {

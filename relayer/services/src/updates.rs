@@ -1,48 +1,23 @@
 //! Recent events between groups that a member should hear of, although they need no answer.
 
-use cosmwasm_std::Coin;
 use folkmoot_api::books::is_booked;
-use folkmoot_api::msg::SeatView;
-use folkmoot_journal::{Group, Model, Movement, Proposal};
+use folkmoot_journal::{Group, Movement, Proposal};
 use folkmoot_rules::{Seconds, Status};
+use folkmoot_words::say;
 
 use crate::context::Context;
-use crate::membership::{Membership, has_joined};
+use crate::groups::wording;
+use crate::membership::{Membership, group_in_seat, has_joined, stayed_to_the_end};
+use crate::notices::{Notice, Reader};
+use crate::{group_names, paths};
 
 /// How long an update is listed.
 pub const RECENT: Seconds = Seconds::days(14);
 
-pub struct Update<'m> {
-    /// Identifies the event permanently, through whichever group a member hears of it.
-    pub key: String,
-    /// Block time, in Unix seconds.
-    pub at: u64,
-    pub event: Event<'m>,
-}
-
-/// The caller may not be able to read the other groups in an event, so show only their names.
-pub enum Event<'m> {
-    /// A joint decision was made, or vetoed.
-    Result(&'m Proposal),
-    FailedExecution(&'m Proposal),
-    /// A payment between two groups' books was approved, and the payee hasn't confirmed it.
-    Debt {
-        payer: &'m Group,
-        payee: &'m Group,
-        amount: &'m Coin,
-    },
-    Departure {
-        joint: &'m Group,
-        seat: &'m SeatView,
-    },
-    Concern {
-        overseer: &'m Group,
-        proposal: &'m Proposal,
-    },
-}
-
-/// Returns the updates about the group that one of the caller's memberships leads to.
-pub fn of<'m>(cx: Context<'m>, membership: &Membership<'m>) -> Vec<Update<'m>> {
+/// Returns the updates about the group that one of the reader's memberships leads to. The reader may not be able to
+/// read the other groups in an event, so an update has only their names.
+pub(crate) fn notices(reader: Reader<'_>, membership: &Membership<'_>) -> Vec<Notice> {
+    let cx = reader.cx;
     let group = membership.group();
     let since = cx.now().saturating_sub(RECENT.0).max(membership.seat.since);
     let mut all = Vec::new();
@@ -51,102 +26,132 @@ pub fn of<'m>(cx: Context<'m>, membership: &Membership<'m>) -> Vec<Update<'m>> {
         .filter(|proposal| proposal.mirrors().is_none())
     {
         // A group's own members get its results as news.
-        all.extend(result(group, proposal).filter(|_| !membership.is_direct()));
-        all.extend(failure(group, proposal));
-        all.extend(concerns(cx.model, group, proposal));
+        if !membership.is_direct() {
+            all.extend(result(reader, group, proposal));
+        }
+        all.extend(failure(reader, group, proposal));
+        all.extend(concerns(reader, group, proposal));
     }
-    all.extend(departures(cx.chain, group));
-    all.extend(debts(cx.chain, group, since));
-    all.retain(|update| update.at >= since);
+    all.extend(departures(cx, group));
+    all.extend(debts(cx, group, since));
+    all.retain(|update| update.since >= Some(since));
     all
 }
 
+/// Identifies an event permanently, through whichever group a member hears of it.
 fn key(group: &Group, what: &str, id: impl std::fmt::Display, at: u64) -> String {
     format!("update/{}/{what}/{id}/{at}", group.address())
 }
 
-fn result<'m>(group: &Group, proposal: &'m Proposal) -> Option<Update<'m>> {
+fn name(cx: Context<'_>, group: &Group) -> String {
+    group_names::label(cx.chain, cx.words, group)
+}
+
+fn of_proposal(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+    what: &str,
+    title: String,
+    at: u64,
+) -> Notice {
+    let id = proposal.view.proposal;
+    let path = paths::proposal(group.address(), id);
+    Notice::update(cx, group, key(group, what, id, at), title, path, at)
+}
+
+fn result(reader: Reader<'_>, group: &Group, proposal: &Proposal) -> Option<Notice> {
+    let cx = reader.cx;
     let view = &proposal.view;
     let decided_at = proposal.receipt.as_ref()?.decided_at;
     let (what, at) = match view.status {
         Status::Vetoed => ("vetoed", group.timeline(view.proposal)?.steps.last()?.at),
         _ => ("result", decided_at),
     };
-    Some(Update {
-        key: key(group, what, view.proposal, at),
-        at,
-        event: Event::Result(proposal),
-    })
+    let title = reader.quoted_title(group, proposal);
+    let outcome = wording::final_outcome(cx.words, group, proposal);
+    let title = say!(cx.words, "update-result", title = title, outcome = outcome);
+    Some(of_proposal(cx, group, proposal, what, title, at))
 }
 
 /// Reports only the first failure, because the relayer tries again.
-fn failure<'m>(group: &Group, proposal: &'m Proposal) -> Option<Update<'m>> {
+fn failure(reader: Reader<'_>, group: &Group, proposal: &Proposal) -> Option<Notice> {
     let view = &proposal.view;
-    let steps = &group.timeline(view.proposal)?.steps;
-    let at = steps
-        .iter()
-        .find(|step| step.kind == "execution_failed")?
-        .at;
-    (view.status != Status::Executed).then(|| Update {
-        key: key(group, "failed", view.proposal, at),
-        at,
-        event: Event::FailedExecution(proposal),
+    let mut steps = group.timeline(view.proposal)?.steps.iter();
+    let at = steps.find(|step| step.kind == "execution_failed")?.at;
+    (view.status != Status::Executed).then(|| {
+        let title = reader.quoted_title(group, proposal);
+        let title = say!(reader.cx.words, "update-failed", title = title);
+        of_proposal(reader.cx, group, proposal, "failed", title, at)
     })
 }
 
-fn concerns<'m>(model: &'m Model, group: &Group, proposal: &'m Proposal) -> Vec<Update<'m>> {
+fn concerns(reader: Reader<'_>, group: &Group, proposal: &Proposal) -> Vec<Notice> {
+    let cx = reader.cx;
     let id = proposal.view.proposal;
     let raised = group.state.about.houses.iter().filter_map(|link| {
-        let overseer = model.group(&link.group)?;
+        let overseer = cx.model.group(&link.group)?;
         let concerns = overseer.notice(group.address(), id)?.concerns.iter();
         let at = concerns
             .filter(|concern| !concern.withdrawn)
             .map(|concern| concern.at)
             .max()?;
-        Some(Update {
-            key: key(group, "concern", id, at),
-            at,
-            event: Event::Concern { overseer, proposal },
-        })
+        let title = say!(
+            cx.words,
+            "update-concern",
+            group = name(cx, overseer),
+            title = reader.quoted_title(group, proposal)
+        );
+        Some(of_proposal(cx, group, proposal, "concern", title, at))
     });
     raised.collect()
 }
 
 /// Returns the departures of a group's partners, and its own from joint groups.
-fn departures<'m>(chain: &'m Model, group: &'m Group) -> Vec<Update<'m>> {
+fn departures(cx: Context<'_>, group: &Group) -> Vec<Notice> {
+    let words = cx.words;
     let partners = group.state.seats.of_groups().map(|seat| (group, seat));
-    let ended = partners
-        .chain(chain.seats_of(group.address()))
-        .filter_map(|(joint, seat)| {
-            let at = seat.left_at.filter(|_| has_joined(seat))?;
-            Some(Update {
-                key: key(joint, "departure", seat.seat, at),
-                at,
-                event: Event::Departure { joint, seat },
-            })
-        });
-    ended.collect()
+    let mut all = Vec::new();
+    for (joint, seat) in partners.chain(cx.chain.seats_of(group.address())) {
+        let Some(at) = seat.left_at.filter(|_| has_joined(seat)) else {
+            continue;
+        };
+        let partner = match group_in_seat(cx.chain, seat) {
+            Some(partner) => name(cx, partner),
+            None => words.foreign(&seat.name),
+        };
+        let (message, page) = match stayed_to_the_end(joint, seat) {
+            true => ("joint-group-ended", joint),
+            false => ("update-departure", group),
+        };
+        let key = key(joint, "departure", seat.seat, at);
+        let title = say!(words, message, partner = partner, group = name(cx, joint));
+        let path = paths::group(page.address());
+        all.push(Notice::update(cx, group, key, title, path, at));
+    }
+    all
 }
 
 /// Returns what a group owes other groups, and what they owe it.
-fn debts<'m>(chain: &'m Model, group: &Group, since: u64) -> Vec<Update<'m>> {
+fn debts(cx: Context<'_>, group: &Group, since: u64) -> Vec<Notice> {
     let mut all = Vec::new();
-    for payer in chain.groups.values() {
+    for payer in cx.chain.groups.values() {
         let newest_first = payer.history.movements.iter().enumerate().rev();
         for (index, payment) in newest_first.take_while(|(_, movement)| movement.at >= since) {
             if [payer.address(), &payment.other].contains(&group.address())
-                && let Some(payee) = chain.group(&payment.other)
+                && let Some(payee) = cx.chain.group(&payment.other)
                 && is_owed(payer, payee, payment)
             {
-                all.push(Update {
-                    key: key(payer, "debt", index, payment.at),
-                    at: payment.at,
-                    event: Event::Debt {
-                        payer,
-                        payee,
-                        amount: &payment.coin,
-                    },
-                });
+                let key = key(payer, "debt", index, payment.at);
+                let title = say!(
+                    cx.words,
+                    "update-debt",
+                    payer = name(cx, payer),
+                    payee = name(cx, payee),
+                    amount = cx.words.money(&payment.coin)
+                );
+                let path = paths::below(group.address(), "books");
+                all.push(Notice::update(cx, group, key, title, path, payment.at));
             }
         }
     }

@@ -5,6 +5,7 @@ use folkmoot_services::groups::types::{
     ProposalQuery, ProposalSummary, RecordedBallot,
 };
 use folkmoot_services::groups::{self, routes};
+use folkmoot_services::notices::{Kind, Notice};
 use folkmoot_services::paging::{PageQuery, PageRequest, Paged};
 use folkmoot_services::secret::id_of;
 
@@ -12,7 +13,7 @@ use super::operation::{Operation, operation};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::views::inbox::{self, Item, Kind};
+use crate::views::inbox;
 
 pub(super) fn operations() -> Vec<Operation> {
     vec![
@@ -76,9 +77,9 @@ async fn list_inbox(req: &RequestContext, query: PageQuery) -> Result<Paged<Inbo
     if let Some(grant) = &req.grant {
         // An item of a joint group names the member's own group, so only its link says where it belongs.
         let own_pages = paths::group(&grant.group);
-        items.retain(|item| item.card.title.href.starts_with(&own_pages));
+        items.retain(|item| item.path.starts_with(&own_pages));
     }
-    let mut entries = Vec::from_iter(items.into_iter().map(|item| entry(req, item)));
+    let mut entries = Vec::from_iter(items.into_iter().filter_map(|item| entry(req, item)));
     entries.sort_by_cached_key(cursor);
     entries.retain(|entry| Some(cursor(entry)) > page.after);
     Ok(page.take(entries, cursor))
@@ -89,8 +90,8 @@ fn cursor(entry: &InboxEntry) -> String {
     format!("{:020}-{}", entry.until.unwrap_or(u64::MAX), entry.id)
 }
 
-fn entry(req: &RequestContext, item: Item) -> InboxEntry {
-    InboxEntry {
+fn entry(req: &RequestContext, item: Notice) -> Option<InboxEntry> {
+    Some(InboxEntry {
         id: id_of(&item.key),
         kind: match item.kind {
             Kind::Vote => InboxKind::Vote,
@@ -99,12 +100,13 @@ fn entry(req: &RequestContext, item: Item) -> InboxEntry {
             Kind::Booking => InboxKind::Booking,
             Kind::Meeting => InboxKind::Meeting,
             Kind::Update => InboxKind::Update,
+            Kind::News | Kind::Reminder | Kind::Cancellation => return None,
         },
         group: item.group,
-        title: item.card.title.label,
+        title: item.title,
         headline: item.headline,
-        url: format!("{}{}", req.site.settings.origin, item.card.title.href),
+        url: format!("{}{}", req.site.settings.origin, item.path),
         since: item.since,
-        until: Some(item.until).filter(|until| *until != u64::MAX),
-    }
+        until: item.until.filter(|until| *until != u64::MAX),
+    })
 }

@@ -21,7 +21,7 @@ mod work;
 use folkmoot_journal::Group;
 use folkmoot_services::books;
 pub(crate) use folkmoot_services::books::{Line, Payment, consequences, latest_lines};
-pub(crate) use links::{Photo, announcements, receipt_link, tasks};
+pub(crate) use links::{Photo, receipt_link};
 pub(crate) use unpaid::Unpaid;
 pub(crate) use work::Work;
 

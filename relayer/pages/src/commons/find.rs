@@ -78,7 +78,7 @@ impl<'v> Screen<'v> {
             .collect();
         let (mut requests, mut bookings): (Vec<_>, Vec<_>) = todo::tasks(req, ctx.hub, caller)
             .into_iter()
-            .map(|task| task.card)
+            .map(|task| req.notice_card(task))
             .partition(|card| card.action.is_some());
         let more_requests = requests.len().saturating_sub(MAX_TASKS);
         requests.truncate(MAX_TASKS);

@@ -27,6 +27,7 @@ mod todo;
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_commons::{Kind, Uuid};
+use folkmoot_services::notices;
 
 use self::context::{FormCommand, PageContext, path, require_hub};
 use crate::error::Refusal;
@@ -35,10 +36,9 @@ use crate::signing::{self, require_sign_in};
 use crate::ui::{Notice, Page};
 
 pub(crate) use self::lists::bookings_of;
-pub(crate) use self::todo::Task;
 
 /// Returns the requests that the signed-in member can answer, and their upcoming bookings.
-pub(crate) async fn todo(req: &RequestContext) -> Vec<Task> {
+pub(crate) async fn todo(req: &RequestContext) -> Vec<notices::Notice> {
     let Some(hub) = req.site.commons() else {
         return Vec::new();
     };
@@ -50,6 +50,9 @@ pub(crate) async fn todo(req: &RequestContext) -> Vec<Task> {
         hub.run_heavy(async { todo::tasks(req, hub, &caller) })
             .await,
     );
+    for notice in &mut all {
+        notice.headline = format!("{}: {}", notice.title, notice.details.join(" · "));
+    }
     all
 }
 

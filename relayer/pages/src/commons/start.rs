@@ -10,16 +10,16 @@ use folkmoot_hub::Hub;
 use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, Rule, Seconds};
 use folkmoot_services::membership::Membership;
+use folkmoot_services::notices::{self, Notice, Picture};
 use folkmoot_words::say;
 
 use super::context::require_hub;
-use super::todo::Task;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
 use crate::token::id_of;
-use crate::ui::{Form, FormScreen, Link, Page, ProposalCard};
+use crate::ui::{Form, FormScreen, Link, Page};
 
 /// The suggested spending limit, in the currency's smallest unit.
 const USUAL_LIMIT: i64 = 20_000;
@@ -157,7 +157,7 @@ impl Invitation {
 }
 
 /// Asks a group's representatives to follow a partner that has just started. If it has none, every member is asked.
-pub(super) fn tasks(req: &RequestContext) -> Vec<Task> {
+pub(super) fn tasks(req: &RequestContext) -> Vec<Notice> {
     let mut all = Vec::new();
     for member in req.ventures() {
         let (own, venture) = (member.home, member.group());
@@ -170,19 +170,16 @@ pub(super) fn tasks(req: &RequestContext) -> Vec<Task> {
             let (stage, since) = stage_of(req, partner);
             matches!(stage, Stage::Voting(_) | Stage::On) && ASKED_FOR.after(since) > req.now()
         });
-        all.extend(first.map(|partner| Task {
-            key: format!("commons/start/{}/{partner}", own.address()),
-            card: ProposalCard {
-                avatar: Some(req.group_avatar(venture)),
-                details: vec![say!(
-                    req.words,
-                    "sharing-partner-started",
-                    group = req.group_link(partner).text
-                )],
+        all.extend(first.map(|partner| {
+            let key = format!("commons/start/{}/{partner}", own.address());
+            let title = req.t("sharing-ask-your-group");
+            let partner = req.group_link(partner).text;
+            Notice {
+                picture: Some(Picture::Logo(venture.address().to_owned())),
+                details: vec![say!(req.words, "sharing-partner-started", group = partner)],
                 action: Some(req.t("inbox-review")),
-                ..ProposalCard::new(req.nav_link("sharing-ask-your-group", path(venture)))
-            },
-            starts_at: None,
+                ..Notice::new(notices::Kind::Task, key, title, path(venture))
+            }
         }));
     }
     all

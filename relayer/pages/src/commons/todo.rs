@@ -4,27 +4,17 @@ use folkmoot_commons::{
     Aggregate, Caller, Fact, Kind, Nothing, Permission, Return, Status, StepDone, Uuid,
 };
 use folkmoot_hub::{Filter, Hub};
+use folkmoot_services::notices::{self, Badge, Notice, Picture};
 
 use super::display::unix;
 use super::steps::is_allowed;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, ProposalCard};
 
 /// How many of the newest requests for help are considered.
 const MAX_REQUESTS_FOR_HELP: usize = 5;
 
-/// One thing that concerns the signed-in member.
-pub(crate) struct Task {
-    /// Names the aggregate and the step that is due.
-    pub(crate) key: String,
-    /// Its `action` is set if the member has to do something.
-    pub(crate) card: ProposalCard,
-    /// When it starts, in Unix seconds, if it is one of the member's own bookings.
-    pub(crate) starts_at: Option<u64>,
-}
-
 /// Returns the member's own bookings by their start, after the other tasks.
-pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Task> {
+pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Notice> {
     let Some((own, now)) = caller.cooperative().zip(hub.now().ok()) else {
         return Vec::new();
     };
@@ -47,32 +37,36 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Tas
     found.extend(requests.unwrap_or_default());
     let tasks = found.iter().filter_map(|one| {
         let (action, starts_at) = (next_step(hub, caller, own, one), start(one));
-        (action.is_some() || starts_at.is_some()).then(|| Task {
-            key: format!("commons/{}/{}", one.head.id, action.unwrap_or("booked")),
-            card: card(req, one, action),
-            starts_at,
+        (action.is_some() || starts_at.is_some()).then(|| Notice {
+            until: starts_at,
+            ..notice(req, one, action)
         })
     });
     let mut tasks: Vec<_> = tasks.collect();
-    tasks.sort_by_key(|task| task.starts_at);
+    tasks.sort_by_key(|task| task.until);
     tasks
 }
 
-fn card(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> ProposalCard {
+fn notice(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> Notice {
+    let head = &one.head;
     let card = req.aggregate_card(one);
-    let Some(action) = action else {
-        return card;
-    };
-    let asker = req.aggregate_link(one.head.initiator.cooperative).text;
-    let reason = req.words.term("share-todo", action);
-    ProposalCard {
-        avatar: Some(Avatar::group(&asker)),
-        title: card.title,
-        details: [reason].into_iter().chain(card.details).collect(),
-        bar: None,
-        chip: None,
-        action: Some(req.t("share-todo-open")),
+    let key = format!("commons/{}/{}", head.id, action.unwrap_or("booked"));
+    let kind = action.map_or(notices::Kind::Booking, |_| notices::Kind::Task);
+    let mut notice = Notice::new(kind, key, card.title.label, card.title.href);
+    if let Some(action) = action {
+        let asker = req.aggregate_link(head.initiator.cooperative).text;
+        notice.picture = Some(Picture::Group(asker));
+        notice.details.push(req.words.term("share-todo", action));
+        notice.action = Some(req.t("share-todo-open"));
+    } else {
+        let status = req.aggregate_status(head).text;
+        notice.badge = Some(match head.status {
+            Status::Active | Status::Confirmed | Status::Settled => Badge::Confirmed(status),
+            _ => Badge::Pending(status),
+        });
     }
+    notice.details.extend(card.details);
+    notice
 }
 
 /// Names the step that the member can take now. The name completes the message `share-todo-`.

@@ -6,10 +6,8 @@ use folkmoot_words::say;
 
 use super::meeting::wording::{self, effect_of_amendment};
 use crate::elections::{Count, status};
-use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::Link;
 
 /// Returns the minutes as plain text in the visitor's language.
 pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
@@ -116,7 +114,7 @@ fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Strin
     let words = &req.words;
     let view = &proposal.view;
     let mut lines = Vec::new();
-    lines.extend(status::kind(req, proposal));
+    lines.extend(status::kind(&req.words, proposal));
     lines.extend(status::recusal(req, group, proposal));
     if let Some(receipt) = &proposal.receipt {
         let outcome = status::outcome(words, group, proposal)
@@ -157,14 +155,4 @@ pub(crate) async fn add_signature(
 ) -> Reply {
     let group = meetings::add_signature(req.services(), home, meeting, signature).await?;
     Ok(Answer::redirect(paths::meeting(group.address(), meeting)))
-}
-
-/// Returns the recent meetings whose minutes a member has yet to sign.
-pub(crate) async fn unsigned(req: &RequestContext, group: &Group) -> Result<Vec<Link>, Refusal> {
-    let unsigned = meetings::unsigned(req.services(), group).await?;
-    let links = unsigned.iter().map(|meeting| Link {
-        label: req.words.foreign(&meeting.title),
-        href: paths::meeting(group.address(), meeting.id),
-    });
-    Ok(links.collect())
 }

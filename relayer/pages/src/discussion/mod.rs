@@ -26,4 +26,4 @@ pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;
 pub(crate) use logo_cache::LogoCache;
 pub(crate) use my_posts::own;
 pub(crate) use thread::{Discussion, show as thread};
-pub(crate) use topics::{index, recent_topics, share_draft, topic};
+pub(crate) use topics::{index, share_draft, topic};

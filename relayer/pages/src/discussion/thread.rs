@@ -17,10 +17,11 @@ use folkmoot_services::permissions::Operation;
 use super::comments::{Comment, handle_delete};
 use super::names::Names;
 use super::posts::require_author_in;
-use super::thread_pages::{self, COMMENT, Row};
+use super::thread_pages::{self, Row};
 use super::{audience, files};
 use crate::error::Refusal;
 use crate::paths;
+use crate::paths::COMMENT;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, Form, Link, Page, Pager, Tone};
 

@@ -5,12 +5,11 @@ use std::ops::Range;
 use folkmoot_services::discussion::Post;
 use folkmoot_words::say;
 
+use crate::paths::COMMENT;
 use crate::ui::{Page, Pager};
 
 /// The query parameter with the number of a row on the page, from 0.
 const ROW: &str = "posts";
-/// The query parameter with the ID of a comment on the page.
-pub(super) const COMMENT: &str = "comment";
 /// How much of a page its comments may take, in bytes of HTML.
 const PAGE_BYTES: usize = 60_000;
 /// An allowance for a comment's heading and forms, in bytes.

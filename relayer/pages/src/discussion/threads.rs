@@ -191,26 +191,6 @@ pub(super) async fn cards(
     Ok((cards.collect(), pager))
 }
 
-/// Announces the threads that others have started since a Unix time, each with its own time.
-pub(crate) async fn recent(
-    req: &RequestContext,
-    group: &Group,
-    since: u64,
-) -> Result<Vec<(Link, u64)>, Refusal> {
-    let mut started = threads::started_since(req.services(), group, since).await?;
-    started.retain(|thread| !is_own(req.services(), &thread.post));
-    let announced = started.iter().map(|thread| {
-        let key = match thread.is_announcement() {
-            true => "update-announcement",
-            false => "update-thread",
-        };
-        let label = say!(req.words, key, title = req.words.quoted(thread.title()));
-        let href = paths::thread(group.address(), thread.post.id);
-        (Link { label, href }, thread.post.at)
-    });
-    Ok(announced.collect())
-}
-
 /// Prefills a proposal form from the thread that the query names, if any.
 pub(crate) async fn fill_in(form: &mut Form<'_>, group: &Group) -> Result<(), Refusal> {
     let req = form.req;

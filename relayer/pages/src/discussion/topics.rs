@@ -56,7 +56,7 @@ struct Screen<'a> {
 }
 
 fn path_of(group: &Group, topic: i64) -> String {
-    paths::below(group.address(), &format!("talk/{topic}"))
+    paths::topic(group.address(), topic)
 }
 
 /// Lists a group's sharing rounds, drafts and meetings.
@@ -143,28 +143,6 @@ async fn round_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
 
 fn title(req: &RequestContext, topic: &Post) -> String {
     shown_title(req, &topic.text)
-}
-
-/// Announces the threads, drafts and sharing rounds that others have started since a Unix time, each with its own time.
-pub(crate) async fn recent_topics(
-    req: &RequestContext,
-    group: &Group,
-    since: u64,
-) -> Result<Vec<(Link, u64)>, Refusal> {
-    let started = topics::started_by_others(req.services(), group, since).await?;
-    let announced = started.iter().map(|topic| {
-        let key = if topic.kind == Kind::Draft {
-            "update-draft"
-        } else {
-            "update-round"
-        };
-        let label = say!(req.words, key, title = req.words.quoted(&topic.text));
-        let href = path_of(group, topic.id);
-        (Link { label, href }, topic.at)
-    });
-    let mut all = Vec::from_iter(announced);
-    all.extend(threads::recent(req, group, since).await?);
-    Ok(all)
 }
 
 /// Shares a draft proposal with the group, and redirects to it.

@@ -5,26 +5,19 @@
 
 use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
-use folkmoot_api::msg::Origin;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
-use folkmoot_protocol::election::needs_confirmation;
-use folkmoot_rules::{
-    Choice, Outcome, ReviewMode, Rule, SeatId, Signal, Status, Translation, translate,
-};
+use folkmoot_rules::{Choice, ReviewMode, Rule, SeatId, Status};
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
+};
+pub(crate) use folkmoot_services::groups::wording::{
+    abstains, abstains_after, abstention, kind, opens_at, outcome,
 };
 use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
-
-/// Returns when voting starts, during the notice period.
-pub(crate) fn opens_at(proposal: &Proposal) -> Option<u64> {
-    let opens_at = proposal.formalities()?.opens_at;
-    proposal.is_in_notice().then_some(opens_at)
-}
 
 pub(crate) fn is_voting(proposal: &Proposal) -> bool {
     proposal.view.status == Status::Open
@@ -67,47 +60,6 @@ pub(super) fn share_of(all: u128, share: folkmoot_rules::Ratio) -> u128 {
     (all * u128::from(share.numerator()))
         .div_ceil(share.denominator().into())
         .max(1)
-}
-
-/// Whether a group's vote on a joint decision is an abstention, although the contract calls it rejected.
-pub(crate) fn abstains(proposal: &Proposal) -> bool {
-    proposal.view.status == Status::Rejected && abstains_after(proposal, Outcome::Rejected)
-}
-
-/// Like [`abstains`], if the vote ended with this outcome and the current tally.
-pub(crate) fn abstains_after(proposal: &Proposal, outcome: Outcome) -> bool {
-    let view = &proposal.view;
-    let Some(Translation::Signal {
-        threshold_missed,
-        no_quorum,
-    }) = view.translation
-    else {
-        return false;
-    };
-    outcome == Outcome::Rejected
-        && matches!(view.origin, Origin::Mirror { .. })
-        && translate(
-            &view.rule,
-            outcome,
-            &view.tally,
-            threshold_missed,
-            no_quorum,
-        ) == Signal::Abstain
-}
-
-/// Explains why a group abstains although a majority was in favour.
-pub(crate) fn abstention(words: &Words, proposal: &Proposal) -> Option<String> {
-    if !abstains(proposal) || proposal.view.tally.weight.yes == 0 {
-        return None;
-    }
-    Some(match &proposal.view.rule {
-        Rule::Threshold(rule) => say!(
-            words,
-            "abstains-below-share",
-            share = words.required_share(rule)
-        ),
-        Rule::Consent(_) => say!(words, "abstains-without-consent"),
-    })
 }
 
 /// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.
@@ -164,50 +116,13 @@ pub(crate) fn cell(req: &RequestContext, proposal: &Proposal) -> Text {
     cell
 }
 
-/// Names the kind of vote, unless it is an open vote on a motion.
-pub(crate) fn kind(req: &RequestContext, proposal: &Proposal) -> Option<String> {
-    let found = proposal.formalities()?;
-    Some(req.t(match (&found.election, found.secret) {
-        _ if found.runoff_of.is_some() => "vote-kind-runoff",
-        (Some(_), true) => "vote-kind-secret-election",
-        (Some(_), false) => "vote-kind-election",
-        (None, true) => "vote-kind-secret",
-        (None, false) => return None,
-    }))
-}
-
 pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chip> {
     let icon = if is_secret(proposal) {
         Icon::Lock
     } else {
         Icon::Members
     };
-    Some(Chip::new(kind(req, proposal)?, Tone::Info).with_icon(icon))
-}
-
-/// Returns an outcome that "passed" or "too few voted" would misstate.
-pub(crate) fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
-    if abstains(proposal) {
-        return Some(say!(words, "outcome-abstained"));
-    }
-    if stage(proposal)? == VoteStage::NotCounted {
-        return Some(say!(words, "outcome-not-counted"));
-    }
-    let result = result(group, proposal)?;
-    let elected = result
-        .elected
-        .iter()
-        .filter_map(|seat| group.state.seats.get(*seat));
-    let names = words.list(elected.map(|seat| words.foreign(&seat.name)));
-    let key = match (result.elected.is_empty(), result.tied.is_empty()) {
-        (false, _) => "outcome-elected",
-        (true, false) if needs_confirmation(proposal.box_vote()?, proposal.election_result()?) => {
-            "outcome-unconfirmed"
-        }
-        (true, false) => "outcome-tied",
-        (true, true) => "outcome-nobody-elected",
-    };
-    Some(say!(words, key, names = names))
+    Some(Chip::new(kind(&req.words, proposal)?, Tone::Info).with_icon(icon))
 }
 
 /// Names a step in a proposal's history.

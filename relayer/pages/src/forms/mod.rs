@@ -69,10 +69,7 @@ impl RequestContext {
     pub(crate) fn propose_link(&self, group: &Group, kind: &str, fields: &[(&str, &str)]) -> Text {
         Text::link(
             self.words.term("propose", kind),
-            paths::with(
-                &paths::below(group.address(), &format!("propose/{kind}")),
-                fields,
-            ),
+            paths::propose(group.address(), kind, fields),
         )
     }
 

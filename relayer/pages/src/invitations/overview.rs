@@ -7,6 +7,7 @@ use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::notices::purpose_form;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
@@ -81,7 +82,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         path: paths::group(group.address()),
         is_member: own.is_some(),
-        purpose: purpose_form(req, group).filter(|_| own.is_some()),
+        purpose: purpose_form(req.services(), group).filter(|_| own.is_some()),
         groups: groups.collect(),
         invitation: (is_readable && request.is_none()).then(|| (link.clone(), code())),
         request,
@@ -137,23 +138,6 @@ fn state(req: &RequestContext, group: &Group, seat: &SeatView) -> Option<Text> {
     let joins = |action: &Action| matches!(action, Action::Join { group: above, .. } if above == group.address());
     let proposal = pending_proposal(req, below, joins);
     Some(proposal.unwrap_or_else(|| invitation.noted(req.t("send-this-link"))))
-}
-
-/// Returns the form that proposes the purpose which the founder typed, until somebody has proposed one.
-pub(crate) fn purpose_form(req: &RequestContext, group: &Group) -> Option<String> {
-    let profile = req.profile(group);
-    let purpose = Some(profile.purpose.as_str()).filter(|it| !it.is_empty())?;
-    if group.has_proposed_purpose() || super::waiting_notice(req, group).is_some() {
-        return None;
-    }
-    let title = req.t("purpose-title");
-    let fields = [
-        ("title", title.as_str()),
-        ("document-kind", "purpose"),
-        ("document", purpose),
-        ("text", purpose),
-    ];
-    Some(req.propose_link(group, "document", &fields).href)
 }
 
 /// Returns a link to the group's latest pending proposal with a matching action.

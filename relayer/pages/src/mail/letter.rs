@@ -12,7 +12,7 @@ use crate::token::random_token;
 pub(crate) struct Letter {
     pub(super) to: String,
     /// The start of the Message-ID.
-    id: String,
+    pub(super) id: String,
     subject: String,
     body: String,
     unsubscribe_url: Option<String>,

@@ -1,5 +1,9 @@
 //! One pass over the notices that are due.
 
+use folkmoot_services::Error;
+use folkmoot_services::database::Database;
+use folkmoot_services::subscriptions::mailed;
+
 use super::letter::Letter;
 use super::outbox::Outbox;
 use super::schedule::{Failure, Priority};
@@ -27,8 +31,32 @@ impl<'a> Round<'a> {
         matches!(self.attempt(letter).await, Ok(()) | Err(Failure::Rejected))
     }
 
-    /// Like [`Self::send`], for a caller that must tell a sent notice from a rejected one.
-    pub(crate) async fn attempt(&mut self, letter: &Letter) -> Result<(), Failure> {
+    /// Like [`Self::send`], and records `keys` as mailed to `recipient` at the block time `now`.
+    pub(crate) async fn send_and_record(
+        &mut self,
+        db: &Database,
+        letter: &Letter,
+        recipient: &str,
+        keys: &[String],
+        now: u64,
+    ) -> Result<bool, Error> {
+        // Record the mail before each attempt. Otherwise a database that can't be written would cause a duplicate every
+        // minute.
+        mailed::mark_pending(db, recipient, &letter.id, keys, now).await?;
+        match self.attempt(letter).await {
+            Ok(()) => {}
+            Err(Failure::Rejected) => {
+                for key in keys {
+                    mailed::mark_rejected(db, recipient, key, now).await?;
+                }
+            }
+            Err(_) => return Ok(false),
+        }
+        mailed::mark_sent(db, recipient, &letter.id).await?;
+        Ok(true)
+    }
+
+    async fn attempt(&mut self, letter: &Letter) -> Result<(), Failure> {
         let sent = self.outbox.send(letter, Priority::Notice).await;
         self.held += usize::from(matches!(sent, Err(Failure::Paused(_))));
         sent

@@ -2,12 +2,13 @@
 //! under a revocable token has their whole inbox.
 
 use askama::Template;
-use folkmoot_journal::{Group, News};
+use folkmoot_journal::Group;
+use folkmoot_services::notices::{Kind, Notice, news};
 use folkmoot_services::subscriptions::links::{self, Owner};
 
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::rfc3339;
-use crate::views::inbox::{self, Item, Kind};
+use crate::views::inbox;
 
 /// The most entries in a feed.
 const MAX_ENTRIES: usize = 50;
@@ -31,12 +32,8 @@ struct Entry {
 
 pub(crate) fn of_group(req: &RequestContext) -> Reply {
     let group = req.group()?;
-    Ok(feed(
-        req,
-        req.words.foreign(group.name()),
-        group.recent_news(None, horizon(group, req.now()), req.now()),
-        Vec::new(),
-    ))
+    let notices = news::of_group(req.reader(), group, None, horizon(group, req.now()));
+    Ok(feed(req, req.words.foreign(group.name()), notices))
 }
 
 pub(crate) async fn of_member(req: &RequestContext) -> Reply {
@@ -50,15 +47,16 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
         Some(_) => RequestContext::on_behalf_of(&req.site, wallet, &req.words).await?,
         None => RequestContext::about_wallet(&req.site, wallet, &req.words),
     };
-    let mut news = super::news_for(&reader.model, wallet, |group| horizon(group, req.now()));
-    let mut items = inbox::all(&reader).await?;
-    // The news already has the votes.
-    items.retain(|item| item.kind != Kind::Vote);
+    let mut notices = inbox::all(&reader).await?;
+    // The news has the votes.
+    notices.retain(|notice| !matches!(notice.kind, Kind::Vote | Kind::Cancellation));
+    notices.extend(news::of_member(reader.reader(), |group| {
+        horizon(group, req.now())
+    }));
     if let Some(Owner { groups, .. }) = &private {
-        news.retain(|entry| groups.covers(&reader.model, entry.group.address()));
-        items.retain(|item| super::covers(&reader.model, groups, item));
+        notices.retain(|notice| groups.covers_notice(&reader.model, notice));
     }
-    Ok(feed(req, "Folkmoot".to_owned(), news, items))
+    Ok(feed(req, "Folkmoot".to_owned(), notices))
 }
 
 /// Returns a time since which the group has opened enough proposals to fill a feed, or else 0.
@@ -67,28 +65,24 @@ fn horizon(group: &Group, now: u64) -> u64 {
     opened.filter(|at| *at <= now).nth(MAX_ENTRIES).unwrap_or(0)
 }
 
-fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>, inbox: Vec<Item>) -> Answer {
-    news.sort_by_key(|one| one.at);
-    let entries = news.iter().rev().take(MAX_ENTRIES).map(|one| {
-        let (title, path) = super::headline(req.site.commons(), &req.model, &req.words, one);
-        Entry {
-            key: one.key(),
-            title,
-            path,
-            at: rfc3339(one.at),
-        }
-    });
-    let times = inbox.iter().map(|item| item.since);
-    let updated = times.chain([news.last().map(|one| one.at)]).flatten().max();
+fn feed(req: &RequestContext, title: String, notices: Vec<Notice>) -> Answer {
+    let is_news = |notice: &Notice| matches!(notice.kind, Kind::News | Kind::Reminder);
+    let updated = notices.iter().filter_map(|notice| notice.since).max();
     let updated = rfc3339(updated.unwrap_or(0));
-    let inbox = inbox.into_iter().map(|item| Entry {
-        // An entry's ID is a URI, and an item's key can contain any text.
-        key: format!("inbox/{}", crate::token::id_of(&item.key)),
-        title: item.headline,
-        path: item.card.title.href,
-        at: item.since.map_or_else(|| updated.clone(), rfc3339),
+    let (mut news, mut listed): (Vec<_>, Vec<_>) = notices.into_iter().partition(is_news);
+    news.sort_by_key(|notice| notice.since);
+    listed.extend(news.into_iter().rev().take(MAX_ENTRIES));
+    let entries = listed.into_iter().map(|notice| Entry {
+        // An entry's ID is a URI, and other keys can contain any text.
+        key: match is_news(&notice) {
+            true => notice.key,
+            false => format!("inbox/{}", crate::token::id_of(&notice.key)),
+        },
+        title: notice.headline,
+        path: notice.path,
+        at: notice.since.map_or_else(|| updated.clone(), rfc3339),
     });
-    let entries = inbox.chain(entries).collect();
+    let entries = entries.collect();
     let feed = Feed {
         req,
         origin: &req.site.settings.origin,

@@ -11,7 +11,7 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::{self, NewPasskey};
 use crate::ui::{Form, Icon, Page};
 
-pub(crate) const PATH: &str = "/recover";
+pub(crate) const PATH: &str = crate::paths::RECOVER;
 
 #[derive(Template)]
 #[template(path = "screens/recover.html")]

@@ -12,7 +12,7 @@ mod short_code;
 
 use std::sync::Arc;
 
-use folkmoot_services::subscriptions::mailed::{self, Mailed};
+use folkmoot_services::subscriptions::mailed::Mailed;
 use folkmoot_words::{Words, say};
 
 pub(crate) use short_code::{has_code_of, short_code};
@@ -48,13 +48,12 @@ pub(crate) async fn warn_by_mail(site: &Site, round: &mut Round<'_>) -> Result<(
                 if !round.admits(&to.email) {
                     continue;
                 }
-                mailed::mark_pending(&site.db, &member, &id, &[key], chain.now.at).await?;
                 let page = site.settings.origin.clone() + &paths::seat(group.address(), keys.seat);
                 let (subject, body) = warning(group.name(), &short_code(wallet), &page);
                 let letter = Letter::new(&to.email, subject, body).with_id(&id);
-                if round.send(&letter).await {
-                    mailed::mark_sent(&site.db, &member, &id).await?;
-                }
+                round
+                    .send_and_record(&site.db, &letter, &member, &[key], chain.now.at)
+                    .await?;
             }
         }
     }

@@ -17,7 +17,7 @@ const POLL_SECONDS: u32 = 3;
 const REPRESENTATIVE: &str = "our-representative";
 
 pub(super) fn path(plan: &Plan) -> String {
-    format!("/ventures/{}", plan.id)
+    paths::plan(&plan.id)
 }
 
 #[derive(Template)]

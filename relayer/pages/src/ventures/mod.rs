@@ -10,7 +10,5 @@ mod overview;
 mod pairings;
 pub(crate) mod status;
 mod terms_form;
-mod updates;
 
 pub(crate) use overview::Collaboration;
-pub(crate) use updates::updates;

@@ -1,8 +1,8 @@
 //! Proposals as rows of a list.
 
-use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
 use super::own_votes;
@@ -39,19 +39,6 @@ pub(super) fn with_details(
     }
 }
 
-pub(super) fn is_joint(proposal: &Proposal) -> bool {
-    proposal.mirrors().is_some() || !proposal.asks.is_empty()
-}
-
-/// Names the part that a proposal plays in a joint decision. Both stages have the same title, so this tells them apart.
-pub(super) fn stage(req: &RequestContext, proposal: &Proposal) -> Option<String> {
-    let mut actions = proposal.content.actions.iter();
-    if actions.any(|action| matches!(action, Action::ProposeUpstream { .. })) {
-        return Some(req.t("stage-permission"));
-    }
-    is_joint(proposal).then(|| req.t("stage-joint"))
-}
-
 /// Builds the row for a list on the proposal's own group's pages.
 pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
     let (words, view, now) = (&req.words, &proposal.view, req.now());
@@ -74,9 +61,9 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
     ProposalCard {
         avatar: None,
         title: title_link(req, group, proposal),
-        details: stage(req, proposal)
+        details: wording::joint_stage(words, proposal)
             .into_iter()
-            .chain(status::kind(req, proposal))
+            .chain(status::kind(&req.words, proposal))
             .chain(progress)
             .collect(),
         bar: (status::meters(words, proposal).into_iter().next()).map(|meter| meter.bar),

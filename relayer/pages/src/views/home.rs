@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 
 use askama::Template;
 use folkmoot_journal::{Group, InboxItem, Proposal};
+use folkmoot_services::notices::{Kind, Notice};
 use folkmoot_services::subscriptions::mail::omitted_groups;
 use folkmoot_words::say;
 
 use super::holdings::holdings;
-use super::inbox::{Item, Kind};
 use super::{cards, groups, inbox, landing, proposals};
 use crate::books::Unpaid;
 use crate::error::Refusal;
@@ -67,13 +67,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (mut inbox, mut comments, mut bookings) = (Vec::new(), Vec::new(), Vec::new());
     let mut meetings = Vec::new();
     let mut updates = Vec::new();
-    for item in inbox::all(req).await? {
-        match item.kind {
-            Kind::Vote | Kind::Task => inbox.push(item.card),
-            Kind::Comment => comments.push(item.card),
-            Kind::Booking => bookings.push(item.card),
-            Kind::Meeting => meetings.push(item),
-            Kind::Update => updates.push(item),
+    for notice in inbox::all(req).await? {
+        match notice.kind {
+            Kind::Vote | Kind::Task => inbox.push(req.notice_card(notice)),
+            Kind::Comment => comments.push(req.notice_card(notice)),
+            Kind::Booking => bookings.push(req.notice_card(notice)),
+            Kind::Meeting => meetings.push(notice),
+            Kind::Update => updates.push(notice),
+            Kind::News | Kind::Reminder | Kind::Cancellation => {}
         }
     }
     let summary = match inbox.len() {
@@ -92,10 +93,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let without_mail = without_mail(req).await?;
     page.screen(&Screen {
         req,
-        greeting: match seats.first() {
-            Some((_, seat)) => say!(words, "home-greeting", name = words.foreign(&seat.name)),
-            None => req.t("page-home"),
-        },
+        greeting: greeting(req),
         summary,
         inbox,
         pager,
@@ -106,13 +104,21 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         key: (!is_member).then(|| wallet.key()),
         comments,
         bookings,
-        updates: newest(updates),
+        updates: newest(req, updates),
         decided,
         mark_seen,
         coming_up: coming_up(req, meetings),
         groups: own_groups(req),
     });
     page.finish()
+}
+
+fn greeting(req: &RequestContext) -> String {
+    let words = &req.words;
+    match req.seats().first() {
+        Some((_, seat)) => say!(words, "home-greeting", name = words.foreign(&seat.name)),
+        None => req.t("page-home"),
+    }
 }
 
 /// Without a session, the site doesn't know whether anything is waiting.
@@ -144,12 +150,12 @@ async fn without_mail(req: &RequestContext) -> Result<Vec<Link>, Refusal> {
     Ok(links.collect())
 }
 
-fn newest(mut updates: Vec<Item>) -> Vec<ProposalCard> {
+fn newest(req: &RequestContext, mut updates: Vec<Notice>) -> Vec<ProposalCard> {
     updates.sort_by_key(|update| Reverse(update.since));
     updates
         .into_iter()
         .take(MAX_UPDATES)
-        .map(|update| update.card)
+        .map(|update| req.notice_card(update))
         .collect()
 }
 
@@ -205,10 +211,10 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
 }
 
 /// Lists the member's next meetings, and the ends of their terms, delegations and funding cycles.
-fn coming_up(req: &RequestContext, meetings: Vec<Item>) -> Timeline {
+fn coming_up(req: &RequestContext, meetings: Vec<Notice>) -> Timeline {
     let words = &req.words;
-    let entry = |one: Item| (one.until, one.card.title.label, one.card.details.concat());
-    let mut all = Vec::from_iter(meetings.into_iter().map(entry));
+    let entry = |meeting: Notice| Some((meeting.until?, meeting.title, meeting.details.concat()));
+    let mut all = Vec::from_iter(meetings.into_iter().filter_map(entry));
     for (group, seat) in req.seats() {
         let ends = holdings(req, group, seat).into_iter();
         all.extend(ends.filter_map(|(what, until)| {

@@ -6,6 +6,7 @@ use folkmoot_api::msg::TextView;
 use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::groups::wording;
 
 use super::cards;
 use crate::books::Unpaid;
@@ -90,7 +91,7 @@ fn find<'a>(
             Status::Passed | Status::Executed | Status::ExecutionFailed
         ),
         Some("failed") => one.view.status.is_final() && one.view.status != Status::Executed,
-        Some(_) => cards::is_joint(one),
+        Some(_) => wording::is_joint(one),
         None => true,
     };
     let candidates: Box<dyn Iterator<Item = &'a Proposal> + 'a> = match wanted {

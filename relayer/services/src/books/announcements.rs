@@ -7,21 +7,15 @@ use super::access::require_books;
 use super::records::{EntryKind, Income, describe};
 use super::transfers::ENTRY;
 use crate::context::Context;
+use crate::notices::Notice;
+use crate::paths;
 use crate::updates::RECENT;
 
 /// The most items of one entry that an announcement names.
 const MAX_ITEMS: usize = 3;
 
-pub struct Announcement {
-    /// Identifies the entry permanently.
-    pub key: String,
-    pub sentence: String,
-    /// When the entry was confirmed, in Unix seconds.
-    pub at: u64,
-}
-
 /// Returns the recent charges and reversals, newest first. A reversal lowers the balance just as a charge does.
-pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Announcement> {
+pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Notice> {
     let latest = group.history.movements.iter().enumerate().rev();
     let recent = latest.take_while(|(_, movement)| RECENT.after(movement.at) > cx.now());
     let taken_out = recent.filter(|(_, movement)| !movement.is_incoming && movement.cause == ENTRY);
@@ -47,11 +41,10 @@ pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Announcement> {
         }
         let amount = cx.words.money(&movement.coin);
         let reason = cx.words.quoted(&reasons.join(", "));
-        Some(Announcement {
-            key: format!("charge/{}/{index}", group.address()),
-            sentence: say!(cx.words, key, amount = amount, reason = reason),
-            at: movement.at,
-        })
+        let title = say!(cx.words, key, amount = amount, reason = reason);
+        let key = format!("charge/{}/{index}", group.address());
+        let path = paths::below(group.address(), "treasury#movements");
+        Some(Notice::update(cx, group, key, title, path, movement.at))
     });
     all.collect()
 }

@@ -54,7 +54,7 @@ mod transfers;
 mod types;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
-pub use announcements::{Announcement, announcements};
+pub use announcements::announcements;
 pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};

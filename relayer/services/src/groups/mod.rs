@@ -9,6 +9,7 @@ pub mod progress;
 mod proposals;
 pub mod routes;
 pub mod types;
+pub mod wording;
 
 pub use ballots::ballots;
 pub use members::members;

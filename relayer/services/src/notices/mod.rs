@@ -1,7 +1,26 @@
 //! What a member should know or do. The home page, mail, feeds and the REST API all show these notices.
+//!
+//! Notices aren't stored. Each is derived from the current state, for one reader, so it ends when its cause does.
 
+mod admissions;
 mod books;
+mod committees;
+mod decisions;
+mod discussion;
+mod funding;
+pub mod mailing;
+pub mod news;
 mod notice;
-pub mod sources;
+mod offers;
+mod oversight;
+mod plans;
+mod reader;
+mod sources;
+mod terms;
 
-pub use notice::{Kind, Notice, Picture};
+pub use admissions::purpose_form;
+pub use decisions::subject;
+pub use discussion::comment;
+pub use notice::{Badge, FullText, Kind, Notice, Picture};
+pub use reader::{Reader, Texts};
+pub use sources::all;

@@ -28,6 +28,9 @@ pub struct Notice {
     /// The label of a button that leads to that page.
     pub action: Option<String>,
     pub picture: Option<Picture>,
+    pub badge: Option<Badge>,
+    /// Set if the notice is mailed by itself.
+    pub full_text: Option<FullText>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,6 +46,12 @@ pub enum Kind {
     Meeting,
     /// Something that happened lately and needs no answer, such as a joint result.
     Update,
+    /// A proposal has opened or ended. Only mail and feeds have it, because the home page lists the proposal itself.
+    News,
+    /// A vote or the reader's term ends soon. Only mail and feeds have it.
+    Reminder,
+    /// A meeting was cancelled. It is only mailed, and only to the members who were mailed about the meeting.
+    Cancellation,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,6 +60,30 @@ pub enum Picture {
     Logo(String),
     /// The initials of the person with this name.
     Person(String),
+    /// The initials of the group with this name.
+    Group(String),
+}
+
+/// The label of a booking's status.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Badge {
+    Confirmed(String),
+    Pending(String),
+}
+
+/// Names a post whose whole text is mailed. The text is read only when the mail is sent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FullText {
+    Announcement {
+        group: String,
+        id: i64,
+    },
+    Meeting {
+        group: String,
+        id: i64,
+        /// The start of the keys of all notices about this meeting.
+        key_prefix: String,
+    },
 }
 
 impl Notice {
@@ -68,6 +101,8 @@ impl Notice {
             path,
             action: None,
             picture: None,
+            badge: None,
+            full_text: None,
         }
     }
 

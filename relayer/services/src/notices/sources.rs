@@ -1,21 +1,88 @@
-//! Lists the features' notices for a member who has signed in. A new notice needs one line here.
+//! Collects a member's notices from every feature. A new notice needs one line in [`of_seat`] or [`of_group`].
+
+use std::collections::HashSet;
 
 use folkmoot_journal::Group;
 
 use super::notice::Notice;
+use super::reader::Reader;
+use super::{
+    admissions, committees, decisions, discussion, funding, offers, oversight, plans, terms,
+};
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::{Membership, all_memberships};
+use crate::oversight::overseen_by;
+use crate::updates;
+use crate::ventures::{Plan, current_plans};
+
+/// Returns the reader's current notices. Without a session, these are only what the chain shows anybody.
+pub async fn all(reader: Reader<'_>) -> Result<Vec<Notice>, Error> {
+    let cx = reader.cx;
+    let mut memberships = all_memberships(cx.model, reader.wallet);
+    memberships.retain(|membership| cx.caller.covers(membership.group().address()));
+    memberships.sort_by_key(|membership| (membership.path.len(), membership.group().name()));
+    let plans = match reader.is_signed_in() {
+        true => current_plans(cx).await?,
+        false => Vec::new(),
+    };
+    let mut all = decisions::tasks(reader);
+    for membership in &memberships {
+        for mut notice in Box::pin(of_membership(reader, membership, &plans)).await? {
+            notice.group = Some(membership.home.address().to_owned());
+            all.push(notice);
+        }
+    }
+    all.extend(funding::after_leaving(cx).await);
+    let mut keys = HashSet::new();
+    all.retain(|notice| keys.insert(notice.key.clone()));
+    Ok(all)
+}
+
+async fn of_membership(
+    reader: Reader<'_>,
+    membership: &Membership<'_>,
+    plans: &[Plan],
+) -> Result<Vec<Notice>, Error> {
+    let cx = reader.cx;
+    let group = membership.group();
+    let mut all = updates::notices(reader, membership);
+    all.extend(offers::notices(cx, group, plans));
+    if membership.is_direct() {
+        all.extend(decisions::open_nominations(cx, group, membership.seat));
+    }
+    if !reader.is_signed_in() {
+        return Ok(all);
+    }
+    if membership.is_direct() {
+        all.extend(Box::pin(of_seat(cx, group)).await?);
+        all.extend(oversight::notices(reader, group, membership.seat));
+        for team in overseen_by(cx.model, group) {
+            all.extend(discussion::for_attendee(reader, team).await?);
+        }
+    }
+    all.extend(plans::notices(cx, group, plans));
+    all.extend(Box::pin(of_group(cx, group)).await?);
+    all.extend(discussion::for_attendee(reader, group).await?);
+    Ok(all)
+}
 
 /// Returns the notices that come with the caller's own seat in a group.
-pub async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
-    let mut all = Vec::new();
+async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let seat = cx.member_of(group)?;
+    let mut all = terms::notices(cx, group, seat);
+    all.extend(funding::notices(cx, group, seat));
+    all.extend(admissions::notices(cx, group, seat).await?);
+    all.extend(committees::notices(cx, group, seat));
     all.extend(super::books::tasks(cx, group).await?);
     all.extend(crate::books::to_check::notices(cx, group).await?);
     Ok(all)
 }
 
 /// Returns the notices that a group has for its own members and for its partners' members alike.
-pub async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
-    let mut all = Vec::new();
+async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let mut all = discussion::new_topics(cx, group).await?;
+    all.extend(discussion::open_polls(cx, group).await?);
+    all.extend(crate::books::announcements(cx, group));
     Ok(all)
 }

@@ -6,6 +6,7 @@ use folkmoot_journal::{Group, Model};
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
+use crate::notices::Notice;
 use crate::oversight::overseers;
 
 /// The addresses of groups, separated by spaces. It starts with the groups that a member had when subscribing, and grows
@@ -40,6 +41,12 @@ impl Coverage {
                 self.includes(&group.state.about.group.founder)
                     || overseers.any(|overseer| self.includes(overseer.address()))
             })
+    }
+
+    /// Whether a notice belongs to a covered group, or to none.
+    pub fn covers_notice(&self, model: &Model, notice: &Notice) -> bool {
+        let group = notice.group.as_ref();
+        group.is_none_or(|group| self.covers(model, group))
     }
 
     pub(super) fn addresses(&self) -> impl Iterator<Item = &str> {

@@ -34,14 +34,7 @@ impl Mailed {
         Ok(Self(entries.collect()))
     }
 
-    /// Returns the Message-ID of a mail that no server has accepted yet.
-    pub fn pending_id(&self) -> Option<&str> {
-        self.0
-            .values()
-            .find_map(|entry| entry.pending_id.as_deref())
-    }
-
-    /// Like [`Self::pending_id`], for the mail with one key.
+    /// Returns the Message-ID of the mail with a key, if no server has accepted it yet.
     pub fn pending_id_of(&self, key: &str) -> Option<&str> {
         self.0.get(key)?.pending_id.as_deref()
     }
@@ -49,12 +42,6 @@ impl Mailed {
     /// Whether anything was mailed under a key that starts with `prefix`.
     pub fn has_any(&self, prefix: &str) -> bool {
         self.0.keys().any(|key| key.starts_with(prefix))
-    }
-
-    pub fn is_pending_in(&self, key: &str, id: &str) -> bool {
-        self.0
-            .get(key)
-            .is_some_and(|entry| entry.pending_id.as_deref() == Some(id))
     }
 
     /// A record that is older than its news was about a proposal with the same number that was lost in a rollback.

@@ -88,7 +88,7 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             wording::title_of(req, group, entry)
         )];
         if let Some(proposal) = entry.proposal() {
-            lines.extend(status::kind(req, proposal));
+            lines.extend(status::kind(&req.words, proposal));
             lines.extend(wording::of_proposal(req, group, proposal));
             match proposal.is_undecided() {
                 true => lines.extend(wording::voting_times(req, proposal)),

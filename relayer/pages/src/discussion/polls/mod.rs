@@ -6,42 +6,17 @@ mod screen;
 
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::discussion::polls::{self, Listed, Poll};
+use folkmoot_services::discussion::polls::Poll;
 use folkmoot_words::{Words, say};
 
 use super::posts::require_author;
 use crate::error::Refusal;
-use crate::paths;
 use crate::register::Privacy;
-use crate::request::RequestContext;
-use crate::ui::{Form, Link, Page};
+use crate::ui::{Form, Page};
 
 pub(crate) use dates::ask_for_date;
 pub(crate) use list::{index, matching};
 pub(crate) use screen::show;
-
-/// An open poll that a member hasn't answered.
-pub(crate) struct Unanswered {
-    pub(crate) link: Link,
-    pub(crate) opened_at: u64,
-    pub(crate) closes_at: u64,
-}
-
-pub(crate) async fn unanswered(
-    req: &RequestContext,
-    group: &Group,
-) -> Result<Vec<Unanswered>, Refusal> {
-    let open = polls::unanswered(req.services(), group).await?;
-    let found = open.iter().map(|Listed { post, details }| Unanswered {
-        link: Link {
-            label: details.title(&req.words, post),
-            href: paths::poll(group.address(), post.id),
-        },
-        opened_at: post.at,
-        closes_at: details.closes_at,
-    });
-    Ok(found.collect())
-}
 
 /// Prefills a proposal form with the result of the poll that the query names, if any. Returns false if the visitor must
 /// sign in first, because only members can read a poll.

@@ -110,7 +110,7 @@ impl Builder<'_> {
                 .into_iter()
                 .chain(status::abstention(words, proposal))
                 .chain(others)
-                .chain(status::kind(req, proposal))
+                .chain(status::kind(&req.words, proposal))
                 .chain(delivery(req, group, proposal))
                 .chain(hidden)
                 .collect(),

@@ -16,6 +16,7 @@ use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::groups::wording;
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
@@ -151,7 +152,7 @@ fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u
     let original = req.model.original(group, proposal);
     let until = original.and_then(|(_, original)| original.until());
     until.or(proposal.until())?;
-    Some(if cards::is_joint(proposal) {
+    Some(if wording::is_joint(proposal) {
         JOINT_POLL_SECONDS
     } else {
         POLL_SECONDS
@@ -183,7 +184,7 @@ fn chips(
         None if is_unpaid => Unpaid::chip(req),
         None => status::chip(req, proposal),
     };
-    let stage = cards::stage(req, proposal);
+    let stage = wording::joint_stage(words, proposal);
     let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));
     [status]
         .into_iter()

@@ -1,26 +1,26 @@
-//! The inbox's items about roles: a member's turn, terms that end soon, and vacancies.
+//! Notices about roles: a member's turn, terms that end soon, and vacancies.
 
 use folkmoot_api::msg::{RoleView, SeatView};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::turns::{self, Ending};
-use folkmoot_services::updates::RECENT;
 use folkmoot_words::say;
 
-use super::item::Item;
+use super::notice::Notice;
+use crate::books::member_name;
+use crate::context::Context;
 use crate::paths;
-use crate::request::RequestContext;
-use crate::ui::Link;
+use crate::turns::{self, Ending};
+use crate::updates::RECENT;
 
 /// One role, as one member sees it.
 struct RoleNews<'a> {
-    req: &'a RequestContext,
+    cx: Context<'a>,
     group: &'a Group,
     role: &'a RoleView,
     member: SeatId,
 }
 
-pub(super) fn items(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<Item> {
+pub(super) fn notices(cx: Context<'_>, group: &Group, seat: &SeatView) -> Vec<Notice> {
     let mut all = Vec::new();
     // A member who is alone has nobody to take turns with.
     if group.state.seats.held_count() < 2 {
@@ -28,19 +28,19 @@ pub(super) fn items(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec
     }
     for role in &group.state.about.roles {
         let news = RoleNews {
-            req,
+            cx,
             group,
             role,
             member: seat.seat,
         };
-        let mut successor = turns::successor(group, role, req.now());
+        let mut successor = turns::successor(group, role, cx.now());
         if role.vacancies > 0 {
             all.extend(match successor.take() {
                 Some(next) if next == seat.seat => Some(news.own_turn()),
                 next => news.vacancy(next),
             });
         }
-        for ending in turns::endings(role, req.now()) {
+        for ending in turns::endings(role, cx.now()) {
             all.extend(news.ending(&ending, successor.take()));
         }
     }
@@ -49,7 +49,7 @@ pub(super) fn items(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec
 
 impl RoleNews<'_> {
     fn name(&self) -> String {
-        self.req.words.preset_label(&self.role.role.name)
+        self.cx.words.preset_label(&self.role.role.name)
     }
 
     fn key(&self, what: &str, at: u64) -> String {
@@ -57,35 +57,34 @@ impl RoleNews<'_> {
         format!("role/{}/{role}/{what}/{at}", self.group.address())
     }
 
-    fn link(&self, label: String) -> Link {
-        let href = paths::below(self.group.address(), "roles");
-        Link { label, href }
+    fn path(&self) -> String {
+        paths::below(self.group.address(), "roles")
     }
 
-    fn update(&self, what: &str, label: String, at: u64) -> Item {
+    fn update(&self, what: &str, label: String, at: u64) -> Notice {
         let key = self.key(what, at);
-        Item::update(self.req, self.group, key, self.link(label), at)
+        Notice::update(self.cx, self.group, key, label, self.path(), at)
     }
 
-    fn own_turn(&self) -> Item {
-        let (req, group) = (self.req, self.group);
-        let since = turns::vacancy(group, self.role, req.now()).map(|vacancy| vacancy.since);
-        let label = say!(req.words, "turn-has-come", role = self.name());
+    fn own_turn(&self) -> Notice {
+        let (cx, group) = (self.cx, self.group);
+        let since = turns::vacancy(group, self.role, cx.now()).map(|vacancy| vacancy.since);
+        let label = say!(cx.words, "turn-has-come", role = self.name());
         let key = self.key("turn", since.unwrap_or_default());
-        let mut item = Item::titled_task(req, group, key, self.link(label));
-        item.since = since;
-        item
+        let mut notice = Notice::task(cx, group, key, label, self.path());
+        notice.since = since;
+        notice
     }
 
-    fn vacancy(&self, successor: Option<SeatId>) -> Option<Item> {
-        let (req, now) = (self.req, self.req.now());
+    fn vacancy(&self, successor: Option<SeatId>) -> Option<Notice> {
+        let (cx, now) = (self.cx, self.cx.now());
         let vacancy = turns::vacancy(self.group, self.role, now)?;
         let at = vacancy.announced_at;
-        let next = successor.map(|next| req.member_name(self.group, next));
+        let next = successor.map(|next| member_name(cx.words, self.group, next));
         let label = say!(
-            req.words,
+            cx.words,
             next.as_ref().map_or("term-vacant", |_| "term-vacant-next"),
-            name = req.member_name(self.group, vacancy.former_holder),
+            name = member_name(cx.words, self.group, vacancy.former_holder),
             role = self.name(),
             next = next.clone().unwrap_or_default()
         );
@@ -95,21 +94,21 @@ impl RoleNews<'_> {
     }
 
     /// The holder has a reminder of their own among the news.
-    fn ending(&self, ending: &Ending, successor: Option<SeatId>) -> Option<Item> {
-        let req = self.req;
+    fn ending(&self, ending: &Ending, successor: Option<SeatId>) -> Option<Notice> {
+        let cx = self.cx;
         let message = match successor {
             _ if ending.holder == self.member => return None,
             Some(next) if next == self.member => "turn-begins",
             Some(_) => "term-ends-next",
             None => "term-ends",
         };
-        let next = successor.map(|next| req.member_name(self.group, next));
+        let next = successor.map(|next| member_name(cx.words, self.group, next));
         let label = say!(
-            req.words,
+            cx.words,
             message,
-            name = req.member_name(self.group, ending.holder),
+            name = member_name(cx.words, self.group, ending.holder),
             role = self.name(),
-            at = req.words.full_moment(ending.until),
+            at = cx.words.full_moment(ending.until),
             next = next.unwrap_or_default()
         );
         let what = format!("{message}/{}", ending.holder);

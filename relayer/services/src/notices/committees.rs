@@ -2,21 +2,20 @@
 
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
-use folkmoot_services::committees;
-use folkmoot_services::updates::RECENT;
 use folkmoot_words::say;
 
-use super::item::Item;
-use crate::paths;
-use crate::request::RequestContext;
-use crate::ui::Link;
+use super::notice::Notice;
+use crate::committees;
+use crate::context::Context;
+use crate::updates::RECENT;
+use crate::{group_names, paths};
 
-pub(super) fn items(req: &RequestContext, parent: &Group, own: &SeatView) -> Vec<Item> {
-    let now = req.now();
+pub(super) fn notices(cx: Context<'_>, parent: &Group, own: &SeatView) -> Vec<Notice> {
+    let now = cx.now();
     let recent = now.saturating_sub(RECENT.0).max(own.since)..=now;
     let mut all = Vec::new();
-    for committee in committees::of(&req.chain, parent) {
-        let joined_at = req.seat_in(committee).map(|seat| seat.since);
+    for committee in committees::of(cx.chain, parent) {
+        let joined_at = cx.member_of(committee).ok().map(|seat| seat.since);
         let ended_at = committee.state.about.charter.charter.sunset;
         let events = [
             ("committee-joined", joined_at, committee),
@@ -26,12 +25,11 @@ pub(super) fn items(req: &RequestContext, parent: &Group, own: &SeatView) -> Vec
             let Some(at) = at.filter(|at| recent.contains(at)) else {
                 continue;
             };
-            let link = Link {
-                label: say!(req.words, message, group = req.group_label(committee)),
-                href: paths::group(page.address()),
-            };
+            let name = group_names::label(cx.chain, cx.words, committee);
+            let title = say!(cx.words, message, group = name);
+            let path = paths::group(page.address());
             let key = format!("update/{}/{message}/{at}", committee.address());
-            all.push(Item::update(req, parent, key, link, at));
+            all.push(Notice::update(cx, parent, key, title, path, at));
         }
     }
     all

@@ -1,22 +1,25 @@
-//! The tasks and news about a plan, for the inbox and mail.
+//! The tasks and news about a plan for a venture or for oversight.
 
+use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
-use folkmoot_services::oversight::ReviewState;
-use folkmoot_services::ventures::{self, INVITER, Plan, Progress, Sides};
 
-use super::components;
-use crate::invitations::waiting_notice;
-use crate::request::RequestContext;
-use crate::ui::Link;
+use super::admissions::waits_for_founders;
+use super::notice::Notice;
+use crate::context::Context;
+use crate::oversight::ReviewState;
+use crate::paths;
+use crate::updates::RECENT;
+use crate::ventures::{self, INVITER, Plan, Progress, Sides};
 
-pub(crate) struct Update {
-    /// The catalog key after `need-`.
-    pub(crate) what: &'static str,
-    /// Tells the update from others of its kind about the same plan.
-    pub(crate) key: String,
-    pub(crate) link: Link,
-    /// When it happened, in Unix seconds. `None` for a task.
-    pub(crate) happened_at: Option<u64>,
+pub(super) fn notices(cx: Context<'_>, group: &Group, plans: &[Plan]) -> Vec<Notice> {
+    let mut all = Vec::new();
+    for plan in plans {
+        if let Some(own) = plan.number_of(group.address()) {
+            all.extend(of_plan(cx, group, plan, own));
+        }
+    }
+    all.retain(|notice| notice.since.is_none_or(|at| RECENT.after(at) > cx.now()));
+    all
 }
 
 fn request(plan: &Plan, own: usize) -> &'static str {
@@ -28,8 +31,8 @@ fn request(plan: &Plan, own: usize) -> &'static str {
 }
 
 /// Returns `None` for oversight that both groups agreed to, if its reviews aren't running.
-fn outcome(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Option<&'static str> {
-    match (stage, Sides::of(plan, &req.chain)) {
+fn outcome(cx: Context<'_>, plan: &Plan, stage: PlanStage) -> Option<&'static str> {
+    match (stage, Sides::of(plan, cx.chain)) {
         (PlanStage::Started, Some(sides)) => {
             (sides.state() == Some(ReviewState::Running)).then_some("oversight-started")
         }
@@ -39,47 +42,45 @@ fn outcome(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Option<&'stat
     }
 }
 
-/// Returns the updates for the members of the partner with the number `own`.
-pub(crate) fn updates(req: &RequestContext, plan: &Plan, own: usize) -> Vec<Update> {
-    let progress = Progress::of(plan, &req.chain);
-    let update = |what, key: String, about: &[usize], happened_at| {
+/// Returns the notices for the members of the partner with the number `own`.
+fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice> {
+    let progress = Progress::of(plan, cx.chain);
+    let update = |what: &str, key: String, about: &[usize], happened_at: Option<u64>| {
         let names = about
             .iter()
-            .map(|number| req.words.foreign(plan.name_of(&req.chain, *number)));
-        let title = ventures::title(&req.words, &req.chain, plan);
+            .map(|number| cx.words.foreign(plan.name_of(cx.chain, *number)));
+        let title = ventures::title(cx.words, cx.chain, plan);
         let label = match plan.oversight {
             Some(_) => title,
-            None => format!("{title} ({})", req.words.list(names)),
+            None => format!("{title} ({})", cx.words.list(names)),
         };
-        Update {
-            what,
-            key,
-            link: Link {
-                label,
-                href: components::path(plan),
-            },
-            happened_at,
-        }
+        let path = paths::plan(&plan.id);
+        let Some(at) = happened_at else {
+            return Notice::need(cx, home, what, &key, label, path);
+        };
+        let key = format!("{what}{path}/{key}");
+        let title = format!("{}: {label}", cx.words.term("need", what));
+        Notice::update(cx, home, key, title, path, at.min(cx.now()))
     };
     let others = Vec::from_iter((0..plan.partners.len()).filter(|number| *number != own));
     if !progress.is_open() {
-        let news = outcome(req, plan, progress.stage).zip(progress.ended_at);
+        let news = outcome(cx, plan, progress.stage).zip(progress.ended_at);
         return Vec::from_iter(
             news.map(|(what, at)| update(what, String::new(), &others, Some(at))),
         );
     }
     let mut all = Vec::new();
-    let can_act = ventures::own_numbers(req.services(), plan).contains(&own);
+    let can_act = ventures::own_numbers(cx, plan).contains(&own);
     for (number, (partner, reached)) in plan.partners.iter().zip(&progress.partners).enumerate() {
         let key = format!(
             "{number}/{}/{}",
             partner.links_issued,
             reached.proposal.unwrap_or_default()
         );
-        let group = plan.group_of(&req.chain, number);
+        let group = plan.group_of(cx.chain, number);
         let proposal = group.and_then(|group| group.proposal(reached.proposal?));
         if number == own {
-            let has_members = group.is_some_and(|group| waiting_notice(req, group).is_none());
+            let has_members = group.is_some_and(|group| !waits_for_founders(cx, group));
             if !(can_act && has_members && progress.can_propose(own)) {
                 continue;
             }

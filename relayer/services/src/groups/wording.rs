@@ -1,0 +1,118 @@
+//! Words a vote's kind and outcome, for pages and notices alike.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::ballot_box::VoteStage;
+use folkmoot_api::msg::Origin;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_protocol::election::needs_confirmation;
+use folkmoot_rules::{Outcome, Rule, Signal, Status, Translation, translate};
+use folkmoot_words::{Words, say};
+
+use super::progress::{result, stage};
+
+/// Returns when voting starts, during the notice period.
+pub fn opens_at(proposal: &Proposal) -> Option<u64> {
+    let opens_at = proposal.formalities()?.opens_at;
+    proposal.is_in_notice().then_some(opens_at)
+}
+
+/// Whether a group's vote on a joint decision is an abstention, although the contract calls it rejected.
+pub fn abstains(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Rejected && abstains_after(proposal, Outcome::Rejected)
+}
+
+/// Like [`abstains`], if the vote ended with this outcome and the current tally.
+pub fn abstains_after(proposal: &Proposal, outcome: Outcome) -> bool {
+    let view = &proposal.view;
+    let Some(Translation::Signal {
+        threshold_missed,
+        no_quorum,
+    }) = view.translation
+    else {
+        return false;
+    };
+    outcome == Outcome::Rejected
+        && matches!(view.origin, Origin::Mirror { .. })
+        && translate(
+            &view.rule,
+            outcome,
+            &view.tally,
+            threshold_missed,
+            no_quorum,
+        ) == Signal::Abstain
+}
+
+/// Explains why a group abstains although a majority was in favour.
+pub fn abstention(words: &Words, proposal: &Proposal) -> Option<String> {
+    if !abstains(proposal) || proposal.view.tally.weight.yes == 0 {
+        return None;
+    }
+    Some(match &proposal.view.rule {
+        Rule::Threshold(rule) => say!(
+            words,
+            "abstains-below-share",
+            share = words.required_share(rule)
+        ),
+        Rule::Consent(_) => say!(words, "abstains-without-consent"),
+    })
+}
+
+/// Names the kind of vote, unless it is an open vote on a motion.
+pub fn kind(words: &Words, proposal: &Proposal) -> Option<String> {
+    let found = proposal.formalities()?;
+    let key = match (&found.election, found.secret) {
+        _ if found.runoff_of.is_some() => "vote-kind-runoff",
+        (Some(_), true) => "vote-kind-secret-election",
+        (Some(_), false) => "vote-kind-election",
+        (None, true) => "vote-kind-secret",
+        (None, false) => return None,
+    };
+    Some(say!(words, key))
+}
+
+/// Returns an outcome that "passed" or "too few voted" would misstate.
+pub fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
+    if abstains(proposal) {
+        return Some(say!(words, "outcome-abstained"));
+    }
+    if stage(proposal)? == VoteStage::NotCounted {
+        return Some(say!(words, "outcome-not-counted"));
+    }
+    let result = result(group, proposal)?;
+    let elected = result
+        .elected
+        .iter()
+        .filter_map(|seat| group.state.seats.get(*seat));
+    let names = words.list(elected.map(|seat| words.foreign(&seat.name)));
+    let key = match (result.elected.is_empty(), result.tied.is_empty()) {
+        (false, _) => "outcome-elected",
+        (true, false) if needs_confirmation(proposal.box_vote()?, proposal.election_result()?) => {
+            "outcome-unconfirmed"
+        }
+        (true, false) => "outcome-tied",
+        (true, true) => "outcome-nobody-elected",
+    };
+    Some(say!(words, key, names = names))
+}
+
+pub fn is_joint(proposal: &Proposal) -> bool {
+    proposal.mirrors().is_some() || !proposal.asks.is_empty()
+}
+
+/// Names the part that a proposal plays in a joint decision. Both stages have the same title, so this tells them apart.
+pub fn joint_stage(words: &Words, proposal: &Proposal) -> Option<String> {
+    let mut actions = proposal.content.actions.iter();
+    if actions.any(|action| matches!(action, Action::ProposeUpstream { .. })) {
+        return Some(say!(words, "stage-permission"));
+    }
+    is_joint(proposal).then(|| say!(words, "stage-joint"))
+}
+
+/// Says how a proposal ended. A veto replaces the vote's outcome.
+pub fn final_outcome(words: &Words, group: &Group, proposal: &Proposal) -> String {
+    let view = &proposal.view;
+    if view.status == Status::Vetoed || proposal.receipt.is_none() {
+        return words.term("status", view.status.as_str());
+    }
+    outcome(words, group, proposal).unwrap_or_else(|| words.term("status", view.outcome.as_str()))
+}

@@ -1,0 +1,75 @@
+//! The openings and results of proposals, and reminders, for mail and feeds.
+
+use folkmoot_journal::{Group, News, NewsKind};
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::notice::{Kind, Notice};
+use super::reader::Reader;
+use crate::groups::wording;
+use crate::paths;
+use crate::subscriptions::held_seats;
+
+/// Like [`of_group`], for each group in which the reader has a seat.
+pub fn of_member(reader: Reader<'_>, since: impl Fn(&Group) -> u64) -> Vec<Notice> {
+    held_seats(reader.cx.model, reader.wallet)
+        .flat_map(|(group, seat)| of_group(reader, group, Some(seat.seat), since(group)))
+        .collect()
+}
+
+/// Leaves out the proposals that ended before the Unix time `since`. With a seat, it includes that seat's reminders.
+pub fn of_group(
+    reader: Reader<'_>,
+    group: &Group,
+    seat: Option<SeatId>,
+    since: u64,
+) -> Vec<Notice> {
+    let events = group.recent_news(seat, since, reader.cx.now());
+    let notices = events.iter().map(|event| {
+        let kind = match event.what {
+            NewsKind::Closing(_) | NewsKind::OfficeEnding(..) => Kind::Reminder,
+            NewsKind::Opened(_) | NewsKind::Decided(_) | NewsKind::Vetoed(_) => Kind::News,
+        };
+        let (title, path) = describe(reader, event);
+        Notice {
+            group: Some(group.address().to_owned()),
+            since: Some(event.at),
+            ..Notice::new(kind, event.key(), title, path)
+        }
+    });
+    notices.collect()
+}
+
+/// Returns a sentence about an event, and the path of its page.
+fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
+    let words = reader.cx.words;
+    let group = event.group;
+    let name = words.foreign(group.name());
+    let (message, proposal) = match event.what {
+        NewsKind::Opened(proposal) if proposal.is_in_notice() => ("news-notice", proposal),
+        NewsKind::Opened(proposal) => ("news-opened", proposal),
+        NewsKind::Closing(proposal) => ("news-closing", proposal),
+        NewsKind::Decided(proposal) => ("news-decided", proposal),
+        NewsKind::Vetoed(proposal) => ("news-vetoed", proposal),
+        NewsKind::OfficeEnding(role, until) => {
+            let role = words.quoted_name(role);
+            let at = words.full_moment(until);
+            let sentence = say!(words, "news-office", group = name, role = role, at = at);
+            return (sentence, paths::below(group.address(), "roles"));
+        }
+    };
+    let view = &proposal.view;
+    let outcome = wording::abstention(words, proposal)
+        .or_else(|| wording::outcome(words, group, proposal))
+        .unwrap_or_else(|| words.term("status", view.outcome.as_str()));
+    let sentence = say!(
+        words,
+        message,
+        group = name,
+        title = reader.quoted_title(group, proposal),
+        from = words.full_moment(wording::opens_at(proposal).unwrap_or(view.opened_at)),
+        at = words.full_moment(proposal.closes_at()),
+        outcome = outcome
+    );
+    (sentence, paths::proposal(group.address(), view.proposal))
+}

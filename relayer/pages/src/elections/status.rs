@@ -11,7 +11,7 @@ pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
 pub(crate) use folkmoot_services::groups::wording::{
-    abstains, abstains_after, abstention, kind, opens_at, outcome,
+    abstains, abstains_after, abstention, kind, may_propose, opens_at, outcome, own_vote,
 };
 use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
@@ -78,6 +78,11 @@ fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
         }
         _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
         _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
+        _ if may_propose(proposal)
+            && matches!(proposal.view.status, Status::Passed | Status::Executed) =>
+        {
+            ("outcome-may-propose", Tone::Neutral)
+        }
         _ if abstains(proposal) => ("status-abstained", Tone::Neutral),
         Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
         Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),
@@ -101,6 +106,9 @@ pub(crate) fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
     if let Some(text) = waiting_for(req, proposal) {
         return Chip::new(text, Tone::Warn);
     }
+    if let Some(vote) = own_vote(proposal) {
+        return Chip::new(req.words.term("own-vote", vote), Tone::Neutral);
+    }
     match status_key(proposal) {
         Some((key, tone)) => Chip::new(req.t(key), tone),
         None => req.status_chip(proposal.view.status),
@@ -112,6 +120,8 @@ pub(crate) fn cell(req: &RequestContext, proposal: &Proposal) -> Text {
     let mut cell = req.status(proposal.view.status);
     if let Some((key, _)) = status_key(proposal) {
         cell.text = req.t(key);
+    } else if let Some(vote) = own_vote(proposal) {
+        cell.text = req.words.term("own-vote", vote);
     }
     cell
 }
@@ -127,7 +137,11 @@ pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chi
 
 /// Names a step in a proposal's history.
 pub(crate) fn step(req: &RequestContext, proposal: &Proposal, kind: &str) -> String {
+    if let ("consensus_reached" | "proposal_rejected", Some(vote)) = (kind, own_vote(proposal)) {
+        return req.words.term("own-vote", vote);
+    }
     match kind {
+        "consensus_reached" if may_propose(proposal) => req.t("outcome-may-propose"),
         "consensus_reached" if election(proposal).is_some() => req.t("step-election-counted"),
         "proposal_rejected" if stage(proposal) == Some(VoteStage::NotCounted) => {
             req.t("outcome-not-counted")

@@ -65,6 +65,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
             .into_iter()
             .chain(status::kind(&req.words, proposal))
             .chain(progress)
+            .chain(wording::joint_progress(req.services(), group, proposal))
             .collect(),
         bar: (status::meters(words, proposal).into_iter().next()).map(|meter| meter.bar),
         chip: (!is_waiting).then(|| status::chip(req, proposal)),

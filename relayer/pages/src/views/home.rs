@@ -11,6 +11,7 @@ use folkmoot_words::say;
 use super::holdings::holdings;
 use super::{cards, groups, inbox, landing, proposals};
 use crate::books::Unpaid;
+use crate::elections::status;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
@@ -189,7 +190,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
             [
                 req.proposal_link(group, one),
                 req.group_link(group.address()),
-                req.status(one.view.status),
+                status::cell(req, one),
                 req.when(*at),
             ]
         },

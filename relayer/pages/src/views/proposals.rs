@@ -87,10 +87,11 @@ fn find<'a>(
         Some("open") => one.until().is_some(),
         Some("unvoted") => own.is_some_and(|own| one.waits_for(own)),
         Some("passed") => matches!(
-            one.view.status,
-            Status::Passed | Status::Executed | Status::ExecutionFailed
+            decision_status(req, group, one),
+            Some(Status::Passed | Status::Executed | Status::ExecutionFailed)
         ),
-        Some("failed") => one.view.status.is_final() && one.view.status != Status::Executed,
+        Some("failed") => decision_status(req, group, one)
+            .is_some_and(|status| status.is_final() && status != Status::Executed),
         Some(_) => wording::is_joint(one),
         None => true,
     };
@@ -103,6 +104,15 @@ fn find<'a>(
         .filter(|one| matches(req, group, one, sought))
         .take(page.rows_needed("proposals"))
         .collect()
+}
+
+/// A partner's vote counts as passed or not by its joint decision. Returns `None` if the visitor can't read that.
+fn decision_status(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Status> {
+    if !wording::is_partners_vote(proposal) {
+        return Some(proposal.view.status);
+    }
+    let (_, decision) = req.model.original(group, proposal)?;
+    Some(decision.view.status)
 }
 
 /// Searches the title, the description, and the names of the members that the proposal admits.

@@ -2,6 +2,7 @@
 
 use super::books::form;
 use super::partners::BARBECUE;
+use super::remote_steps::save_page;
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
@@ -44,6 +45,50 @@ async fn a_member_sees_only_their_own_deadline() {
     hana.shows(200, "Yes from 2 more groups")
         .shows(200, "your group&#39;s vote closes")
         .shows(200, "hasn&#39;t voted");
+}
+
+#[tokio::test]
+async fn a_clubs_yes_is_never_reported_as_passed() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    site.club.mail().await;
+    let feed = private_feed(&mut swimmers[2]).await;
+    site.submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    let vote = site.decide(&site.swimmers, &mut swimmers, "yes").await;
+    let sol = &mut swimmers[2];
+    let mail = site.club.mail_for("Sol").await;
+    assert!(mail.contains("Voted Yes. Waiting for Hikers"), "{mail}");
+    assert!(!mail.contains("passed"), "{mail}");
+    sol.open(&feed).await.shows(200, "Voted Yes. Waiting for");
+    sol.open(&vote).await.shows(200, "Swimmers voted Yes");
+    save_page(sol.shows(200, "Waiting for Hikers"), "own-vote");
+
+    site.decide(&site.hikers, &mut hikers, "no").await;
+    is_told(&site, sol, &["Result of ", ": rejected"]).await;
+    save_page(sol, "joint-result");
+    let list = at(&site.swimmers, "proposals");
+    for page in ["/", &list, &feed] {
+        sol.open(page).await.shows(200, "Joint result: rejected");
+    }
+    for page in ["/", &list, &vote, &format!("{vote}/record")] {
+        sol.open(page).await.shows(200, "Voted Yes");
+        sol.lacks(">Passed").lacks(">passed</span>");
+    }
+    let passed = format!("{list}?show=passed");
+    sol.open(&passed).await.lacks("A barbecue");
+    let failed = format!("{list}?show=failed");
+    sol.open(&failed).await.shows(200, "A barbecue");
+}
+
+/// Returns the path of a new private feed.
+async fn private_feed(member: &mut Browser) -> String {
+    member
+        .open("/notifications")
+        .await
+        .send("calendar", &[])
+        .await;
+    let (_, links) = member.html.split_once("<dt>Your feed").unwrap();
+    format!("/members/{}/feed.atom", between(links, "/members/", "/"))
 }
 
 #[tokio::test]

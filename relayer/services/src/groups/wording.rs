@@ -1,4 +1,6 @@
 //! Words a vote's kind and outcome, for pages and notices alike.
+//!
+//! "Passed" is kept for a whole decision. A partner's own vote on a joint decision is worded as a vote.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::VoteStage;
@@ -9,6 +11,11 @@ use folkmoot_rules::{Outcome, Rule, Signal, Status, Translation, translate};
 use folkmoot_words::{Words, say};
 
 use super::progress::{result, stage};
+use crate::books::member_name;
+use crate::context::Context;
+
+/// The most partners that a sentence names.
+const MAX_NAMED: usize = 3;
 
 /// Returns when voting starts, during the notice period.
 pub fn opens_at(proposal: &Proposal) -> Option<u64> {
@@ -75,6 +82,12 @@ pub fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<Stri
     if abstains(proposal) {
         return Some(say!(words, "outcome-abstained"));
     }
+    if let Some(vote) = own_vote(proposal) {
+        return Some(words.term("own-vote", vote));
+    }
+    if may_propose(proposal) {
+        return Some(say!(words, "outcome-may-propose"));
+    }
     if stage(proposal)? == VoteStage::NotCounted {
         return Some(say!(words, "outcome-not-counted"));
     }
@@ -115,4 +128,59 @@ pub fn final_outcome(words: &Words, group: &Group, proposal: &Proposal) -> Strin
         return words.term("status", view.status.as_str());
     }
     outcome(words, group, proposal).unwrap_or_else(|| words.term("status", view.outcome.as_str()))
+}
+
+/// Names a partner's finished vote on a joint decision, unless it abstained or too few voted. The name completes the
+/// messages `own-vote-` and `named-vote-`.
+pub fn own_vote(proposal: &Proposal) -> Option<&'static str> {
+    let view = &proposal.view;
+    if !is_partners_vote(proposal) || abstains(proposal) {
+        return None;
+    }
+    // A group that splits its vote casts neither a Yes nor a No.
+    let is_split = matches!(view.translation, Some(Translation::Split {}));
+    match (proposal.receipt.as_ref()?.outcome, is_split) {
+        (Outcome::Passed, false) => Some("yes"),
+        (Outcome::Passed, true) => Some("for"),
+        (Outcome::Rejected, false) => Some("no"),
+        (Outcome::Rejected, true) => Some("against"),
+        _ => None,
+    }
+}
+
+pub fn is_partners_vote(proposal: &Proposal) -> bool {
+    matches!(proposal.view.origin, Origin::Mirror { .. })
+}
+
+/// Whether a group has agreed to make a joint proposal, which has the same title and is yet to be decided.
+pub fn may_propose(proposal: &Proposal) -> bool {
+    let outcome = proposal.receipt.as_ref().map(|receipt| receipt.outcome);
+    outcome == Some(Outcome::Passed)
+        && matches!(
+            proposal.content.actions.as_slice(),
+            [Action::ProposeUpstream { .. }]
+        )
+}
+
+/// For a partner's finished vote, gives the joint result, or names the partners that have yet to vote.
+pub fn joint_progress(cx: Context<'_>, group: &Group, vote: &Proposal) -> Option<String> {
+    if !is_partners_vote(vote) || vote.is_undecided() {
+        return None;
+    }
+    let words = cx.words;
+    let (joint, decision) = cx.model.original(group, vote)?;
+    if !decision.is_undecided() {
+        let outcome = final_outcome(words, joint, decision);
+        return Some(say!(words, "joint-result", outcome = outcome));
+    }
+    let mut awaited = Vec::from_iter(&decision.asks);
+    awaited.retain(|ask| ask.group != group.address() && decision.waits_for(ask.seat));
+    if !(1..=MAX_NAMED).contains(&awaited.len()) {
+        return Some(say!(words, "joint-undecided"));
+    }
+    let names = awaited
+        .iter()
+        .map(|ask| member_name(words, joint, ask.seat));
+    let names = words.list(names);
+    Some(say!(words, "remote-waiting-for", group = names))
 }

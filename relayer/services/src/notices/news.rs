@@ -49,6 +49,9 @@ fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
         NewsKind::Opened(proposal) if proposal.is_in_notice() => ("news-notice", proposal),
         NewsKind::Opened(proposal) => ("news-opened", proposal),
         NewsKind::Closing(proposal) => ("news-closing", proposal),
+        NewsKind::Decided(proposal) if wording::is_partners_vote(proposal) => {
+            ("news-own-vote", proposal)
+        }
         NewsKind::Decided(proposal) => ("news-decided", proposal),
         NewsKind::Vetoed(proposal) => ("news-vetoed", proposal),
         NewsKind::OfficeEnding(role, until) => {
@@ -59,9 +62,12 @@ fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
         }
     };
     let view = &proposal.view;
-    let outcome = wording::abstention(words, proposal)
+    let mut outcome = wording::abstention(words, proposal)
         .or_else(|| wording::outcome(words, group, proposal))
         .unwrap_or_else(|| words.term("status", view.outcome.as_str()));
+    if let Some(progress) = wording::joint_progress(reader.cx, group, proposal) {
+        outcome = format!("{}. {progress}", outcome.trim_end_matches('.'));
+    }
     let sentence = say!(
         words,
         message,

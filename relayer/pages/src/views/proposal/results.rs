@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Phase, Status};
+use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
 use super::joint::Node;
@@ -82,6 +83,9 @@ fn outcome(
     let outcome = words.term("outcome", proposal.receipt.as_ref()?.outcome.as_str());
     let outcome = status::outcome(words, group, proposal).unwrap_or(outcome);
     let name = words.foreign(group.name());
+    if let Some(vote) = status::own_vote(proposal) {
+        return Some(say!(words, format!("named-vote-{vote}"), group = name));
+    }
     Some(match names_group {
         true if status::abstains(proposal) => say!(words, "group-abstains", group = name),
         true => say!(words, "outcome-in", outcome = outcome, group = name),
@@ -104,7 +108,11 @@ pub(super) fn banners(
     let original = proposal.mirrors().and(model.original(group, proposal));
     let joint = original.and_then(|(home, original)| banner(req, home, original, true));
     let own = banner(req, group, proposal, proposal.mirrors().is_some());
-    joint.into_iter().chain(own).collect()
+    let progress = wording::joint_progress(req.services(), group, proposal);
+    let waiting = progress
+        .filter(|_| joint.is_none())
+        .map(|text| Chip::new(text, Tone::Warn));
+    joint.into_iter().chain(own).chain(waiting).collect()
 }
 
 /// A decision that passed can still be vetoed or fail to be paid, so its status follows its outcome.
@@ -118,6 +126,9 @@ fn banner(
     let Some(outcome) = outcome(req, group, proposal, names_group) else {
         return status.is_final().then(|| req.status_chip(status));
     };
+    if status::own_vote(proposal).is_some() {
+        return Some(Chip::new(outcome, Tone::Neutral));
+    }
     let is_seated = status == Status::Executed && status::election(proposal).is_some();
     let text = match view.outcome == Outcome::Passed && status != Status::Passed && !is_seated {
         true if status::has_lapsed_unreviewed(proposal) => {
@@ -169,6 +180,9 @@ fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
         }
         (Status::Open, Outcome::Rejected) if view.translation.is_some() => {
             Some(req.t("group-cannot-vote-yes"))
+        }
+        (Status::Open, Outcome::Passed) if wording::is_partners_vote(proposal) => {
+            Some(req.t("own-vote-is-certain"))
         }
         (Status::Open, outcome) => {
             let outcome = words.term("status", outcome.as_str());

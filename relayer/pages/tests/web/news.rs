@@ -1,8 +1,11 @@
-//! Members of a private group hear of drafts, sharing rounds and failed decisions.
+//! Members of a private group hear of drafts, sharing rounds, failed decisions and silent sites.
 
 use std::time::Duration;
 
+use super::DAY;
 use super::joint_updates::is_told;
+use super::remote_steps::save_page;
+use super::two_sites::TwoSites;
 use super::venture::{Venture, at};
 
 #[tokio::test]
@@ -34,4 +37,34 @@ async fn members_hear_of_a_draft_a_sharing_round_and_a_failed_decision() {
     is_told(&site, &mut hikers[2], &["passed, but couldn"]).await;
     let (_, inbox) = hikers[2].api_get("/api/v1/inbox").await;
     assert!(inbox.to_string().contains("passed, but couldn"), "{inbox}");
+}
+
+#[tokio::test]
+async fn members_hear_once_that_the_other_site_has_been_silent_for_14_days() {
+    const SILENT: &str = "heard from the site of";
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let mut sides = [(town, &mut hikers[2]), (country, &mut swimmers[2])];
+    town.set_connected(false).await;
+    country.set_connected(false).await;
+    sites.wait(14 * DAY - 3_600).await;
+    for (site, member) in &mut sides {
+        member.open("/").await.lacks(SILENT);
+        assert!(!site.club.mail().await.concat().contains(SILENT));
+    }
+
+    sites.wait(2 * 3_600).await;
+    for (site, member) in &mut sides {
+        is_told(site, member, &[SILENT]).await;
+        save_page(member, "silence");
+    }
+    sites.wait(DAY).await;
+    for (site, _) in &sides {
+        assert!(!site.club.mail().await.concat().contains(SILENT));
+        site.set_connected(true).await;
+    }
+    sites.wait(1).await;
+    for (_, member) in &mut sides {
+        member.open("/").await.lacks(SILENT);
+    }
 }

@@ -7,7 +7,8 @@ use folkmoot_journal::Group;
 use super::notice::Notice;
 use super::reader::Reader;
 use super::{
-    admissions, committees, decisions, discussion, funding, offers, oversight, plans, terms,
+    admissions, committees, decisions, discussion, funding, offers, oversight, plans, silence,
+    terms,
 };
 use crate::context::Context;
 use crate::error::Error;
@@ -84,5 +85,6 @@ async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> 
     let mut all = discussion::new_topics(cx, group).await?;
     all.extend(discussion::open_polls(cx, group).await?);
     all.extend(crate::books::announcements(cx, group));
+    all.extend(silence::notices(cx, group));
     Ok(all)
 }

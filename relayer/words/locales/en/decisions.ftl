@@ -381,6 +381,7 @@ need-poll = Answer a poll
 need-invitation = Invitation to a joint group
 news-comment = { $group }: { $name } commented on “{ $title }”
 home-updates = Updates
+update-silence = This site hasn't heard from the site of { $group } since { $day }. Votes and payments between the two are waiting, so contact that group another way.
 update-result = Result of { $title }: { $outcome }
 update-failed = { $title } passed, but couldn't be carried out
 update-debt = { $payer } owes { $payee } { $amount }

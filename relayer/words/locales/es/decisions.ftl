@@ -381,6 +381,7 @@ need-poll = Responder a una encuesta
 need-invitation = Invitación a un grupo conjunto
 news-comment = { $group }: { $name } comentó en «{ $title }»
 home-updates = Novedades
+update-silence = Este sitio no tiene noticias del sitio de { $group } desde el { $day }. Los votos y los pagos entre ambos están en espera, así que contacta con ese grupo por otra vía.
 update-result = Resultado de { $title }: { $outcome }
 update-failed = { $title } se aprobó, pero no se pudo llevar a cabo
 update-debt = { $payer } debe { $amount } a { $payee }

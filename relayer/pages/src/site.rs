@@ -27,7 +27,7 @@ use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
 use crate::intake::Intake;
 use crate::mail::{self, Mail, Outbox};
-use crate::notifications::StreamLimits;
+use crate::notifications::{EditedGroups, StreamLimits, UpToDate};
 use crate::register::Registers;
 use crate::request::Renderer;
 use crate::seat_summary::SeatSummaries;
@@ -144,7 +144,8 @@ pub(crate) struct Site {
     /// Has the current mail settings. Those in `settings` are only the first.
     pub(crate) outbox: Arc<Outbox>,
     /// Locked for a whole round of notices, so that rounds never overlap.
-    pub(crate) mail_round: Mutex<()>,
+    pub(crate) mail_round: Mutex<UpToDate>,
+    pub(crate) edited_groups: EditedGroups,
     /// Signalled when a pairing with another site has news.
     pub(crate) pairing_news: Notify,
     pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,
@@ -226,6 +227,7 @@ impl Pages {
             renderer: Renderer::new(),
             outbox,
             mail_round: Mutex::default(),
+            edited_groups: EditedGroups::default(),
             pairing_news: Notify::new(),
             settings,
             model,

@@ -151,6 +151,8 @@ async fn mail(engine: Handle, pages: Pages, stop: CancellationToken) -> Result<(
             if engine.is_leader() {
                 pages.send_mail().await;
                 pages.prune_sessions().await;
+            } else {
+                pages.leave_mail_to_leader().await;
             }
             pages.check_mail().await;
         }

@@ -84,13 +84,19 @@ async fn run(
     let site = Arc::clone(&req.site);
     let permits = site.renderer.admit(req.from, req.known_member).await;
     let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full.to_string()))?;
+    let is_edit = !head.method.is_safe();
     let work = async move {
         let result = (operation.handler)(&req, body).await;
+        if is_edit {
+            req.site
+                .edited_groups
+                .note(req.services(), req.segment("group"));
+        }
         result.map_err(|refusal| explain(&req, refusal))
     };
     let result = poll_on_blocking_threads(work, permits).await;
     // Any change may have deleted personal data.
-    if !head.method.is_safe() {
+    if is_edit {
         site.db.scrub().await;
     }
     result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))

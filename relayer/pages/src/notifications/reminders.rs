@@ -5,12 +5,15 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use folkmoot_services::notices::changes::Snapshot;
 use folkmoot_services::notices::mailing::{self, MAX_NEWS_AGE};
 use folkmoot_services::notices::news;
 use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::mailed::{self, Mailed};
+use folkmoot_words::Words;
 
 use super::letters;
+use super::up_to_date::UpToDate;
 use crate::error::Refusal;
 use crate::mail::Round;
 use crate::request::RequestContext;
@@ -42,13 +45,23 @@ impl Pages {
             self.0.db.scrub().await;
         }
     }
+
+    /// Internal. A process that doesn't lead calls this instead of [`Self::send_mail`].
+    #[doc(hidden)]
+    pub async fn leave_mail_to_leader(&self) {
+        let site = &self.0;
+        *site.mail_round.lock().await = UpToDate::default();
+        if site.outbox.is_enabled() {
+            site.edited_groups.share(&site.db, site.intake.now()).await;
+        }
+    }
 }
 
 impl Site {
     async fn send_all(self: &Arc<Self>) -> Result<(), Refusal> {
-        let _only_round = self.mail_round.lock().await;
+        let mut up_to_date = self.mail_round.lock().await;
         let model = Arc::clone(&self.model.borrow());
-        // Until the journal is loaded nothing appears to be due, so a pending mail would be marked as sent.
+        // The journal hasn't been loaded yet.
         if model.now.at == 0 || model.groups.is_empty() {
             return Ok(());
         }
@@ -56,20 +69,46 @@ impl Site {
         log_failure(crate::recovery::warn_by_mail(self, &mut round).await);
         let mut warned_at = Instant::now();
         log_failure(crate::invitations::joined::send_unsent(self, &mut round).await);
-        // An old task that is still open is then repeated with this round's news, and not in a mail of its own.
-        let before = model.now.at.saturating_sub(2 * MAX_NEWS_AGE.0);
-        log_failure(mailed::prune(&self.db, before).await);
+        if let Err(error) = self.follow_changes(&mut up_to_date).await {
+            log_failure(Err(error));
+            *up_to_date = UpToDate::default();
+        }
+        if up_to_date.start_sweep(model.now.at) {
+            // An old task that is still open is then repeated in this round.
+            let before = model.now.at.saturating_sub(2 * MAX_NEWS_AGE.0);
+            log_failure(mailed::prune(&self.db, before).await);
+        }
         for to in mail::confirmed(&self.db).await? {
+            if up_to_date.contains(&to) {
+                continue;
+            }
             if warned_at.elapsed() > RECOVERY_INTERVAL {
                 log_failure(crate::recovery::warn_by_mail(self, &mut round).await);
                 warned_at = Instant::now();
             }
-            match to.has_left(&model) {
-                true => log_failure(mail::unsubscribe(&self.db, &to.token).await),
-                false => log_failure(self.send_due(&to, &mut round).await.map(drop)),
+            if to.has_left(&model) {
+                log_failure(mail::unsubscribe(&self.db, &to.token).await);
+                continue;
+            }
+            let sent = self.send_due(&to, &mut round).await;
+            match sent {
+                Ok(true) => up_to_date.insert(to),
+                Ok(false) => {}
+                Err(error) => log_failure(Err(error)),
             }
         }
         round.finish();
+        Ok(())
+    }
+
+    async fn follow_changes(self: &Arc<Self>, up_to_date: &mut UpToDate) -> Result<(), Refusal> {
+        let req = RequestContext::about_wallet(self, "", &Words::default());
+        let snapshot = Snapshot::take(req.services()).await?;
+        let edited = self.edited_groups.take(&self.db, req.clock()).await?;
+        up_to_date.follow_groups(snapshot, &edited);
+        if let Some(hub) = self.commons() {
+            up_to_date.follow_commons(hub);
+        }
         Ok(())
     }
 

@@ -335,6 +335,12 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
     };
     let responding = async move {
         let reply = page(&req).await;
+        // A ballot is noticed when it reaches the chain.
+        if is_action && !matches!(reply, Ok(Answer::NextVotingStep(_))) {
+            req.site
+                .edited_groups
+                .note(req.services(), req.segment("group"));
+        }
         req.respond_keeping_form(reply).await
     };
     let response = poll_on_blocking_threads(responding, permits).await;

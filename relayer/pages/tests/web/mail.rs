@@ -259,6 +259,25 @@ async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothin
     assert_eq!(data_version(&mut db).await, before);
 }
 
+#[tokio::test]
+async fn a_round_skips_an_unchanged_group_until_the_next_sweep() {
+    let club = Club::on_files().await;
+    club.subscribe("Eve", "eve@example.org").await;
+    club.world.advance(60).await;
+    let group = &club.group;
+    club.world.propose("Ann", group, "A boat", vec![]).await;
+    assert_eq!(club.mail().await.len(), 1);
+
+    // Without the record, any round that visits Eve mails her again.
+    let mut db = connect(&club.config.database.with_extension("pages.sqlite")).await;
+    let deleted = folkmoot_database::execute(&mut db, "DELETE FROM mailed").await;
+    deleted.unwrap();
+    for (seconds, mails) in [(60, 0), (3 * 3_600, 1)] {
+        club.world.advance(seconds).await;
+        assert_eq!(club.mail().await.len(), mails, "after {seconds} seconds");
+    }
+}
+
 /// Returns a number that changes whenever another connection writes to the SQLite file.
 async fn data_version(db: &mut sqlx::AnyConnection) -> i64 {
     let version = sqlx::query_scalar("PRAGMA data_version");

@@ -202,3 +202,17 @@ async fn a_site_keeps_its_files_until_it_is_moved() {
         "carried"
     );
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests"]
+async fn the_leader_mails_a_meeting_that_was_called_through_the_other_process() {
+    let club = Club::with_mail_due().await;
+    let second = second_process(&club).await;
+    let mut eve = club.member("Eve").await;
+    club.mail().await;
+    let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
+    eve.via(&second).send("meeting", &meeting).await;
+    second.pages().unwrap().leave_mail_to_leader().await;
+    let mail = club.mail().await.concat();
+    assert!(mail.contains("Assembly"), "{mail}");
+}

@@ -4,6 +4,7 @@
 
 mod admissions;
 mod books;
+pub mod changes;
 mod committees;
 mod decisions;
 mod discussion;

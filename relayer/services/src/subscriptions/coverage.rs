@@ -12,7 +12,7 @@ use crate::oversight::overseers;
 /// The addresses of groups, separated by spaces. It starts with the groups that a member had when subscribing, and grows
 /// only when they ask for that, found a group or use a mailed invitation. That is because a founder can add
 /// a stranger to a group.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Coverage(pub(super) String);
 
 impl From<String> for Coverage {

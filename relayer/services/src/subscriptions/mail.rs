@@ -16,6 +16,7 @@ use crate::secret::random_token;
 /// The most confirmation mails that one wallet can request per day.
 const MAX_CONFIRMATIONS: u32 = 3;
 
+#[derive(PartialEq, Eq, Hash)]
 pub struct Subscription {
     /// Confirms and ends the subscription. Only the mailed address may learn it, or the member could confirm somebody
     /// else's address.

@@ -8,6 +8,7 @@ mod default_site;
 mod discussion;
 mod links;
 mod meetings;
+mod notices;
 mod sealing;
 mod site;
 mod unsigned;

@@ -92,6 +92,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "sent_items",
             "received_items",
             "link_cursors",
+            "unread_items",
             "bank_details",
             "payments_made",
             "bank_statements",

@@ -5,7 +5,7 @@ use std::sync::{Arc, Weak};
 use async_trait::async_trait;
 use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Model;
-use folkmoot_protocol::links::{AttachmentPage, Attachments, LinkStatus};
+use folkmoot_protocol::links::{AttachmentPage, Attachments, Backlog, LinkStatus};
 use folkmoot_services::trust::{Env, exchange, findings};
 
 use crate::site::{Pages, Site};
@@ -118,6 +118,10 @@ impl Attachments for WithChecks {
         let checks = exchange::cursor(env, link).await;
         let checks = checks.map_err(|error| error.to_string())?;
         Ok((content.is_some() || !checks.is_empty()).then(|| join(content.as_deref(), &checks)))
+    }
+
+    async fn backlog(&self, link: &LinkStatus) -> Result<Backlog, String> {
+        self.content.backlog(link).await
     }
 
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {

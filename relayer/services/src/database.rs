@@ -35,7 +35,8 @@ pub fn schema() -> Schema {
                 "0020_link_evidence.sql",
                 "0021_shared_items.sql",
                 "0022_treasurer.sql",
-                "0023_endorsements.sql"
+                "0023_endorsements.sql",
+                "0024_unread_items.sql"
             ]
         ),
         postgres: migrations!(
@@ -56,7 +57,8 @@ pub fn schema() -> Schema {
                 "0013_link_evidence.sql",
                 "0014_shared_items.sql",
                 "0015_treasurer.sql",
-                "0016_endorsements.sql"
+                "0016_endorsements.sql",
+                "0017_unread_items.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

@@ -22,6 +22,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/elections.ftl")),
             include_str!(concat!("../locales/", $code, "/meetings.ftl")),
             include_str!(concat!("../locales/", $code, "/share.ftl")),
+            include_str!(concat!("../locales/", $code, "/sites.ftl")),
             include_str!(concat!("../locales/", $code, "/formats.ftl")),
             include_str!(concat!("../locales/", $code, "/forming.ftl")),
             include_str!(concat!("../locales/", $code, "/forms.ftl")),

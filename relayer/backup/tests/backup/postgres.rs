@@ -26,7 +26,7 @@ const ROWS: &str = r#"
     INSERT INTO orders (receipt, group_address, seat, wallet, payload, expires, state, received_at, updated_at) VALUES ('r', 'g', 1, 'w', '{}', 2, 'received', 1, 1);
     INSERT INTO payments VALUES ('hash', 0, 'g', 'execute', 'payer', '5', 1, 1);
     INSERT INTO spending VALUES ('g', 'execute', 1, '5');
-    INSERT INTO links VALUES ('proxy', 'https://farm.example', 1, 0, 5, NULL, 2);
+    INSERT INTO links VALUES ('proxy', 'https://farm.example', 1, 0, 5, NULL, 2, '0.2.0', NULL);
     INSERT INTO link_signatures VALUES ('proxy', 1, '{}');
     INSERT INTO blocked_sites VALUES ('spam.example');
     INSERT INTO probe VALUES (1, '');
@@ -54,8 +54,9 @@ const ROWS: &str = r#"
     INSERT INTO venture_partners VALUES ('plan', 0, 'g', '');
     INSERT INTO venture_pairings VALUES ('link', 'g', 1, 1, '{}');
     INSERT INTO sent_items VALUES ('proxy', 'group/g', 'hash', 1);
-    INSERT INTO received_items VALUES ('proxy', 'post/1', 0, '', 4, 300);
-    INSERT INTO link_cursors VALUES ('proxy', '0:1:0:0', '', 1);
+    INSERT INTO received_items VALUES ('proxy', 'post/1', 0, '', 4, 300, 0, 'posts');
+    INSERT INTO link_cursors VALUES ('proxy', '0:1:0:0', '', 1, '0.2.0');
+    INSERT INTO unread_items VALUES ('proxy', 'news/1', 0, 'unreadable', 1, 2, '{}');
     INSERT INTO bank_details VALUES ('g', 1, 1, 'DE89', 'w', '{}');
     INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1, 0);
     INSERT INTO bank_statements VALUES ('g', '[]', '{}', 'AA==');

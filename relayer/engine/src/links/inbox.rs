@@ -145,6 +145,7 @@ impl Link {
         message.refusal = message.refusal.as_deref().map(one_line);
         self.note_skew(message.time);
         let url = message.url.clone();
+        let release = message.release.as_deref().map(one_line);
         let partner_sent = message.sent.clone();
         self.with(|state| {
             state.partner = Some(message);
@@ -153,7 +154,7 @@ impl Link {
                 state.faults.delivery = None;
             }
         });
-        self.record_contact(&url).await?;
+        self.record_contact(&url, release).await?;
         if statements.is_empty() && probes.is_empty() && page.is_none() {
             return Ok(None);
         }
@@ -161,6 +162,7 @@ impl Link {
         let _receiving = self.receiving.lock().await;
         let new = self.without_repeats(&statements).await?;
         if !new.is_empty() {
+            self.note_unknown(new).await?;
             let delivered = self.deliver(new).await;
             self.note_delivery(delivered);
         }
@@ -176,33 +178,64 @@ impl Link {
     }
 
     /// Also follows a renaming, unless this site may not connect to the new address.
-    async fn record_contact(&self, announced: &str) -> Result<(), LinkError> {
+    async fn record_contact(
+        &self,
+        announced: &str,
+        release: Option<String>,
+    ) -> Result<(), LinkError> {
         let now = self.now();
-        let mut url = self.partner_url();
-        let is_renamed = announced != url
+        let proxy = &self.own().proxy;
+        let is_renamed = announced != self.partner_url()
             && announced.len() <= MAX_FIELD
             && !announced.chars().any(char::is_control)
             && self.shared.client.check(announced).is_ok();
         if is_renamed {
-            info!(
-                link = self.own().proxy,
-                url = announced,
-                "the partner has a new address"
-            );
-            announced.clone_into(&mut url);
+            let stored = self.shared.store.set_partner_url(proxy, announced);
+            stored.await.map_err(local)?;
+            self.move_partner(announced);
         }
-        let is_new_second = self.with(|state| {
-            state.record.partner_url.clone_from(&url);
-            state.record.last_heard.replace(now) != Some(now)
+        let has_changed = self.with(|state| {
+            let record = &mut state.record;
+            let has_changed = record.last_heard != Some(now) || record.partner_release != release;
+            record.last_heard = Some(now);
+            record.partner_release.clone_from(&release);
+            has_changed
         });
-        if is_renamed {
-            self.call_due.notify_one();
-        }
-        if is_renamed || is_new_second {
-            let stored = self.shared.store.heard(&self.own().proxy, &url, now);
+        if has_changed {
+            let stored = self.shared.store.heard(proxy, release.as_deref(), now);
             stored.await.map_err(local)?;
         }
         Ok(())
+    }
+
+    /// Calls the partner at this address from now on.
+    pub(super) fn move_partner(&self, url: &str) {
+        let before =
+            self.with(|state| std::mem::replace(&mut state.record.partner_url, url.to_owned()));
+        if before != url {
+            info!(
+                link = self.own().proxy,
+                url, "the partner has a new address"
+            );
+            self.call_due.notify_one();
+        }
+    }
+
+    /// The proxy reports a statement that it can't read only to the partner, so this records it for members and the host.
+    async fn note_unknown(&self, statements: &[SignedStatement]) -> Result<(), LinkError> {
+        let are_known = statements.iter().all(|signed| {
+            Statement::parse(&signed.statement).is_ok_and(|parsed| parsed.body.is_some())
+        });
+        let now = self.now();
+        if are_known || self.with(|state| state.unknown_statement_at(now).is_some()) {
+            return Ok(());
+        }
+        self.with(|state| state.record.unknown_statement_at = Some(now));
+        let stored = self
+            .shared
+            .store
+            .note_unknown_statement(&self.own().proxy, now);
+        stored.await.map_err(local)
     }
 
     async fn without_repeats<'a>(

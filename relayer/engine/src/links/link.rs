@@ -170,6 +170,10 @@ impl Link {
             waiting_since: state.oldest_waiting.map(|(_, time)| time),
             skew: state.skew,
             fault: host_fault.or_else(|| state.fault(now)),
+            partner_release: state.record.partner_release.clone(),
+            backlog: state.backlog,
+            partner_backlog: state.partner_backlog(),
+            unknown_statement_at: state.unknown_statement_at(now),
         })
     }
 

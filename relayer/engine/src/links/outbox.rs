@@ -4,7 +4,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_chain::Node;
 use folkmoot_protocol::links::proxy::limits::MAX_PAGE;
 use folkmoot_protocol::links::{
-    AttachmentPage, Checkpoint, Envelope, Head, LinkError, MAX_STATEMENT_BYTES, Sent,
+    AttachmentPage, Checkpoint, Envelope, Head, LinkError, MAX_STATEMENT_BYTES, RELEASE, Sent,
     SignedStatement, SyncMessage, VERSION,
 };
 use tracing::warn;
@@ -58,6 +58,7 @@ impl Link {
             refusal: reply.refusal,
             held: reply.held,
             missing: reply.missing,
+            release: Some(RELEASE.to_owned()),
             ..SyncMessage::default()
         };
         self.add_cursor(&mut message).await;
@@ -269,6 +270,11 @@ impl Link {
             }
             Err(error) => warn!(link = self.own().proxy, %error, "can't read the link's cursor"),
         }
+        match attachments.backlog(&self.status()).await {
+            Ok(backlog) => self.with(|state| state.backlog = backlog),
+            Err(error) => warn!(link = self.own().proxy, %error, "can't read the link's backlog"),
+        }
+        message.backlog = self.with(|state| state.backlog);
     }
 
     async fn next_attachments(&self, partner: &SyncMessage) -> Option<AttachmentPage> {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_protocol::links::{Checkpoint, LinkFault, Position, Stage, SyncMessage};
+use folkmoot_protocol::links::{Backlog, Checkpoint, LinkFault, Position, Stage, SyncMessage};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::LinkRecord;
 
@@ -12,7 +12,10 @@ use crate::status::Rollback;
 /// The partner's 200 requests and its 200 answers, with room for reading them again after a restore. The proxy refuses
 /// excess requests, but each refusal costs a fee.
 const STATEMENTS_A_DAY: u64 = 720;
-const ATTACHMENT_BYTES_A_DAY: u64 = 50_000_000;
+/// Everything that a link can store fits, because all of it comes again after a restore or an upgrade.
+const ATTACHMENT_BYTES_A_DAY: u64 = 1_200_000_000;
+/// The seconds for which a statement that couldn't be read is reported.
+const UNKNOWN_STATEMENT_SHOWN: u64 = 28 * 86_400;
 /// A change in the number of members is a new profile, and each counts towards the partner's quota of 200 requests.
 const PROFILES_A_DAY: u64 = 60;
 /// The seconds for which a waiting request shows that the partner reaches this site.
@@ -45,6 +48,7 @@ pub(super) struct State {
     pub polled_at: Option<u64>,
     /// Whether the latest page of attachments left the cursor where it was.
     pub has_unstored_page: bool,
+    pub backlog: Backlog,
     pub faults: Faults,
     pub statements: DailyAllowance,
     pub attachment_bytes: DailyAllowance,
@@ -88,6 +92,7 @@ impl State {
             reaches_partner: false,
             polled_at: None,
             has_unstored_page: false,
+            backlog: Backlog::default(),
             faults: Faults::default(),
             statements: DailyAllowance::new(STATEMENTS_A_DAY),
             attachment_bytes: DailyAllowance::new(ATTACHMENT_BYTES_A_DAY),
@@ -113,6 +118,16 @@ impl State {
     pub(super) const fn is_pairing(&self, now: u64) -> bool {
         let is_new = matches!(self.stage, Stage::Created | Stage::Offered) && self.is_active(now);
         is_new && self.record.last_heard.is_none()
+    }
+
+    pub(super) fn unknown_statement_at(&self, now: u64) -> Option<u64> {
+        let latest = self.record.unknown_statement_at;
+        latest.filter(|at| now < at.saturating_add(UNKNOWN_STATEMENT_SHOWN))
+    }
+
+    pub(super) fn partner_backlog(&self) -> Backlog {
+        let latest = self.partner.as_ref();
+        latest.map(|message| message.backlog).unwrap_or_default()
     }
 
     /// Returns the fault that the host should look at first.

@@ -303,6 +303,21 @@ impl Transport {
                 link.wake();
             }
         }
+        self.reload_addresses().await
+    }
+
+    /// Applies the addresses that the host has given for partners that this site can't reach.
+    async fn reload_addresses(&self) -> Result<(), LinkError> {
+        let mut lost = self.all();
+        lost.retain(|link| link.with(|state| !state.reaches_partner));
+        if lost.is_empty() {
+            return Ok(());
+        }
+        for record in self.shared.store.list().await.map_err(local)? {
+            if let Some(link) = lost.iter().find(|link| link.own().proxy == record.proxy) {
+                link.move_partner(&record.partner_url);
+            }
+        }
         Ok(())
     }
 

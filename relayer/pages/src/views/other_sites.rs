@@ -6,7 +6,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::{Group, Proposal, Proxy};
 use folkmoot_protocol::links::proxy::statement::Refusal as Reason;
-use folkmoot_services::remote::{self, Delivery, LinkNews, Sending, SendingKind};
+use folkmoot_services::remote::{self, Delivery, Gap, LinkNews, Sending, SendingKind};
 use folkmoot_words::say;
 
 use crate::paths;
@@ -23,7 +23,7 @@ pub(super) fn whereabouts(req: &RequestContext, group: &Group) -> Option<String>
     let (cx, words) = (req.services(), &req.words);
     let site = words.foreign(&remote::site_of(cx, group)?);
     let is_unreachable = remote::is_unreachable(cx, &group.remote()?.proxy);
-    Some(match remote::last_heard(cx, group) {
+    let whereabouts = match remote::last_heard(cx, group) {
         // This site hears of a third site only through the joint group's.
         _ if remote::is_relayed(group) => say!(words, "remote-on-site", site = site),
         None => say!(words, "remote-never-heard", site = site),
@@ -33,6 +33,13 @@ pub(super) fn whereabouts(req: &RequestContext, group: &Group) -> Option<String>
             let when = words.distance(0, seconds - seconds % JUST_NOW);
             say!(words, "remote-last-heard", site = site, when = when)
         }
+    };
+    let lacks_transfers = remote::runs_old_release(cx, group)
+        && !remote::is_relayed(group)
+        && req.books_denom(group).is_some();
+    Some(match lacks_transfers {
+        true => say!(words, "remote-old-release", whereabouts = whereabouts),
+        false => whereabouts,
     })
 }
 
@@ -76,6 +83,11 @@ pub(super) fn add_notices(page: &mut Page<'_>, group: &Group) {
         let name = req.group_link(proxy.address()).text;
         if remote::is_unreachable(req.services(), proxy.address()) {
             page.warning(say!(req.words, "remote-unreachable", group = name));
+        }
+        let links = req.services().links;
+        let link = links.and_then(|links| links.status(proxy.address()));
+        for gap in link.iter().flat_map(Gap::of) {
+            page.warning(gap.explain(&req.words, &name));
         }
         for news in remote::news(proxy, req.now()) {
             add_news(page, proxy, &name, news);

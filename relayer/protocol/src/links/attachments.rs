@@ -4,14 +4,14 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::status::LinkStatus;
+use super::status::{Backlog, LinkStatus};
 
 /// The most JSON in one [`AttachmentPage`], in bytes.
 pub const MAX_ATTACHMENT_BYTES: usize = 256_000;
 
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
 pub struct Attachment {
-    /// A receiver ignores the kinds that it doesn't know.
+    /// A kind that the receiver doesn't know holds up nothing else.
     pub kind: String,
     pub body: Value,
 }
@@ -45,4 +45,7 @@ pub trait Attachments: Send + Sync {
     /// Stores a page that the partner signed, and its cursor. Calls for one link never overlap, `page.after` is the stored
     /// cursor, and the statements of the same message have been offered to the proxy.
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String>;
+
+    /// Counts what [`Self::accept`] has had to set aside. This is called for every message.
+    async fn backlog(&self, link: &LinkStatus) -> Result<Backlog, String>;
 }

@@ -29,9 +29,22 @@ pub struct LinkStatus {
     /// The seconds by which the partner's clock is ahead.
     pub skew: Option<i64>,
     pub fault: Option<LinkFault>,
+    /// The release in the partner's latest message. It is the partner's own text.
+    pub partner_release: Option<String>,
+    /// The partner's items that this site can't show.
+    pub backlog: Backlog,
+    /// This site's items that the partner says it can't show.
+    pub partner_backlog: Backlog,
+    /// When the partner sent a statement that this release can't read, if that was in the last 28 days.
+    pub unknown_statement_at: Option<u64>,
 }
 
 impl LinkStatus {
+    /// Whether the partner runs 0.1.1, the only release that has links and doesn't announce itself.
+    pub const fn has_old_partner(&self) -> bool {
+        self.last_heard.is_some() && self.partner_release.is_none()
+    }
+
     /// Returns the local group as it was at pairing. Its `proxy` names this link on this site.
     pub const fn own(&self) -> &Party {
         self.terms.party(self.side)
@@ -40,6 +53,26 @@ impl LinkStatus {
     /// Returns the remote group as it was at pairing.
     pub const fn partner(&self) -> &Party {
         self.terms.party(opposite(self.side))
+    }
+}
+
+/// Counts the items that a site has received on a link, and can't show to its members.
+#[derive(Serialize, Deserialize, Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[serde(default)]
+pub struct Backlog {
+    /// This release can't parse them, but a later one may.
+    pub unreadable: u64,
+    /// They exceed a limit on size.
+    pub over_quota: u64,
+    /// They are invalid, or the sender may not write them. A comment that crosses its group's departure is an example.
+    pub refused: u64,
+    /// When the oldest item that is unreadable or over quota arrived, in Unix seconds.
+    pub since: Option<u64>,
+}
+
+impl Backlog {
+    pub const fn is_empty(&self) -> bool {
+        self.unreadable == 0 && self.over_quota == 0 && self.refused == 0
     }
 }
 

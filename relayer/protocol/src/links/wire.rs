@@ -8,8 +8,12 @@ use folkmoot_proxy::statement::{Signature, SignedStatement, hash};
 use serde::{Deserialize, Serialize};
 
 use super::attachments::{AttachmentPage, MAX_ATTACHMENT_BYTES};
+use super::lenient;
+use super::status::Backlog;
 
 pub const VERSION: u32 = 1;
+/// The release that this site announces to its partners.
+pub const RELEASE: &str = env!("CARGO_PKG_VERSION");
 /// The longest body of a request or response, in bytes.
 pub const MAX_ENVELOPE_BYTES: usize = 1_000_000;
 /// The most statements in one message, and the most probes.
@@ -20,6 +24,7 @@ pub const MAX_STATEMENT_BYTES: usize = 96_000;
 pub const MAX_TIME_DIFFERENCE: u64 = 86_400;
 const MAX_CURSOR_BYTES: usize = 1_024;
 const MAX_TEXT_BYTES: usize = 2_048;
+const MAX_RELEASE_BYTES: usize = 64;
 const MAX_SIGNATURES: usize = 16;
 
 pub fn sync_path(link_id: &HexBinary) -> String {
@@ -38,6 +43,7 @@ pub fn wallet_signature(signature: &Signature) -> WalletSignature {
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
 pub struct Revocation {
     /// Of the text that [`revocation_text`](folkmoot_proxy::statement::revocation_text) returns.
+    #[serde(deserialize_with = "lenient::signatures")]
     pub signatures: Vec<Signature>,
 }
 
@@ -46,6 +52,7 @@ pub struct Envelope {
     /// A [`SyncMessage`] as JSON text, so that the signed bytes need no canonical form.
     pub message: String,
     /// The receiver ignores signers that it doesn't know, so a site can sign with old and new keys while it rotates them.
+    #[serde(deserialize_with = "lenient::signatures")]
     pub signatures: Vec<Signature>,
 }
 
@@ -86,7 +93,7 @@ pub struct SyncMessage {
     /// Why the sender didn't accept the receiver's next statement.
     #[serde(default)]
     pub refusal: Option<String>,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "lenient::statements")]
     pub statements: Vec<SignedStatement>,
     /// Consecutive statements of the sender, in order. It sends these if `accepted` isn't in its history, as after a restore.
     #[serde(default)]
@@ -105,6 +112,12 @@ pub struct SyncMessage {
     pub cursor: Option<String>,
     #[serde(default)]
     pub attachments: Option<AttachmentPage>,
+    /// The sender's release. Release 0.1.1 sends none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub release: Option<String>,
+    /// The receiver's attachments that the sender's members can't see.
+    #[serde(default, skip_serializing_if = "Backlog::is_empty")]
+    pub backlog: Backlog,
 }
 
 impl Envelope {
@@ -161,6 +174,9 @@ impl SyncMessage {
         let heads = self.sent.hash.iter().chain(&self.accepted.hash);
         for hash in checkpoints.map(|checkpoint| &checkpoint.hash).chain(heads) {
             check_limit("bytes in a hash", hash.len(), 32)?;
+        }
+        if let Some(release) = &self.release {
+            check_limit("bytes in a release", release.len(), MAX_RELEASE_BYTES)?;
         }
         if let Some(cursor) = &self.cursor {
             check_limit("bytes in a cursor", cursor.len(), MAX_CURSOR_BYTES)?;

@@ -24,6 +24,7 @@ use crate::membership::proposer;
 use crate::photos;
 use crate::preflight::require_proposer;
 use crate::register::{PrivateText, TextKind, add_texts};
+use crate::remote::require_room;
 
 /// The most that a group's receipts can take together, in bytes of base64.
 const MAX_RECEIPTS: i64 = 500_000_000;
@@ -221,7 +222,10 @@ async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> 
         )));
     }
     match store::size_of_receipts(cx.db, group.address()).await? {
-        ..MAX_RECEIPTS => Ok(()),
+        used @ ..MAX_RECEIPTS => {
+            let encoded = (bytes as u64).div_ceil(3).cast_signed() * 4;
+            require_room(cx, group, used + encoded).await
+        }
         used => {
             Err(Error::conflict("receipts-of-group").because(format!("{used} > {MAX_RECEIPTS}")))
         }

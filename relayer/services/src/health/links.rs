@@ -5,18 +5,22 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
 use super::Check;
+use crate::remote::Gap;
 
 /// The name of every link's check.
 pub const NAME: &str = "links";
 
 /// A link never makes the site unready, because the partner's faults must not take this site down.
 pub fn check(status: LinkStatus) -> Check {
-    let is_finished = status.stage == Stage::Ended && status.waiting == 0;
+    let gap = Gap::of(&status).first().copied();
+    // A group that has left still needs to read what it is owed.
+    let is_finished =
+        status.stage == Stage::Ended && status.waiting == 0 && gap != Some(Gap::Unreadable);
     let is_hosts_choice = matches!(
         status.fault,
         Some(LinkFault::SwitchedOff | LinkFault::Blocked)
     );
-    let is_well = status.fault.is_none() && large_skew(&status).is_none();
+    let is_well = status.fault.is_none() && gap.is_none() && large_skew(&status).is_none();
     if is_finished || is_hosts_choice || is_well {
         return Check::ok(NAME, move |words| describe(words, &status));
     }
@@ -25,7 +29,10 @@ pub fn check(status: LinkStatus) -> Check {
     Check::warning(
         NAME,
         move |words| describe(words, &status),
-        move |words| remedy(words, fault.as_ref(), &proxy),
+        move |words| match gap.filter(|_| fault.is_none()) {
+            Some(gap) => gap_remedy(words, gap),
+            None => remedy(words, fault.as_ref(), &proxy),
+        },
     )
 }
 
@@ -71,7 +78,47 @@ fn describe(words: &Words, status: &LinkStatus) -> String {
         let difference = words.time(Seconds(seconds / 60 * 60));
         sentences.push(say!(words, "link-health-skew", difference = difference));
     }
+    sentences.extend(describe_content(words, status));
     sentences.join(" ")
+}
+
+/// Names the partner's release, and counts what either site can't show.
+fn describe_content(words: &Words, status: &LinkStatus) -> Vec<String> {
+    let mut sentences = Vec::new();
+    if let Some(release) = &status.partner_release {
+        let release = words.foreign(release);
+        sentences.push(say!(words, "link-health-release", release = release));
+    } else if status.has_old_partner() {
+        sentences.push(say!(words, "link-health-old-release"));
+    }
+    if let Some(at) = status.unknown_statement_at {
+        let at = words.instant(at);
+        sentences.push(say!(words, "link-health-unknown-statement", at = at));
+    }
+    let here = status.backlog;
+    let there = status.partner_backlog;
+    for (key, count) in [
+        ("link-health-unreadable", here.unreadable),
+        ("link-health-over-quota", here.over_quota),
+        ("link-health-refused-items", here.refused),
+        ("link-health-unreadable-there", there.unreadable),
+        ("link-health-over-quota-there", there.over_quota),
+        ("link-health-refused-items-there", there.refused),
+    ] {
+        if count > 0 {
+            sentences.push(say!(words, key, count = count));
+        }
+    }
+    sentences
+}
+
+fn gap_remedy(words: &Words, gap: Gap) -> String {
+    match gap {
+        Gap::Unreadable => say!(words, "link-health-unreadable-remedy"),
+        Gap::UnknownStatement => say!(words, "link-health-unknown-statement-remedy"),
+        Gap::UnreadableThere => say!(words, "link-health-unreadable-there-remedy"),
+        Gap::NoRoom | Gap::NoRoomThere => say!(words, "link-health-over-quota-remedy"),
+    }
 }
 
 fn describe_fault(words: &Words, fault: &LinkFault) -> String {

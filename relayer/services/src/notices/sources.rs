@@ -86,5 +86,6 @@ async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> 
     all.extend(discussion::open_polls(cx, group).await?);
     all.extend(crate::books::announcements(cx, group));
     all.extend(silence::notices(cx, group));
+    all.extend(crate::remote::gap_notices(cx, group));
     Ok(all)
 }

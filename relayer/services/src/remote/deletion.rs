@@ -11,6 +11,7 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM received_items WHERE proxy = $1 \
      AND (item LIKE 'group/%' OR item LIKE 'proposal/%' OR item LIKE 'books/%')",
     "UPDATE link_cursors SET unfinished = '', version = version + 1 WHERE proxy = $1",
+    "DELETE FROM unread_items WHERE proxy = $1",
     "DELETE FROM link_evidence WHERE proxy = $1",
 ];
 

@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_journal::Model;
-use folkmoot_protocol::links::{AttachmentPage, Attachments, LinkStatus, Links};
+use folkmoot_protocol::links::{AttachmentPage, Attachments, Backlog, LinkStatus, Links};
 use tokio::sync::{Mutex, watch};
 
 use super::copies::Copies;
 use super::outbox::Outbox;
 use super::scope::Scope;
-use super::{posts, receive};
+use super::{posts, receive, unread};
 use crate::database::Database;
 use crate::register::Registers;
 
@@ -75,6 +75,24 @@ impl Exchange {
             }
         }
         Ok(())
+    }
+
+    /// Returns a link's cursor. After an upgrade, it first has the link's items read again.
+    async fn current_cursor(&self, proxy: &str) -> sqlx::Result<Option<String>> {
+        let (cursor, is_outdated) = receive::cursor(&self.db, proxy).await?;
+        if !is_outdated {
+            return Ok(cursor);
+        }
+        self.copies.refresh(&self.db).await?;
+        let chain = self.chain();
+        let scope = Scope::of(&chain, &self.registers.restrictions, proxy);
+        let Some(scope) = scope.filter(|scope| !scope.is_suspended()) else {
+            return Ok(cursor);
+        };
+        receive::after_upgrade(&self.db, &scope).await?;
+        self.registers.refresh(&self.db).await?;
+        self.copies.refresh(&self.db).await?;
+        Ok(None)
     }
 
     /// Returns a link's items, gathered again if anything may have changed. Returns `None` while the journal lacks the link.
@@ -174,8 +192,12 @@ impl Attachments for Exchange {
     }
 
     async fn cursor(&self, link: &LinkStatus) -> Result<Option<String>, String> {
-        let cursor = receive::cursor(&self.db, &link.own().proxy);
-        cursor.await.map_err(reason)
+        self.current_cursor(&link.own().proxy).await.map_err(reason)
+    }
+
+    async fn backlog(&self, link: &LinkStatus) -> Result<Backlog, String> {
+        let backlog = unread::backlog(&self.db, &link.own().proxy);
+        backlog.await.map_err(reason)
     }
 
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {

@@ -166,7 +166,11 @@ pub(super) enum Piece {
     Removed {
         key: String,
     },
-    /// The receiver now has every item, so those of other generations no longer exist.
+    /// Takes the place of an item that exceeds [`MAX_ITEM_BYTES`], so that both sites report it.
+    TooLarge {
+        key: String,
+    },
+    /// The receiver now has every item apart from receipts, so those of other generations no longer exist.
     Complete {},
 }
 

@@ -18,17 +18,22 @@ mod items;
 mod marks;
 mod outbox;
 mod posts;
+mod quotas;
 mod receive;
+mod releases;
 mod scope;
 mod status;
 mod summary;
 mod texts;
+mod unread;
 
 pub(crate) use acts::address_to_partner;
 pub use acts::proposal_of_handle;
 pub use copies::Copies;
 pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
+pub(crate) use releases::require_room;
+pub use releases::{Gap, gap_notices, partner_release, runs_old_release};
 pub use status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
     is_overseen_copy, is_relayed, is_unreachable, last_heard, news, require_content, sendings,

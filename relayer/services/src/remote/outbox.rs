@@ -148,13 +148,12 @@ impl Outbox {
     }
 
     async fn json(&self, db: &Database, key: &str) -> sqlx::Result<Option<String>> {
-        let json = match self.sources.get(key) {
+        Ok(match self.sources.get(key) {
             Some(Source::Json(json)) => Some(json.clone()),
             Some(Source::Text(text)) => text.load(db).await?,
             Some(Source::File(json, id)) => details::with_file(db, json, *id).await?,
             None => None,
-        };
-        Ok(json.filter(|json| json.len() <= MAX_ITEM_BYTES))
+        })
     }
 
     /// Returns the changes after the partner's cursor, or `None` if there are none.
@@ -183,7 +182,7 @@ impl Outbox {
         let mut bytes = 0;
         for (key, hash, number) in rows.into_iter().take(MAX_PIECES as usize) {
             let json = match hash.split_once(' ') {
-                Some((_, kept)) => (kept.len() <= MAX_ITEM_BYTES).then(|| kept.to_owned()),
+                Some((_, kept)) => Some(kept.to_owned()),
                 None => self.json(db, &key).await?,
             };
             let size = json.as_ref().map_or(0, String::len) + PIECE_OVERHEAD;
@@ -192,6 +191,7 @@ impl Outbox {
             }
             bytes += size;
             match json {
+                Some(json) if json.len() > MAX_ITEM_BYTES => pieces.push(Piece::TooLarge { key }),
                 Some(json) if size > PAGE_BYTES => {
                     pieces.push(cursor.next_part(key, number, &json));
                     break;

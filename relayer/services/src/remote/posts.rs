@@ -8,14 +8,14 @@ use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Group;
 use folkmoot_protocol::links::proxy::limits::MAX_CLOCK_SKEW;
-use serde_json::json;
+use serde_json::{Value, json};
 use sqlx::AnyConnection;
 
 use super::addresses::local_address;
 use super::answers;
 use super::authors::Authors;
 use super::details::{self, Checked};
-use super::items::{Item, POST_KEY, Place, SharedPost, Thread, to_json};
+use super::items::{Item, POST_KEY, Place, SharedPost, Thread, from_json, to_json};
 use super::scope::Scope;
 use crate::database::Database;
 use crate::discussion::files::FileDetails;
@@ -350,7 +350,12 @@ pub(super) async fn store(
     let Some(Checked { mut details, file }) = details::check(post, &stored) else {
         return Ok(None);
     };
-    details["author"] = post.author.name.as_str().into();
+    // A restored partner sends a name again that has been erased since its backup.
+    let is_erased = from_json::<Value>(&stored).is_some_and(|earlier| earlier["author"] == "");
+    details["author"] = match is_erased {
+        true => "".into(),
+        false => post.author.name.as_str().into(),
+    };
     if post.is_announcement {
         details["is_announcement"] = true.into();
     }

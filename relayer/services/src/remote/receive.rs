@@ -1,24 +1,26 @@
-//! Stores a page of a partner's items. An item that is malformed, not allowed or over quota is skipped.
+//! Stores a page of a partner's items. An item that is unreadable, not allowed or over quota is set aside, and reported.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use folkmoot_protocol::links::AttachmentPage;
+use folkmoot_protocol::links::{AttachmentPage, RELEASE};
+use serde::de::IgnoredAny;
 use sqlx::AnyConnection;
 
-use super::items::{Item, MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
+use super::items::{Item, MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, Thread, from_json};
+use super::quotas::{KEPT_FOR_COMMENTS, Quota, Usage};
 use super::scope::Scope;
+use super::unread::{self, Unread, size};
 use super::{marks, posts, texts};
 use crate::database::Database;
-use crate::register::TextKind;
 
-/// The most that one link can store, in bytes.
-const MAX_LINK_BYTES: i64 = 50_000_000;
-/// Files stop earlier, so that they never keep a proposal from arriving.
-const MAX_BYTES_WITH_FILES: i64 = 40_000_000;
 /// What a row takes besides its item, roughly, in bytes.
 const ROW_OVERHEAD: i64 = 200;
 /// In bytes.
 const MAX_KEY: usize = 200;
+/// Stands for all attachments of unknown kinds. A real key has no space.
+const UNKNOWN_KIND: &str = "unknown kind";
+/// Stands for all items whose keys are invalid.
+const INVALID_KEY: &str = "invalid key";
 
 /// The part of a row in `received_items` that says where its item went.
 #[derive(Default)]
@@ -28,6 +30,9 @@ struct Stored {
     /// A post's ID, or 0.
     post: i64,
     bytes: i64,
+    quota: String,
+    /// The generation in which the partner removed the item.
+    erased_in: Option<i64>,
 }
 
 struct Receiver<'a> {
@@ -36,16 +41,49 @@ struct Receiver<'a> {
     generation: i64,
     /// The base64 of the parts of a large item that have arrived.
     partial: String,
-    /// The size of all the link's items.
-    bytes: i64,
+    usage: Usage,
     has_changed_copies: bool,
     has_erased: bool,
-    skipped: usize,
 }
 
-pub(super) async fn cursor(db: &Database, proxy: &str) -> sqlx::Result<Option<String>> {
-    let query = sqlx::query_scalar("SELECT last_cursor FROM link_cursors WHERE proxy = $1");
-    query.bind(proxy).fetch_optional(db.readers()).await
+/// Returns a link's cursor, and whether another release read the items before it.
+pub(super) async fn cursor(db: &Database, proxy: &str) -> sqlx::Result<(Option<String>, bool)> {
+    let query = sqlx::query_as("SELECT last_cursor, read_by FROM link_cursors WHERE proxy = $1");
+    let row: Option<(String, String)> = query.bind(proxy).fetch_optional(db.readers()).await?;
+    let Some((cursor, read_by)) = row else {
+        return Ok((None, false));
+    };
+    Ok(((!cursor.is_empty()).then_some(cursor), read_by != RELEASE))
+}
+
+/// Reads the items that an earlier release kept, which works even if the partner has gone. Also drops the cursor, so that
+/// the partner sends everything again: that release may have skipped items, or ignored some of their fields.
+pub(super) async fn after_upgrade(db: &Database, scope: &Scope<'_>) -> sqlx::Result<()> {
+    let proxy = scope.proxy.address();
+    let mut transaction = db.begin_write().await?;
+    let update = sqlx::query(
+        "UPDATE link_cursors SET last_cursor = '', unfinished = '', read_by = $2, version = version + 1 \
+         WHERE proxy = $1 AND read_by != $2",
+    );
+    let update = update.bind(proxy).bind(RELEASE);
+    if update
+        .execute(transaction.connection())
+        .await?
+        .rows_affected()
+        > 0
+    {
+        let mut receiver = Receiver::new(transaction.connection(), scope).await?;
+        unread::forget(receiver.db, proxy, UNKNOWN_KIND).await?;
+        let kept = unread::unreadable(receiver.db, proxy).await?;
+        for (key, generation, json) in kept {
+            if !json.is_empty() {
+                receiver.generation = generation;
+                receiver.store(&key, json).await?;
+            }
+        }
+    }
+    transaction.commit().await?;
+    Ok(())
 }
 
 /// Stores the page and its cursor together.
@@ -59,26 +97,29 @@ pub(super) async fn page(
     let proxy = scope.proxy.address();
     let mut transaction = db.begin_write().await?;
     let connection = transaction.connection();
-    let partial = sqlx::query_scalar("SELECT unfinished FROM link_cursors WHERE proxy = $1");
-    let partial: Option<String> = partial.bind(proxy).fetch_optional(&mut *connection).await?;
-    let bytes = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(bytes), 0) AS BIGINT) FROM received_items WHERE proxy = $1",
-    );
-    let bytes: i64 = bytes.bind(proxy).fetch_one(&mut *connection).await?;
-    let mut receiver = Receiver {
-        db: connection,
-        scope,
-        generation: 0,
-        partial: partial.unwrap_or_default(),
-        bytes,
-        has_changed_copies: false,
-        has_erased: false,
-        skipped: 0,
-    };
+    let query = sqlx::query_as("SELECT last_cursor, unfinished FROM link_cursors WHERE proxy = $1");
+    let row: Option<(String, String)> = query.bind(proxy).fetch_optional(&mut *connection).await?;
+    let (cursor, partial) = row.unwrap_or_default();
+    // The cursor was dropped while this page was on its way.
+    if cursor.is_empty() && page.after.is_some() {
+        transaction.commit().await?;
+        return Ok(());
+    }
+    let mut receiver = Receiver::new(connection, scope).await?;
+    receiver.partial = partial;
     let is_suspended = scope.is_suspended();
-    for piece in page.items.into_iter().filter_map(Piece::parse) {
-        if !is_suspended || matches!(piece, Piece::Generation { .. } | Piece::Removed { .. }) {
-            receiver.apply(piece).await?;
+    for attachment in page.items {
+        match Piece::parse(attachment) {
+            Some(piece @ (Piece::Generation { .. } | Piece::Removed { .. })) => {
+                receiver.apply(piece).await?
+            }
+            _ if is_suspended => {}
+            Some(piece) => receiver.apply(piece).await?,
+            // Without a key, its author couldn't erase it, so its body isn't kept.
+            None => {
+                let reason = Unread::Unreadable(String::new());
+                receiver.set_aside(UNKNOWN_KIND, reason).await?;
+            }
         }
     }
     let changes = i64::from(receiver.has_changed_copies);
@@ -88,30 +129,46 @@ pub(super) async fn page(
         update.execute(receiver.db).await?;
     } else {
         let upsert = sqlx::query(
-            "INSERT INTO link_cursors (proxy, last_cursor, unfinished, version) VALUES ($1, $2, $3, 1) \
+            "INSERT INTO link_cursors (proxy, last_cursor, unfinished, version, read_by) VALUES ($1, $2, $3, 1, $5) \
              ON CONFLICT (proxy) DO UPDATE SET last_cursor = $2, unfinished = $3, version = link_cursors.version + $4",
         );
         let upsert = upsert.bind(proxy).bind(page.cursor).bind(receiver.partial);
-        upsert.bind(changes).execute(receiver.db).await?;
+        let upsert = upsert.bind(changes).bind(RELEASE);
+        upsert.execute(receiver.db).await?;
     }
-    let (skipped, has_erased) = (receiver.skipped, receiver.has_erased);
+    let has_erased = receiver.has_erased;
     transaction.commit().await?;
-    if skipped > 0 {
-        tracing::warn!(
-            proxy,
-            skipped,
-            "some of a partner's attachments were invalid or over quota"
-        );
-    }
     if has_erased {
         db.scrub().await;
     }
     Ok(())
 }
 
-impl Receiver<'_> {
+impl<'a> Receiver<'a> {
+    async fn new(db: &'a mut AnyConnection, scope: &'a Scope<'a>) -> sqlx::Result<Self> {
+        let usage = Usage::load(db, scope.proxy.address()).await?;
+        Ok(Self {
+            db,
+            scope,
+            generation: 0,
+            partial: String::new(),
+            usage,
+            has_changed_copies: false,
+            has_erased: false,
+        })
+    }
+
     async fn apply(&mut self, piece: Piece) -> sqlx::Result<()> {
+        let proxy = self.scope.proxy.address();
         match piece {
+            Piece::Item { key, .. }
+            | Piece::Part { key, .. }
+            | Piece::Removed { key }
+            | Piece::TooLarge { key }
+                if !is_key(&key) =>
+            {
+                self.set_aside(INVALID_KEY, Unread::Refused).await?;
+            }
             Piece::Generation { generation } => self.generation = generation.cast_signed(),
             Piece::Item { key, item } => self.store(&key, item.to_string()).await?,
             Piece::Part {
@@ -127,16 +184,20 @@ impl Receiver<'_> {
                     self.store(&key, json.unwrap_or_default()).await?;
                 }
             }
-            Piece::Removed { key } if is_key(&key) => self.remove(&key).await?,
-            Piece::Removed { .. } => self.skipped += 1,
+            Piece::TooLarge { key } => self.set_aside(&key, Unread::OverQuota).await?,
+            Piece::Removed { key } => {
+                self.has_erased |= unread::forget(self.db, proxy, &key).await?;
+                self.remove(&key, Some(self.generation)).await?;
+            }
             Piece::Complete {} => {
+                self.has_erased |= unread::forget_lost(self.db, proxy, self.generation).await?;
                 let query = sqlx::query_scalar(
                     "SELECT item FROM received_items WHERE proxy = $1 AND generation != $2 AND bytes > $3",
                 );
-                let query = query.bind(self.scope.proxy.address()).bind(self.generation);
+                let query = query.bind(proxy).bind(self.generation);
                 let lost: Vec<String> = query.bind(ROW_OVERHEAD).fetch_all(&mut *self.db).await?;
                 for key in lost {
-                    self.remove(&key).await?;
+                    self.remove(&key, None).await?;
                 }
             }
         }
@@ -158,43 +219,80 @@ impl Receiver<'_> {
 
     async fn stored(&mut self, key: &str) -> sqlx::Result<Option<Stored>> {
         let query = sqlx::query_as(
-            "SELECT body, post, bytes FROM received_items WHERE proxy = $1 AND item = $2",
+            "SELECT body, post, bytes, quota, erased, generation FROM received_items WHERE proxy = $1 AND item = $2",
         );
         let query = query.bind(self.scope.proxy.address()).bind(key);
-        let row: Option<(String, i64, i64)> = query.fetch_optional(&mut *self.db).await?;
-        Ok(row.map(|(body, post, bytes)| Stored { body, post, bytes }))
+        let row: Option<(String, i64, i64, String, i64, i64)> =
+            query.fetch_optional(&mut *self.db).await?;
+        Ok(
+            row.map(|(body, post, bytes, quota, erased, generation)| Stored {
+                body,
+                post,
+                bytes,
+                quota,
+                erased_in: (erased != 0).then_some(generation),
+            }),
+        )
+    }
+
+    async fn set_aside(&mut self, key: &str, reason: Unread) -> sqlx::Result<()> {
+        unread::note(self.db, self.scope, key, self.generation, reason).await
     }
 
     async fn store(&mut self, key: &str, json: String) -> sqlx::Result<()> {
-        let Some(mut item) = from_json::<Item>(&json).filter(|_| is_key(key)) else {
-            self.skipped += 1;
+        let Some(reason) = self.try_store(key, json).await? else {
+            self.has_erased |= unread::forget(self.db, self.scope.proxy.address(), key).await?;
             return Ok(());
+        };
+        self.set_aside(key, reason).await
+    }
+
+    /// Returns the reason if members can't see the whole item.
+    async fn try_store(&mut self, key: &str, json: String) -> sqlx::Result<Option<Unread>> {
+        let Some(mut item) = from_json::<Item>(&json) else {
+            return Ok(Some(match from_json::<IgnoredAny>(&json) {
+                Some(_) => Unread::Unreadable(json),
+                None => Unread::Refused,
+            }));
         };
         let earlier = self.stored(key).await?.unwrap_or_default();
-        let mut bytes = (json.len() as u64).cast_signed() + ROW_OVERHEAD;
+        // A restored partner has forgotten the erasures since its backup.
+        if is_personal(&item)
+            && earlier
+                .erased_in
+                .is_some_and(|then| then != self.generation)
+        {
+            return Ok(None);
+        }
+        let quota = Quota::of(&item);
+        let left = self.usage.left(quota);
+        let mut bytes = size(&json) + ROW_OVERHEAD;
+        let mut shortfall = None;
         // Members still see a file's post if there is no room for its bytes, and are told so when they download it.
         if let Item::Post(post) = &mut item
-            && bytes > earlier.bytes
-            && self.bytes - earlier.bytes + bytes > MAX_BYTES_WITH_FILES
+            && bytes - earlier.bytes > (left - KEPT_FOR_COMMENTS).max(0)
             && let Some(content) = post.content.take()
         {
-            bytes -= (content.len() as u64).cast_signed();
+            bytes -= size(&content);
+            shortfall = Some(Unread::OverQuota);
         }
-        let total = self.bytes - earlier.bytes + bytes;
-        let limit = match &item {
-            Item::Text(text) if text.kind == TextKind::File.as_str() => MAX_BYTES_WITH_FILES,
-            _ => MAX_LINK_BYTES,
+        let growth = bytes - earlier.bytes;
+        if growth > left.max(0) {
+            return Ok(Some(Unread::OverQuota));
+        }
+        // A text's hash doesn't cover its kind, so a partner could otherwise move it to another quota.
+        let counted = match earlier.quota.as_str() {
+            "" => quota.as_str().to_owned(),
+            first => first.to_owned(),
         };
-        let placed = match total <= limit || bytes <= earlier.bytes {
-            true => self.place(key, item, json, earlier).await?,
-            false => None,
+        let Some(mut placed) = self.place(key, item, json, earlier).await? else {
+            return Ok(Some(Unread::Refused));
         };
-        let Some(placed) = placed else {
-            self.skipped += 1;
-            return Ok(());
-        };
-        self.bytes = total;
-        self.save(key, Stored { bytes, ..placed }).await
+        self.usage.add(&counted, growth);
+        placed.bytes = bytes;
+        placed.quota = counted;
+        self.save(key, placed).await?;
+        Ok(shortfall)
     }
 
     /// Puts an item where members read it. Returns `None` if it is refused.
@@ -242,17 +340,20 @@ impl Receiver<'_> {
 
     async fn save(&mut self, key: &str, stored: Stored) -> sqlx::Result<()> {
         let upsert = sqlx::query(
-            "INSERT INTO received_items (proxy, item, generation, body, post, bytes) VALUES ($1, $2, $3, $4, $5, $6) \
-             ON CONFLICT (proxy, item) DO UPDATE SET generation = $3, body = $4, post = $5, bytes = $6",
+            "INSERT INTO received_items (proxy, item, generation, body, post, bytes, quota, erased) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) \
+             ON CONFLICT (proxy, item) DO UPDATE SET generation = $3, body = $4, post = $5, bytes = $6, quota = $7, erased = $8",
         );
         let upsert = upsert.bind(self.scope.proxy.address()).bind(key);
         let upsert = upsert.bind(self.generation).bind(stored.body);
         let upsert = upsert.bind(stored.post).bind(stored.bytes);
+        let erased = i64::from(stored.erased_in.is_some());
+        let upsert = upsert.bind(stored.quota).bind(erased);
         upsert.execute(&mut *self.db).await.map(drop)
     }
 
     /// Erases a post, a personal text or a summary. Other texts and marks belong to the group's record, and stay.
-    async fn remove(&mut self, key: &str) -> sqlx::Result<()> {
+    async fn remove(&mut self, key: &str, erased_in: Option<i64>) -> sqlx::Result<()> {
         let stored = self.stored(key).await?;
         let Some(stored) = stored.filter(|stored| stored.bytes > ROW_OVERHEAD) else {
             return Ok(());
@@ -268,14 +369,25 @@ impl Receiver<'_> {
         } else {
             return self.save(key, stored).await;
         }
-        self.bytes -= stored.bytes - ROW_OVERHEAD;
+        self.usage.add(&stored.quota, ROW_OVERHEAD - stored.bytes);
         // The row stays, so that replies still find an erased post.
         let emptied = Stored {
             body: String::new(),
             post: stored.post,
             bytes: ROW_OVERHEAD,
+            quota: stored.quota,
+            erased_in,
         };
         self.save(key, emptied).await
+    }
+}
+
+/// Whether an item is one person's words or name. A group's answers to a poll reuse their key after a removal.
+fn is_personal(item: &Item) -> bool {
+    match item {
+        Item::Post(post) => !matches!(post.thread, Thread::Answers(_)),
+        Item::Text(_) => true,
+        _ => false,
     }
 }
 

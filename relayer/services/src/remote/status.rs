@@ -16,7 +16,7 @@ use crate::membership::{group_in_seat, with_partners_at};
 use crate::register::{Reference, quoted_by};
 
 /// How long members see that a partner was restored, or that it refused something.
-const NOTICE_PERIOD: Seconds = Seconds::days(28);
+pub(super) const NOTICE_PERIOD: Seconds = Seconds::days(28);
 /// A later deadline means that a decision is held without one. It is in the year 9000.
 const FAR_FUTURE: u64 = 221_845_392_000;
 

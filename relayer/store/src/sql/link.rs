@@ -19,6 +19,9 @@ pub struct LinkRecord {
     pub last_heard: Option<u64>,
     /// The number of the last statement that the partner is known to have.
     pub delivered: u64,
+    pub partner_release: Option<String>,
+    /// When the partner sent a statement that this site couldn't read.
+    pub unknown_statement_at: Option<u64>,
 }
 
 /// Internal. The tables of links. Clones share their connections.
@@ -66,10 +69,33 @@ impl LinkStore {
     }
 
     /// Records a signed message from the partner.
-    pub async fn heard(&self, proxy: &str, url: &str, now: u64) -> Result<(), StoreError> {
-        sqlx::query("UPDATE links SET partner_url = $2, last_heard = $3 WHERE proxy = $1")
+    pub async fn heard(
+        &self,
+        proxy: &str,
+        release: Option<&str>,
+        now: u64,
+    ) -> Result<(), StoreError> {
+        sqlx::query("UPDATE links SET partner_release = $2, last_heard = $3 WHERE proxy = $1")
+            .bind(proxy)
+            .bind(release.map(str::to_owned))
+            .bind(to_i64("now", now)?)
+            .execute(self.database.writer())
+            .await?;
+        Ok(())
+    }
+
+    pub async fn set_partner_url(&self, proxy: &str, url: &str) -> Result<(), StoreError> {
+        sqlx::query("UPDATE links SET partner_url = $2 WHERE proxy = $1")
             .bind(proxy)
             .bind(url)
+            .execute(self.database.writer())
+            .await?;
+        Ok(())
+    }
+
+    pub async fn note_unknown_statement(&self, proxy: &str, now: u64) -> Result<(), StoreError> {
+        sqlx::query("UPDATE links SET unknown_statement_at = $2 WHERE proxy = $1")
+            .bind(proxy)
             .bind(to_i64("now", now)?)
             .execute(self.database.writer())
             .await?;
@@ -140,6 +166,7 @@ impl LinkStore {
 
 fn record(row: &AnyRow) -> Result<LinkRecord, StoreError> {
     let last_heard: Option<i64> = row.try_get("last_heard")?;
+    let unknown_statement_at: Option<i64> = row.try_get("unknown_statement_at")?;
     Ok(LinkRecord {
         proxy: row.try_get("proxy")?,
         partner_url: row.try_get("partner_url")?,
@@ -147,5 +174,7 @@ fn record(row: &AnyRow) -> Result<LinkRecord, StoreError> {
         known_restore: get_u64(row, "known_restore")?,
         last_heard: last_heard.map(i64::cast_unsigned),
         delivered: get_u64(row, "delivered")?,
+        partner_release: row.try_get("partner_release")?,
+        unknown_statement_at: unknown_statement_at.map(i64::cast_unsigned),
     })
 }

@@ -49,12 +49,18 @@ pub fn schema() -> Schema {
                 "0008_groups.sql",
                 "0009_shared_transactions.sql",
                 "0010_group_seats.sql",
-                "0011_links.sql"
+                "0011_links.sql",
+                "0012_partner_releases.sql"
             ]
         ),
         postgres: migrations!(
             "migrations/postgres",
-            ["0001_relayer.sql", "0002_group_seats.sql", "0003_links.sql"]
+            [
+                "0001_relayer.sql",
+                "0002_group_seats.sql",
+                "0003_links.sql",
+                "0004_partner_releases.sql"
+            ]
         ),
         pragmas: PRAGMAS,
         lock_table: LOCK_TABLE,

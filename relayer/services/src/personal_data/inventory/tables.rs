@@ -108,6 +108,10 @@ pub const WEB_APP: &[Class<&str>] = &[
         only_in_backups("it has only groups' votes, with member numbers and keys but no names"),
     ),
     (
+        &["unread_items"],
+        only_in_backups("it has only other sites' items, which go when those sites erase them"),
+    ),
+    (
         &["sent_items", "received_items", "link_cursors"],
         only_in_backups(
             "it has hashes and summaries of groups, and other sites' texts and comments are in their usual tables",

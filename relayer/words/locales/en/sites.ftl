@@ -1,0 +1,37 @@
+## What members read about content that hasn't crossed between sites
+
+remote-gap-title = Something from { $group } is missing here
+remote-gap-unreadable = This site needs an upgrade to read some of what { $group } has sent. Until then, proposals may be missing and amounts may be out of date. Nothing is lost. Please tell this site's host.
+remote-gap-no-room = This site has no room for some of what { $group } has sent, so receipts, comments or proposals are missing here. Ask that group to send them another way, and tell this site's host.
+remote-gap-unknown-statement = The site of { $group } sent a vote or a request that this site couldn't read, so it had no effect. Ask that group what it sent, and tell this site's host.
+remote-gap-unreadable-there = The site of { $group } needs an upgrade to read some of what was sent from here. Until then, its members may miss proposals or see old amounts.
+remote-gap-no-room-there = The site of { $group } has no room for some of what was sent from here, so its members miss receipts, comments or proposals.
+remote-old-release = { $whereabouts } · its site needs an upgrade to share bank transfers and bank accounts
+problem-receipts-of-old-site = A partner's site has no room for more receipts until its host upgrades it. Send the request without one.
+problem-receipt-not-arrived = This receipt isn't on this site. If it comes from another site, it may still be on its way, so try again later.
+
+## The books of a venture that the group has left
+
+former-books-link = Read your group's copy of the books
+former-books-title = Our copy of the books of { $venture }
+former-books-about = These are the books up to the day on which { $group } left, and the later lines that concern it.
+table-former-books = Income and payments
+col-former-purpose = What for
+col-former-in = Money in
+col-former-out = Money out
+
+## What the host reads
+
+link-health-release = The other site runs release { $release }.
+link-health-old-release = The other site runs release 0.1.1, which skips newer kinds of content until it is upgraded.
+link-health-unreadable = Items that this release can't read: { $count }.
+link-health-unreadable-remedy = Upgrade this site. It then reads those items.
+link-health-over-quota = Items that exceed this link's storage limits: { $count }.
+link-health-over-quota-remedy = The groups must exchange those items another way. If proposals are missing, they need a new link.
+link-health-refused-items = Items that were refused as invalid or late: { $count }.
+link-health-unknown-statement = A signed message couldn't be read, and had no effect: { $at }.
+link-health-unknown-statement-remedy = Upgrade this site, and ask the other site's host what was sent. Its group must send that again.
+link-health-unreadable-there = Items that the other site can't read: { $count }.
+link-health-unreadable-there-remedy = Ask the other site's host to upgrade it.
+link-health-over-quota-there = Items for which the other site has no room: { $count }.
+link-health-refused-items-there = Items that the other site refused as invalid or late: { $count }.

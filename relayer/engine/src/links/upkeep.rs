@@ -10,6 +10,7 @@ use folkmoot_chain::{Event, Node, SimulationCheck, WriteError};
 use folkmoot_protocol::links::proxy::events::STORED;
 use folkmoot_protocol::links::proxy::limits::{HEARTBEAT, RESEND_AFTER};
 use folkmoot_protocol::links::proxy::msg::ProxyMsg;
+use folkmoot_protocol::links::proxy::statement::Body;
 use folkmoot_protocol::links::{Answer, LinkError, Stage, Subject};
 use folkmoot_rules::{Outcome, ProposalId, ReviewMode, Status};
 use serde::Serialize;
@@ -26,6 +27,8 @@ const INACTIVE_INTERVAL: u64 = 3_600;
 const BACKOFF: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
 /// How many of the group's latest proposals are searched for a refusal to join.
 const SEARCHED_PROPOSALS: u32 = 30;
+/// The number of waiting statements from which no profile is added to them.
+const LONG_QUEUE: u64 = 10;
 
 impl Link {
     pub(super) async fn keep_up(&self) {
@@ -109,13 +112,39 @@ impl Link {
             _ => Ok(()),
         };
         let has_allowance = memory.profiles.left(time) > 0;
-        if is_active && has_allowance && self.store_statement(ProxyMsg::Refresh {}).await? {
+        if is_active
+            && has_allowance
+            && !self.profile_must_wait().await?
+            && self.store_statement(ProxyMsg::Refresh {}).await?
+        {
             memory.profiles.spend(1, time);
         }
         self.sign_new_statements(memory).await?;
         reported?;
         memory.done_at = chain.height;
         Ok(())
+    }
+
+    /// Profiles that queue during an outage arrive together, and would use up the partner's quota ahead of a question.
+    /// Only a change of keys can't wait, because the keys that must sign it may be gone later.
+    async fn profile_must_wait(&self) -> Result<bool, LinkError> {
+        let (waiting, position) = self.with(|state| (state.waiting(), state.position.clone()));
+        // A partner's silence is measured from an unanswered request, so there must be one.
+        if waiting < LONG_QUEUE || position.unanswered_since.is_none() {
+            return Ok(false);
+        }
+        let last = self.proxy().statement(position.sent.number).await;
+        let Some(last) = last.map_err(local)? else {
+            return Ok(false);
+        };
+        let body = last.parse().map_err(local)?.body;
+        let announced = match body {
+            Body::Profile(profile) => profile.accounts,
+            _ => last.signers,
+        };
+        let group = self.context().contract(&self.own().group);
+        let rules = group.charter().await.map_err(local)?;
+        Ok(rules.charter.group_accounts == announced)
     }
 
     /// The caller holds the upkeep's lock.

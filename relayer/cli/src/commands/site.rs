@@ -10,6 +10,7 @@ mod host_link;
 mod links;
 mod local_site;
 mod mail;
+mod moved_partner;
 mod new_epoch;
 mod rebuild;
 

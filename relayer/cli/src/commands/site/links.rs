@@ -7,13 +7,14 @@ use folkmoot_daemon::config::{ALL_SITES, site_name};
 use serde::Serialize;
 
 use super::local_site::{database_failed, relayer_config};
+use super::moved_partner::{self, MoveArgs};
 use super::new_epoch::{self, NewEpochArgs};
 use crate::commands::relay::ConfigArgs;
 use crate::commands::relay::storage::open_database;
 use crate::output::Report;
 use crate::{CliError, Output, display};
 
-/// Switch links with groups on other sites on or off, or block a site
+/// Switch links with groups on other sites on or off, block a site, or give its new address
 #[derive(Args, Debug)]
 #[command(
     after_help = "The settings `links` and `blocked_sites` apply as well.\n\nExample:\n  folkmoot site links block spam.example.org"
@@ -40,6 +41,11 @@ enum Command {
     /// Lift a block
     #[command(after_help = "Example:\n  folkmoot site links unblock spam.example.org")]
     Unblock(Target),
+    /// Give another site's new address, if that site can't reach this one to announce it
+    #[command(
+        after_help = "Example:\n  folkmoot site links move old.example.org https://new.example.org"
+    )]
+    Move(MoveArgs),
     NewEpoch(Box<NewEpochArgs>),
 }
 
@@ -67,6 +73,7 @@ struct Switches {
 pub async fn run(args: LinksArgs, output: &mut Output) -> Result<(), CliError> {
     let (site, change) = match &args.command {
         Command::NewEpoch(args) => return new_epoch::run(args, output).await,
+        Command::Move(args) => return moved_partner::run(args, output).await,
         Command::Show(site) => (site, None),
         Command::On(site) => (site, Some((ALL_SITES.to_owned(), false))),
         Command::Off(site) => (site, Some((ALL_SITES.to_owned(), true))),

@@ -392,7 +392,12 @@ pub async fn receipt(cx: Context<'_>, group: &str, id: &str) -> Result<Vec<u8>, 
     }
     let stored = store::receipt(cx.db, group, id, wallet).await?;
     let content = stored.and_then(|body| BASE64_STANDARD.decode(body).ok());
-    content.ok_or_else(|| Error::missing("no-such-path"))
+    content.ok_or_else(|| match cx.chain.group(group) {
+        Some(joint) if crate::remote::spans_sites(cx.chain, joint) => {
+            Error::missing("receipt-not-arrived")
+        }
+        _ => Error::missing("no-such-path"),
+    })
 }
 
 async fn must_pay(cx: Context<'_>, group: &str, receipt: &str) -> Result<bool, Error> {

@@ -24,6 +24,8 @@ const PAGE_BYTES: usize = MAX_ATTACHMENT_BYTES * 5 / 8;
 /// What an attachment takes besides its item, roughly, in bytes.
 const PIECE_OVERHEAD: usize = 250;
 const MAX_PIECES: i64 = 300;
+/// The hash of every receipt, since a text never changes under its key.
+const RECEIPT: &str = "receipt";
 /// Starts the version of a former partner's summary. A space and the summary's JSON follow the version.
 const LAST_VERSION: &str = "last-";
 
@@ -60,7 +62,8 @@ impl Outbox {
         let summaries = summary::summarise(scope, registers);
         // Texts come first, so that a proposal is complete when it arrives.
         for text in texts::to_send(db, scope, &summaries).await? {
-            outbox.add(text.key(), "text".to_owned(), Source::Text(text));
+            let hash = if text.is_receipt() { RECEIPT } else { "text" };
+            outbox.add(text.key(), hash.to_owned(), Source::Text(text));
         }
         let last_version = scope.is_former().then(|| last_version(scope));
         for summary in summaries {
@@ -156,7 +159,7 @@ impl Outbox {
         })
     }
 
-    /// Returns the changes after the partner's cursor, or `None` if there are none.
+    /// Returns the changes after the partner's cursor, or `None` if there are none. Receipts wait for everything else.
     pub(super) async fn page(
         &self,
         db: &Database,
@@ -170,11 +173,12 @@ impl Outbox {
             generation,
             ..Cursor::default()
         });
-        let query = sqlx::query_as(
-            "SELECT item, hash, number FROM sent_items WHERE proxy = $1 AND number > $2 ORDER BY number LIMIT $3",
-        );
-        let query = query.bind(proxy).bind(cursor.done).bind(MAX_PIECES + 1);
-        let rows: Vec<(String, String, i64)> = query.fetch_all(db.readers()).await?;
+        let mut queue = Queue::Main;
+        let mut rows = queue.after(db, proxy, &cursor).await?;
+        if rows.is_empty() {
+            queue = Queue::Receipts;
+            rows = queue.after(db, proxy, &cursor).await?;
+        }
         let Some(last) = rows.last().map(|(_, _, number)| *number) else {
             return Ok(None);
         };
@@ -193,14 +197,14 @@ impl Outbox {
             match json {
                 Some(json) if json.len() > MAX_ITEM_BYTES => pieces.push(Piece::TooLarge { key }),
                 Some(json) if size > PAGE_BYTES => {
-                    pieces.push(cursor.next_part(key, number, &json));
+                    pieces.push(cursor.next_part(queue, key, number, &json));
                     break;
                 }
                 Some(json) => pieces.extend(from_json(&json).map(|item| Piece::Item { key, item })),
                 None if hash.is_empty() => pieces.push(Piece::Removed { key }),
                 None => {}
             }
-            cursor.done = number;
+            cursor.finish(queue, number);
         }
         if cursor.done == last {
             pieces.push(Piece::Complete {});
@@ -226,15 +230,48 @@ fn version_of(hash: &str) -> &str {
     hash.split_once(' ').map_or(hash, |(version, _)| version)
 }
 
+/// Changes are sent in the order of their numbers, but only within each queue.
+#[derive(Clone, Copy)]
+enum Queue {
+    Main,
+    Receipts,
+}
+
+impl Queue {
+    /// Returns the key, the hash and the number of the next changes. There is one more than fits in a page.
+    async fn after(
+        self,
+        db: &Database,
+        proxy: &str,
+        cursor: &Cursor,
+    ) -> sqlx::Result<Vec<(String, String, i64)>> {
+        let (select, done) = match self {
+            Self::Main => (
+                "SELECT item, hash, number FROM sent_items WHERE proxy = $1 AND number > $2 AND hash != $3 ORDER BY number LIMIT $4",
+                cursor.done,
+            ),
+            Self::Receipts => (
+                "SELECT item, hash, number FROM sent_items WHERE proxy = $1 AND number > $2 AND hash = $3 ORDER BY number LIMIT $4",
+                cursor.receipts_done,
+            ),
+        };
+        let query = sqlx::query_as(select).bind(proxy).bind(done);
+        let query = query.bind(RECEIPT).bind(MAX_PIECES + 1);
+        query.fetch_all(db.readers()).await
+    }
+}
+
 #[derive(Default)]
 struct Cursor {
     generation: u64,
-    /// The number of the last change that the partner has in full.
+    /// The number of the last change in the main queue that the partner has in full.
     done: i64,
     /// The number of the change that is being sent in parts.
     partial: i64,
     /// How much of that item the partner has, in characters of base64.
     offset: usize,
+    /// Like `done`, for the receipts. A cursor from release 0.1.1 lacks it.
+    receipts_done: i64,
 }
 
 impl Cursor {
@@ -245,17 +282,25 @@ impl Cursor {
             done: fields.next()?.parse().ok()?,
             partial: fields.next()?.parse().ok()?,
             offset: fields.next()?.parse().ok()?,
+            receipts_done: fields.next().unwrap_or("0").parse().ok()?,
         })
     }
 
     fn encode(&self) -> String {
         format!(
-            "{}:{}:{}:{}",
-            self.generation, self.done, self.partial, self.offset
+            "{}:{}:{}:{}:{}",
+            self.generation, self.done, self.partial, self.offset, self.receipts_done
         )
     }
 
-    fn next_part(&mut self, key: String, number: i64, json: &str) -> Piece {
+    const fn finish(&mut self, queue: Queue, number: i64) {
+        match queue {
+            Queue::Main => self.done = number,
+            Queue::Receipts => self.receipts_done = number,
+        }
+    }
+
+    fn next_part(&mut self, queue: Queue, key: String, number: i64, json: &str) -> Piece {
         let whole = BASE64_STANDARD.encode(json);
         let offset = match self.partial == number {
             true => self.offset.min(whole.len()),
@@ -264,7 +309,7 @@ impl Cursor {
         let end = whole.len().min(offset + PAGE_BYTES);
         let is_last = end == whole.len();
         if is_last {
-            self.done = number;
+            self.finish(queue, number);
         }
         self.partial = number;
         self.offset = end;

@@ -163,7 +163,9 @@ pub fn held_by(proposal: &Proposal) -> Option<&str> {
 pub fn awaits_content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> bool {
     let found = cx.chain.group(group.address());
     let found = found.and_then(|group| Some((group, group.proposal(proposal.view.proposal)?)));
-    let Some((group, proposal)) = found.filter(|(_, vote)| comes_from_afar(cx.chain, vote)) else {
+    let Some((group, proposal)) =
+        found.filter(|(group, vote)| comes_from_afar(cx.chain, group, vote))
+    else {
         return false;
     };
     let original = cx.chain.original(group, proposal);
@@ -187,21 +189,38 @@ pub fn awaits_content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> bo
     })
 }
 
-/// Whether a vote, at any depth, is on a proposal of a group on another site.
-fn comes_from_afar(chain: &Model, vote: &Proposal) -> bool {
-    let mut mirror = Some(vote);
-    for _ in 0..=MAX_DEPTH {
-        let asked = mirror.and_then(Proposal::mirrors);
-        let Some((asker, number)) = asked.and_then(|(asker, id)| Some((chain.group(asker)?, id)))
-        else {
+/// Whether a vote, at any depth, is on a proposal that was made in a group on another site, or by such a group.
+fn comes_from_afar<'m>(chain: &'m Model, mut group: &'m Group, mut vote: &'m Proposal) -> bool {
+    for _ in 0..=MAX_DEPTH + 1 {
+        let Some((address, number)) = vote.mirrors() else {
+            return has_remote_proposer(group, vote);
+        };
+        let Some(asker) = chain.group(address) else {
             return false;
         };
         if asker.remote().is_some() {
             return true;
         }
-        mirror = asker.proposal(number);
+        let Some(question) = asker.proposal(number) else {
+            return false;
+        };
+        group = asker;
+        vote = question;
     }
     false
+}
+
+fn has_remote_proposer(group: &Group, proposal: &Proposal) -> bool {
+    let Origin::Own { seat } = &proposal.view.origin else {
+        return false;
+    };
+    let proposer = group.state.seats.get(*seat);
+    proposer.is_some_and(|seat| {
+        seat.holder
+            .keys()
+            .iter()
+            .any(|key| group.proxy(key).is_some())
+    })
 }
 
 /// Refuses a ballot while [`awaits_content`].

@@ -21,11 +21,16 @@ pub(super) struct TextToSend {
     register: String,
     place: Place,
     hash: String,
+    kind: TextKind,
 }
 
 impl TextToSend {
     pub(super) fn key(&self) -> String {
         format!("{TEXT_KEY}{}", self.hash)
+    }
+
+    pub(super) fn is_receipt(&self) -> bool {
+        self.kind == TextKind::File
     }
 
     /// Returns the item's JSON, or `None` if the text has just been erased.
@@ -67,13 +72,18 @@ pub(super) async fn to_send(
     let written_in = scope.written_in();
     let written = find(db, scope, &written_in, written, i64::MAX.cast_unsigned()).await?;
     let mut all = Vec::new();
-    // A restored partner gets its own texts back, except those that its members can erase.
+    // A restored partner gets its own texts back, except those that its members can erase. Receipts are large, so they
+    // go back only after a restore.
+    let was_restored = scope.proxy.position.partner_restores > 0;
     for (text, is_personal) in shared {
-        if !(is_personal && received.contains(&text.key())) {
+        let goes_back = !is_personal && (was_restored || !text.is_receipt());
+        if goes_back || !received.contains(&text.key()) {
             all.push(text);
         }
     }
     all.extend(written.into_iter().map(|(text, _)| text));
+    // Members can vote once a title has arrived, so the payee must be there by then.
+    all.sort_by_key(|text| text.kind != TextKind::Record);
     Ok(all)
 }
 
@@ -143,6 +153,7 @@ async fn find(
                 register: group.address().to_owned(),
                 place: scope.place(group),
                 hash,
+                kind: *kind,
             };
             found.push((text, is_personal(scope, *kind, record)));
         }

@@ -30,6 +30,7 @@ mod ledger;
 mod lines;
 mod matching;
 mod names;
+mod payee_seat;
 mod payer;
 mod payment_reference;
 mod payments;
@@ -71,6 +72,7 @@ pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_da
 pub use ledger::{ledger, ledger_page};
 pub use lines::{Line, in_force, itemise, latest_lines};
 pub use names::member_name;
+pub(crate) use payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use records::Payment;
 pub use report::{ReportMonth, ReportQuery, ReportRow, YearReport, year_report};

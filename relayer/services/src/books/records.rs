@@ -14,6 +14,12 @@ use crate::context::Context;
 use crate::permissions::Operation;
 use crate::register::Reference;
 
+/// A record that is never sent to another site.
+#[derive(Serialize, Deserialize)]
+pub(super) struct PayeeSeat {
+    pub(super) payee_seat: SeatId,
+}
+
 /// A payer or a payee. A member is named by number, so that erasing their name leaves the books whole.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -24,9 +30,13 @@ pub enum Party {
     PartnerMember {
         /// The address of the group in which they have the seat.
         home: String,
+        /// 0 if `private_seat` is set. Release 0.1.1 requires the field.
         seat: SeatId,
         /// A record of its own, so that it can be erased.
         name: Reference,
+        /// The record with their seat, which only their own site has.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        private_seat: Option<Reference>,
     },
 }
 
@@ -49,9 +59,9 @@ impl Party {
         match self {
             Self::Member(seat) => member_name(cx.words, group, *seat),
             Self::Named(name) => name.clone(),
-            Self::PartnerMember { seat, name, .. } => cx
+            Self::PartnerMember { name, .. } => cx
                 .record(group.address(), *name)
-                .unwrap_or_else(|| say!(cx.words, "member-number", seat = seat.to_string())),
+                .unwrap_or_else(|| say!(cx.words, "payee-erased")),
         }
     }
 
@@ -62,18 +72,29 @@ impl Party {
         payer: &'a Group,
     ) -> Option<(&'a Group, &'a SeatView)> {
         let (home, seat) = match self {
-            Self::Member(seat) => (payer, seat),
+            Self::Member(seat) => (payer, *seat),
             Self::Named(_) => return None,
-            Self::PartnerMember { home, seat, .. } => {
+            Self::PartnerMember {
+                home,
+                seat,
+                private_seat,
+                ..
+            } => {
                 // A record from an imported archive could name any group on the site.
                 let home = cx
                     .chain
                     .group(home)
                     .filter(|home| has_taken_part(cx.chain, home, payer))?;
-                (home, seat)
+                match private_seat {
+                    Some(reference) => {
+                        let record: PayeeSeat = cx.record(payer.address(), *reference)?;
+                        (home, record.payee_seat)
+                    }
+                    None => (home, *seat),
+                }
             }
         };
-        Some((home, home.state.seats.get(*seat)?))
+        Some((home, home.state.seats.get(seat)?))
     }
 }
 

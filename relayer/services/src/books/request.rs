@@ -15,7 +15,8 @@ use super::funding::running_round;
 use super::input::{
     MAX_RECEIPT, MAX_TEXT, check_amount, check_bank_details, check_line, check_text, invalid,
 };
-use super::records::{Party, Payment};
+use super::payee_seat::{WITHHELD, payee_name_of};
+use super::records::{Party, PayeeSeat, Payment};
 use super::types::{NewReceipt, Order, Payee, PaymentRequest};
 use super::{repeats, store};
 use crate::context::Context;
@@ -208,9 +209,16 @@ fn member(
     }
     let copy = PrivateText::record(&payee.name);
     let name = copy.reference();
-    texts.push(copy);
+    let number = PrivateText::record(&PayeeSeat { payee_seat: seat });
+    let private_seat = Some(number.reference());
+    texts.extend([copy, number]);
     let home = caller.home.address().to_owned();
-    Ok(Party::PartnerMember { home, seat, name })
+    Ok(Party::PartnerMember {
+        home,
+        seat: WITHHELD,
+        name,
+        private_seat,
+    })
 }
 
 async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> Result<(), Error> {
@@ -240,11 +248,7 @@ pub async fn erase_payee_names(
     since: i64,
 ) -> Result<(), Error> {
     for (joint, record) in store::records_naming(db, group, since).await? {
-        if let Ok(payment) = serde_json::from_str::<Payment>(&record)
-            && let Party::PartnerMember { home, seat, name } = payment.payee
-            && home == group
-            && seat == member
-        {
+        if let Some(name) = payee_name_of(db, &joint, &record, group, member).await? {
             store::delete_name(db, &joint, name).await?;
             // Raises the register's version, so that cached copies are dropped.
             add_texts(db, &joint, &[], 0).await?;

@@ -5,7 +5,7 @@ use sqlx::AnyConnection;
 
 use super::subject::Subject;
 use super::types::{BooksMention, BooksMentionKind, rfc3339};
-use crate::books::erase_payee_names;
+use crate::books::{erase_payee_names, payee_name_of};
 use crate::database::Database;
 use crate::error::Error;
 
@@ -25,8 +25,8 @@ pub(super) async fn mentions(
     db: &Database,
     subject: Subject<'_>,
 ) -> sqlx::Result<Vec<BooksMention>> {
-    let records: Vec<(String, i64)> = sqlx::query_as(
-        "SELECT body, at FROM private_texts WHERE kind = 'record' AND hidden = 0 AND at >= $2 \
+    let records: Vec<(String, String, i64)> = sqlx::query_as(
+        "SELECT grp, body, at FROM private_texts WHERE kind = 'record' AND hidden = 0 AND at >= $2 \
          AND (grp = $1 AND (body LIKE '%\"member\":%' OR body LIKE '%\"payer\":%') OR body LIKE $3) ORDER BY at",
     )
     .bind(subject.address())
@@ -35,9 +35,15 @@ pub(super) async fn mentions(
     .fetch_all(db.readers())
     .await?;
     let mut mentions = Vec::new();
-    for (body, at) in records {
+    for (register, body, at) in records {
         let record: Value = serde_json::from_str(&body).unwrap_or_default();
-        mentions.extend(payment(subject, &record, at));
+        let seat = subject.seat.seat;
+        let mut connection = db.readers().acquire().await?;
+        let in_joint_books =
+            payee_name_of(&mut connection, &register, &body, subject.address(), seat).await?;
+        if in_joint_books.is_some() || record["payee"]["member"] == json!(seat) {
+            mentions.push(payment(&record, at));
+        }
         mentions.extend(paid_in(subject, &record["items"], BooksMentionKind::Income));
     }
     let statement: Option<String> =
@@ -59,18 +65,13 @@ fn date(at: i64) -> String {
     time.split('T').next().unwrap_or_default().to_owned()
 }
 
-fn payment(subject: Subject<'_>, record: &Value, at: i64) -> Option<BooksMention> {
-    let seat = json!(subject.seat.seat);
-    let payee = &record["payee"];
-    let of_partner = &payee["partner_member"];
-    let is_own = payee["member"] == seat
-        || of_partner["home"] == subject.address() && of_partner["seat"] == seat;
-    is_own.then(|| BooksMention {
+fn payment(record: &Value, at: i64) -> BooksMention {
+    BooksMention {
         kind: BooksMentionKind::Payment,
         date: date(at),
         description: text(&record["description"]),
         amount: None,
-    })
+    }
 }
 
 fn paid_in(subject: Subject<'_>, items: &Value, kind: BooksMentionKind) -> Vec<BooksMention> {

@@ -9,6 +9,7 @@ use sqlx::AnyConnection;
 use super::items::{Item, Place, SharedText, TEXT_KEY, to_json};
 use super::scope::Scope;
 use super::summary::Summary;
+use crate::books::is_payee_seat;
 use crate::database::Database;
 use crate::register::{PrivateText, Reference, TextKind, add_texts, references_in};
 
@@ -147,7 +148,7 @@ async fn find(
         let Some((group, kind, record)) = stored.get(&hash) else {
             continue;
         };
-        if seen.insert(hash.clone()) {
+        if seen.insert(hash.clone()) && !is_payee_seat(record) {
             wanted.extend(references_in(record));
             let text = TextToSend {
                 register: group.address().to_owned(),

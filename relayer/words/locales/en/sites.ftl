@@ -7,6 +7,7 @@ remote-gap-unknown-statement = The site of { $group } sent a vote or a request t
 remote-gap-unreadable-there = The site of { $group } needs an upgrade to read some of what was sent from here. Until then, its members may miss proposals or see old amounts.
 remote-gap-no-room-there = The site of { $group } has no room for some of what was sent from here, so its members miss receipts, comments or proposals.
 remote-old-release = { $whereabouts } · its site needs an upgrade to share bank transfers and bank accounts
+payee-erased = A member
 problem-receipts-of-old-site = A partner's site has no room for more receipts until its host upgrades it. Send the request without one.
 problem-receipt-not-arrived = This receipt isn't on this site. If it comes from another site, it may still be on its way, so try again later.
 

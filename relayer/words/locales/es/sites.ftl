@@ -7,6 +7,7 @@ remote-gap-unknown-statement = El sitio de { $group } envió un voto o una solic
 remote-gap-unreadable-there = El sitio de { $group } necesita una actualización para leer parte de lo que se envió desde aquí. Hasta entonces, a sus miembros pueden faltarles propuestas, o pueden ver importes antiguos.
 remote-gap-no-room-there = El sitio de { $group } no tiene espacio para parte de lo que se envió desde aquí, así que a sus miembros les faltan recibos, comentarios o propuestas.
 remote-old-release = { $whereabouts } · su sitio necesita una actualización para compartir transferencias y cuentas bancarias
+payee-erased = Un miembro
 problem-receipts-of-old-site = El sitio de un grupo socio no tiene espacio para más recibos hasta que su anfitrión lo actualice. Envía la solicitud sin él.
 problem-receipt-not-arrived = Este recibo no está en este sitio. Si viene de otro sitio, puede que aún esté en camino, así que vuelve a intentarlo más tarde.
 

@@ -1,6 +1,7 @@
 //! The books of a group or a joint venture.
 
 use folkmoot_protocol::site_api::Done;
+use folkmoot_services::books::former::{self, FormerLine};
 use folkmoot_services::books::funding::{self, FundingSummary, OwnMoney};
 use folkmoot_services::books::routes::{
     self, BankDetailsForm, BankDetailsSignature, BooksItemId, BooksProposal, BooksStep,
@@ -29,6 +30,7 @@ pub(super) fn operations() -> Vec<Operation> {
     vec![
         operation!(routes::STATUS, status),
         operation!(routes::LEDGER, ledger),
+        operation!(former::LEDGER, former_ledger),
         operation!(routes::RECORD_INCOME, record_income),
         operation!(routes::REVERSIBLE, reversible),
         operation!(routes::REVERSE, reverse),
@@ -73,6 +75,19 @@ async fn status(req: &RequestContext, (): ()) -> Result<Status, Refusal> {
 
 async fn ledger(req: &RequestContext, query: PageQuery) -> Result<Paged<LedgerRow>, Refusal> {
     Ok(books::ledger_page(req.services(), req.group()?, &query).await?)
+}
+
+async fn former_ledger(
+    req: &RequestContext,
+    query: PageQuery,
+) -> Result<Paged<FormerLine>, Refusal> {
+    let venture = req.segment("id");
+    Ok(former::ledger_page(
+        req.services(),
+        req.group()?,
+        venture,
+        &query,
+    )?)
 }
 
 async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {

@@ -6,6 +6,7 @@ pub(crate) mod cancelling;
 mod checks;
 pub(crate) mod decisions;
 pub(crate) mod dues;
+pub(crate) mod former;
 mod forms;
 pub(crate) mod funding;
 mod links;

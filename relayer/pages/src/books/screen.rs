@@ -20,6 +20,7 @@ struct Screen<'a> {
     lead: String,
     /// The path of the group's overview.
     base: String,
+    former: Vec<(String, String)>,
     work: Work<'a>,
     /// False for a joint group, whose money is on its account holder's statement.
     has_account: bool,
@@ -114,6 +115,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         work: Work::new(&mut page, group, &status),
         lead: lead(req, group, &status),
         base: paths::group(group.address()),
+        former: super::former::links(req, group),
         has_account: status.joint.is_none() && group.budget().is_none(),
         held: held(req, &status.held),
         forms: status

@@ -167,6 +167,7 @@ fn group_routes() -> Router<Pages> {
         .route("/move", page!(transfer::show, await))
         .route("/books", page!(books::screen::show, await))
         .route("/books/{kind}", page!(books::decisions::show, await))
+        .route("/books/former/{id}", page!(books::former::show))
         .route("/statement", page!(books::statement::show, await))
         .route("/statement/{id}", page!(books::statement_row::show, await))
         .route("/report", page!(books::report::show))

@@ -65,14 +65,16 @@ fn departure_notice<'v>(req: &RequestContext) -> Option<Notice<'v>> {
         group = req.words.quoted(partner.name()),
         venture = req.words.quoted(joint.name())
     );
-    let link = match joint.joint_books() {
-        Some(_) => req.link(
-            "former-partner-refund",
-            paths::below(partner.address(), "books"),
-        ),
-        None => req.group_link(partner.address()),
+    let books = paths::below(partner.address(), "books");
+    let copy = format!("{books}/former/{}", joint.address());
+    let links = match joint.joint_books() {
+        Some(_) => vec![
+            req.link("former-partner-refund", books),
+            req.link("former-books-link", copy),
+        ],
+        None => vec![req.group_link(partner.address())],
     };
-    Some(Notice::Prompt(text, Buttons::new([link]), None))
+    Some(Notice::Prompt(text, Buttons::new(links), None))
 }
 
 fn link_to_sign_in(page: &mut Page<'_>, back: &str) {

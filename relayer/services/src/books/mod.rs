@@ -19,6 +19,7 @@ mod dues_plan;
 mod dues_reference;
 mod entries;
 mod expected;
+pub mod former;
 pub mod funding;
 mod handovers;
 mod holder_evidence;

@@ -14,6 +14,7 @@ mod copy;
 mod deletion;
 mod details;
 mod exchange;
+mod former;
 mod items;
 mod marks;
 mod outbox;
@@ -32,6 +33,7 @@ pub use acts::proposal_of_handle;
 pub use copies::Copies;
 pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
+pub(crate) use former::movements_for;
 pub(crate) use releases::require_room;
 pub use releases::{Gap, gap_notices, partner_release, runs_old_release};
 pub use status::{

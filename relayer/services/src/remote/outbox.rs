@@ -11,13 +11,13 @@ use base64::prelude::BASE64_STANDARD;
 use folkmoot_protocol::links::{AttachmentPage, MAX_ATTACHMENT_BYTES};
 
 use super::authors::Authors;
+use super::former::{LAST_VERSION, LastSummaries};
 use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
 use super::scope::Scope;
 use super::texts::TextToSend;
 use super::{details, marks, posts, summary, texts};
 use crate::database::Database;
 use crate::register::Registers;
-use crate::secret::id_of;
 
 /// The bytes of items in a page. The rest is left for keys and cursors, and for other kinds of attachment.
 const PAGE_BYTES: usize = MAX_ATTACHMENT_BYTES * 5 / 8;
@@ -26,8 +26,6 @@ const PIECE_OVERHEAD: usize = 250;
 const MAX_PIECES: i64 = 300;
 /// The hash of every receipt, since a text never changes under its key.
 const RECEIPT: &str = "receipt";
-/// Starts the version of a former partner's summary. A space and the summary's JSON follow the version.
-const LAST_VERSION: &str = "last-";
 
 enum Source {
     Json(String),
@@ -65,12 +63,9 @@ impl Outbox {
             let hash = if text.is_receipt() { RECEIPT } else { "text" };
             outbox.add(text.key(), hash.to_owned(), Source::Text(text));
         }
-        let last_version = scope.is_former().then(|| last_version(scope));
+        let last_summaries = LastSummaries::load(db, scope).await?;
         for summary in summaries {
-            let hash = match &last_version {
-                Some(version) => format!("{version} {}", summary.json),
-                None => id_of(&summary.json),
-            };
+            let hash = last_summaries.version(scope, &summary.key, &summary.json);
             outbox.add(summary.key, hash, Source::Json(summary.json));
         }
         for (key, json) in marks::to_send(db, scope).await? {
@@ -215,15 +210,6 @@ impl Outbox {
             items: pieces.into_iter().map(Piece::into_attachment).collect(),
         }))
     }
-}
-
-/// A former partner gets each summary once more, as it was at the departure. It also learns when the next account
-/// holder has accepted the money.
-fn last_version(scope: &Scope<'_>) -> String {
-    let books = scope.local.joint_books().into_iter();
-    let handovers = books.flat_map(|books| &books.handovers);
-    let waiting = handovers.filter(|handover| handover.from == scope.proxy.address());
-    format!("{LAST_VERSION}{}", waiting.count())
 }
 
 fn version_of(hash: &str) -> &str {

@@ -8,6 +8,7 @@ use folkmoot_journal::{About, BooksHistory, Group, Movement, Proposal, Step};
 use folkmoot_rules::Electorate;
 
 use super::addresses::long_words;
+use super::former;
 use super::items::{GroupSummary, Item, ProposalSummary, Relayed, to_json};
 use super::scope::Scope;
 use crate::books::ENTRY;
@@ -42,7 +43,7 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
             all.push(summary);
         }
         if scope.proxy.side == LinkSide::Above {
-            let books = whole_books(group, scope.until);
+            let books = former::books(scope, group);
             let words = books
                 .movements
                 .iter()
@@ -284,24 +285,6 @@ fn books_summary(group: &Group, history: BooksHistory, has_texts: bool) -> Summa
         key: format!("books/{group}"),
         json: to_json(&Item::Books { group, history }),
         has_texts,
-    }
-}
-
-/// Includes the moment `until` itself, at which a departing partner is refunded.
-fn whole_books(group: &Group, until: u64) -> BooksHistory {
-    let history = &group.history;
-    let movements = history.movements.iter();
-    let movements = movements.take_while(|movement| movement.at <= until);
-    let entries = history.entries().iter();
-    let changes = history.holder_changes().iter();
-    BooksHistory {
-        movements: Vec::from_iter(movements.map(|movement| Movement {
-            tx: None,
-            ..movement.clone()
-        })),
-        entries: Vec::from_iter(entries.take_while(|entry| entry.at <= until).cloned()),
-        holder_changes: Vec::from_iter(changes.take_while(|change| change.at <= until).cloned()),
-        shares_requested_height: history.shares_requested_height(),
     }
 }
 

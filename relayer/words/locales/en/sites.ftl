@@ -17,6 +17,7 @@ former-books-link = Read your group's copy of the books
 former-books-title = Our copy of the books of { $venture }
 former-books-about = These are the books up to the day on which { $group } left, and the later lines that concern it.
 table-former-books = Income and payments
+none-former-books = The venture had no income or payments.
 col-former-purpose = What for
 col-former-in = Money in
 col-former-out = Money out

@@ -17,6 +17,7 @@ former-books-link = Leer la copia de las cuentas que conserva tu grupo
 former-books-title = Nuestra copia de las cuentas de { $venture }
 former-books-about = Estas son las cuentas hasta el día en que salió { $group }, y los apuntes posteriores que le afectan.
 table-former-books = Ingresos y pagos
+none-former-books = No hubo ingresos ni pagos.
 col-former-purpose = Concepto
 col-former-in = Entradas
 col-former-out = Salidas

@@ -1,0 +1,155 @@
+//! What still crosses a link after a group has left: the lines of the books that concern it, and no other news.
+
+use std::collections::{HashMap, HashSet};
+
+use folkmoot_api::msg::LinkSide;
+use folkmoot_journal::{BooksHistory, Group, Movement};
+use folkmoot_protocol::links::Stage;
+
+use super::items::{Item, from_json, to_json};
+use super::scope::Scope;
+use crate::database::Database;
+use crate::secret::id_of;
+
+/// Starts the version of a summary that is kept in `sent_items`. A space and the summary's JSON follow the version.
+pub(super) const LAST_VERSION: &str = "last-";
+
+/// Whether a payee's address or an entry's reference is a partner's.
+fn names(partner: &str, text: &str) -> bool {
+    text.split('/').any(|word| word == partner)
+}
+
+/// Returns the positions of the movements that a partner reads if it left at the Unix time `until`. Of the later ones,
+/// those are its own, and those that confirm an entry or cancel a payment of its time.
+pub(crate) fn movements_for(joint: &Group, partner: &str, until: u64) -> Vec<usize> {
+    let movements = &joint.history.movements;
+    // This includes the moment `until` itself, at which a departing partner is refunded.
+    let earlier = movements
+        .iter()
+        .take_while(|movement| movement.at <= until)
+        .count();
+    let last_height = movements[..earlier].last().map_or(0, |last| last.height);
+    let entries = joint.history.entries().iter();
+    let entries = entries.take_while(|recorded| recorded.at <= until);
+    let references: HashSet<&str> = entries
+        .map(|recorded| recorded.entry.reference.as_str())
+        .collect();
+    let later = (earlier..movements.len()).filter(|index| {
+        let movement = &movements[*index];
+        names(partner, &movement.other)
+            || references.contains(movement.other.as_str())
+            || cancelled_height(movement).is_some_and(|height| height <= last_height)
+    });
+    (0..earlier).chain(later).collect()
+}
+
+/// Returns the height of the payment that a movement cancels, which is part of that payment's key.
+fn cancelled_height(movement: &Movement) -> Option<u64> {
+    let height = movement.other.split('-').nth(1)?.parse().ok()?;
+    (movement.cause == Movement::PAYMENT_CANCELLED).then_some(height)
+}
+
+/// Returns a joint group's books as the link's partner may read them, which is all of them while it takes part.
+pub(super) fn books(scope: &Scope<'_>, joint: &Group) -> BooksHistory {
+    let history = &joint.history;
+    let partner = scope.proxy.address();
+    let until = scope.until;
+    let mut books = BooksHistory {
+        shares_requested_height: history.shares_requested_height(),
+        ..BooksHistory::default()
+    };
+    if until == 0 {
+        return books;
+    }
+    let shown = movements_for(joint, partner, until);
+    for index in &shown {
+        let movement = &history.movements[*index];
+        books.movements.push(Movement {
+            tx: None,
+            balance: movement.balance.filter(|_| movement.at <= until),
+            ..movement.clone()
+        });
+    }
+    for recorded in history.entries() {
+        if recorded.at <= until || names(partner, &recorded.entry.reference) {
+            books.entries.push(recorded.clone());
+        }
+    }
+    for change in history.holder_changes() {
+        if change.at <= until || change.from == partner {
+            let mut shared = change.clone();
+            shared.movements_before =
+                shown.partition_point(|index| *index < change.movements_before);
+            books.holder_changes.push(shared);
+        }
+    }
+    books
+}
+
+/// The summaries as they were when a link ended, by key. They are kept so that the partner can't fetch a later state.
+pub(super) struct LastSummaries(HashMap<String, String>);
+
+impl LastSummaries {
+    pub(super) async fn load(db: &Database, scope: &Scope<'_>) -> sqlx::Result<Self> {
+        let mut kept = HashMap::new();
+        if scope.is_former() || has_left(scope) {
+            let query = sqlx::query_as("SELECT item, hash FROM sent_items WHERE proxy = $1");
+            let query = query.bind(scope.proxy.address());
+            let rows: Vec<(String, String)> = query.fetch_all(db.readers()).await?;
+            for (key, hash) in rows {
+                kept.extend(hash.split_once(' ').map(|(_, json)| (key, json.to_owned())));
+            }
+        }
+        Ok(Self(kept))
+    }
+
+    /// Returns what `sent_items` stores for a summary: its hash, or else its last version with the JSON.
+    pub(super) fn version(&self, scope: &Scope<'_>, key: &str, current: &str) -> String {
+        // A group that has left still reports its votes and payments in the joint group, which may be under way.
+        let is_frozen = scope.is_former() || (has_left(scope) && key.starts_with("group/"));
+        if !is_frozen {
+            return id_of(current);
+        }
+        let is_joint_books = scope.proxy.side == LinkSide::Above
+            && key == format!("books/{}", scope.local.address());
+        let json = match self.0.get(key).filter(|_| !is_joint_books) {
+            Some(kept) => with_own_debts(scope, kept).unwrap_or_else(|| kept.clone()),
+            None => current.to_owned(),
+        };
+        format!("{LAST_VERSION}{} {json}", id_of(&json))
+    }
+}
+
+/// Whether the link's own group has left its joint group.
+fn has_left(scope: &Scope<'_>) -> bool {
+    scope.proxy.side == LinkSide::Below && scope.proxy.stage == Stage::Ended
+}
+
+/// Updates the former partner's unpaid shares and handovers in the joint group's summary. Returns `None` for any other.
+fn with_own_debts(scope: &Scope<'_>, kept: &str) -> Option<String> {
+    let Item::Group(mut summary) = from_json::<Item>(kept)? else {
+        return None;
+    };
+    if summary.about.group.address != scope.local.address() {
+        return None;
+    }
+    let partner = scope.proxy.address();
+    let current = scope.local.joint_books()?;
+    let books = summary.joint_books.as_mut()?;
+    books
+        .due
+        .retain(|due| due.group != partner || current.due.contains(due));
+    let is_own = |from: &str, to: &str| from == partner || to == partner;
+    books
+        .handovers
+        .retain(|handover| !is_own(&handover.from, &handover.to));
+    let own = current
+        .handovers
+        .iter()
+        .filter(|handover| is_own(&handover.from, &handover.to));
+    books.handovers.extend(own.cloned());
+    if books.account_holder == partner {
+        books.account_holder.clone_from(&current.account_holder);
+    }
+    Some(to_json(&Item::Group(summary)))
+}

@@ -48,7 +48,9 @@ pub fn terminal_for(site: &Site) -> Terminal {
     // A story is quicker than people are, and could exceed the rate limit of the public RPC.
     let running = std::fs::read(site.home().join("running.json")).unwrap();
     let running: Value = serde_json::from_slice(&running).unwrap();
-    Terminal::new(text(&running["node"]), text(&running["url"]))
+    let mut terminal = Terminal::new(text(&running["node"]), text(&running["url"]));
+    terminal.binary.clone_from(&site.binary);
+    terminal
 }
 
 fn through_a_relayer(net: Net) {

@@ -4,7 +4,7 @@
 //! `Net::text` or `Net::error`, whose first argument is the index of the funded account that signs. Use
 //! `on_both_chains!` to run a test on wasmd too, and `program` for commands that need no chain.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -15,7 +15,11 @@ use test_support::program::{binary_or, command};
 
 /// Returns a command for the binary, with a clean environment and `folder` as its working and home folder.
 pub fn program(folder: &Path) -> Command {
-    command(binary_or(env!("CARGO_BIN_EXE_folkmoot")), folder)
+    command(binary(), folder)
+}
+
+pub fn binary() -> PathBuf {
+    binary_or(env!("CARGO_BIN_EXE_folkmoot"))
 }
 
 /// Asserts that `words` contains each of `parts`.

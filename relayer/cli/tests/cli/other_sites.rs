@@ -2,8 +2,10 @@
 
 mod forgery;
 mod hosting;
+mod moving;
 mod oversight;
 mod privacy;
+mod releases;
 mod spare_keys;
 
 use folkmoot_wasmd::{Network, Options};

@@ -79,9 +79,11 @@ mod public_fields;
 mod recovery;
 mod remote_books;
 mod remote_decisions;
+mod remote_departures;
 mod remote_discussion;
 mod remote_federation;
 mod remote_oversight;
+mod remote_releases;
 mod remote_secret_ballots;
 mod remote_steps;
 mod restored_payments;
@@ -286,7 +288,7 @@ impl Club {
         };
         let query = sqlx::query_scalar(
             "SELECT count(*) > 0 FROM (SELECT t::text FROM posts t UNION ALL SELECT t::text FROM subscriptions t \
-             UNION ALL SELECT t::text FROM private_texts t UNION ALL SELECT t::text FROM invitees t \
+             UNION ALL SELECT t::text FROM private_texts t UNION ALL SELECT t::text FROM invitees t UNION ALL SELECT body FROM unread_items \
              UNION ALL SELECT t::text FROM bank_details t UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
         );
         let db = sqlx::PgPool::connect(url).await.unwrap();

@@ -114,5 +114,6 @@ async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
     country.assert_off_chain(&[&country.swimmers], &texts).await;
     for (site, group) in [(town, &town.venture), (country, &country.venture)] {
         assert_eq!(site.club.world.balance(group).await, 0);
+        assert!(site.link().backlog.is_empty(), "{:?}", site.link().backlog);
     }
 }

@@ -7,8 +7,10 @@ use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
 use harness::world::SavedFiles;
 use serde_json::Value;
 
+use super::joint_steps::{CONFIRM, PAY_SHARE};
 use super::paired::Members;
 use super::plain_words::crawl;
+use super::setup::Setup;
 use super::two_sites::TwoSites;
 use super::venture::{Venture, at};
 use super::{Browser, World, between};
@@ -92,6 +94,25 @@ impl Venture {
 }
 
 impl TwoSites {
+    /// Like [`Self::with_venture`], with both shares paid and confirmed.
+    pub(super) async fn with_funded_venture() -> (Self, Members) {
+        static SETUP: Setup = Setup::new();
+        let build = async || {
+            let (sites, mut members) = Box::pin(Self::with_venture()).await;
+            let Self { town, country } = &sites;
+            let ([hana, ..], [sam, ..]) = &mut members;
+            country.complete(sam, PAY_SHARE, "pay-share").await;
+            sites.settles().await;
+            town.complete(hana, CONFIRM, "confirm-entry").await;
+            town.complete(hana, PAY_SHARE, "pay-share").await;
+            sites.settles().await;
+            country.complete(sam, CONFIRM, "confirm-entry").await;
+            sites.settles().await;
+            (sites, members)
+        };
+        SETUP.copy(build).await
+    }
+
     /// Proposes a statement in the venture, on the town's site. Returns its number.
     pub(super) async fn hikers_propose(&self, hana: &mut Browser, fields: &[(&str, &str)]) -> u64 {
         let town = &self.town;

@@ -1,11 +1,13 @@
 //! Private clubs whose members use only the command line. Their keys have no coins, and they can't read the host's files.
 
+use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
 use tempfile::TempDir;
+use test_support::program;
 
-use crate::cli::harness::{CommandOutput, program};
+use crate::cli::harness::{CommandOutput, binary};
 use crate::cli::serve::site::eventually;
 
 pub fn text(value: &Value) -> String {
@@ -18,6 +20,7 @@ pub fn text(value: &Value) -> String {
 /// The members' home folder, and the addresses that they connect to.
 pub struct Terminal {
     pub folder: TempDir,
+    pub binary: PathBuf,
     node: String,
     site: String,
 }
@@ -26,6 +29,7 @@ impl Terminal {
     pub fn new(node: String, site: String) -> Self {
         Self {
             folder: TempDir::new().unwrap(),
+            binary: binary(),
             node,
             site,
         }
@@ -39,7 +43,7 @@ impl Terminal {
     #[expect(clippy::print_stdout, reason = "a failed story shows its commands")]
     pub fn command(&self, member: &str, line: &str) -> Command {
         println!("{member}$ folkmoot {line}");
-        let mut command = program(self.folder.path());
+        let mut command = program::command(&self.binary, self.folder.path());
         command
             .env("FOLKMOOT_NODE", &self.node)
             .env("FOLKMOOT_RELAYER", &self.site)

@@ -23,7 +23,7 @@ fn write_phrase(site: &Site, phrase: &str) {
 }
 
 /// Keeps the members' keys after their site has restarted on other ports.
-fn reconnected(terminal: Terminal, site: &Site) -> Terminal {
+pub(super) fn reconnected(terminal: Terminal, site: &Site) -> Terminal {
     let mut reconnected = terminal_for(site);
     reconnected.folder = terminal.folder;
     reconnected

@@ -8,10 +8,11 @@ use std::time::{Duration, Instant};
 use folkmoot_chain::keystore::EthereumSigner;
 use serde_json::{Value, json};
 use tempfile::TempDir;
+use test_support::program;
 use tokio::runtime::Runtime;
 
 use super::in_process::{Computer, InProcess};
-use crate::cli::harness::{CommandOutput, Daemon, program};
+use crate::cli::harness::{CommandOutput, Daemon, binary};
 
 const FIRST_PAUSE: Duration = Duration::from_millis(50);
 const LONGEST_PAUSE: Duration = Duration::from_millis(400);
@@ -52,6 +53,8 @@ pub struct Site {
     /// Comes first, so that it stops before its folder is deleted.
     in_process: Option<InProcess>,
     pub folder: TempDir,
+    /// The program that serves the site and runs its commands.
+    pub binary: PathBuf,
     pub started: Value,
     pub environment: Vec<(&'static str, &'static str)>,
     process: Option<Daemon>,
@@ -66,6 +69,13 @@ impl Site {
 
     pub fn start_with(environment: &[(&'static str, &'static str)]) -> Self {
         let mut site = Self::unstarted(environment);
+        site.restart();
+        site
+    }
+
+    pub fn start_binary(binary: PathBuf) -> Self {
+        let mut site = Self::unstarted(&[]);
+        site.binary = binary;
         site.restart();
         site
     }
@@ -87,6 +97,7 @@ impl Site {
         Self {
             in_process: None,
             folder: TempDir::new().unwrap(),
+            binary: binary(),
             started: Value::Null,
             environment: environment.to_vec(),
             process: None,
@@ -101,7 +112,7 @@ impl Site {
 
     /// The program with `--home` after its other arguments.
     fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = program(self.folder.path());
+        let mut command = program::command(&self.binary, self.folder.path());
         command.args(arguments).arg("--home").arg(self.home());
         command
     }

@@ -297,6 +297,34 @@ async fn a_bad_statement_is_refused_and_costs_nothing() {
 }
 
 #[tokio::test]
+async fn a_later_releases_fields_are_ignored_and_its_unknown_statement_is_reported() {
+    let mut farm = Box::pin(Farm::new()).await;
+    let terms = farm.venture.terms.clone();
+    let before = farm.venture.town.status(&terms.upper.proxy);
+    assert_eq!(before.unknown_statement_at, None);
+    let head = farm.accepted();
+    let statement = farm.statement(&head, KEY, 0).await;
+    let mut message = json!(farm.message(vec![statement]));
+    message["release"] = json!("9.0.0");
+    message["statements"][0]["colour"] = json!(1);
+    message["statements"][0]["signatures"][0]["colour"] = json!(1);
+    let mut envelope = Envelope {
+        message: message.to_string(),
+        signatures: Vec::new(),
+    };
+    let text = envelope.signed_text(&farm.id, &terms.lower.proxy);
+    envelope.signatures.push(sign(KEY, &text).await);
+    let (status, body) = farm.post(&json!(envelope)).await;
+    assert_eq!(status, 200, "{body}");
+    assert_eq!(farm.accepted().number, head.number + 1);
+
+    farm.venture.town.restart().await;
+    let link = farm.venture.town.status(&terms.upper.proxy);
+    assert_eq!(link.partner_release.as_deref(), Some("9.0.0"));
+    assert!(link.unknown_statement_at.is_some());
+}
+
+#[tokio::test]
 async fn a_flood_is_throttled() {
     let mut farm = Box::pin(Farm::new()).await;
     let refusal = loop {

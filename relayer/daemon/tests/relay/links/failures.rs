@@ -277,3 +277,25 @@ async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
     venture.agree_until_paid(10).await;
     venture.agree_until_paid(20).await;
 }
+
+#[tokio::test]
+async fn profiles_stop_queueing_during_an_outage_unless_the_keys_change() {
+    let venture = Venture::linked().await;
+    let country = &venture.country;
+    let waiting = || country.status(&venture.terms.lower.proxy).waiting;
+    venture.town.links().set_enabled(false).await.unwrap();
+    for _ in 0..14 {
+        wait(&venture.sites(), 2).await;
+        settle(&venture.sites()).await;
+    }
+    assert_eq!(waiting(), 10);
+
+    let added = account("another key").address("wasm").unwrap();
+    country
+        .amend(&venture.farm, |rules| rules.group_accounts.push(added))
+        .await;
+    settle(&venture.sites()).await;
+    assert_eq!(waiting(), 11);
+    venture.town.links().set_enabled(true).await.unwrap();
+    venture.pay(500).await;
+}

@@ -1,15 +1,19 @@
 //! Test vectors of the messages between sites, for authors of other implementations. They continue the proxy's vectors.
 
+mod deliveries;
+
 use cosmwasm_std::{HexBinary, coins};
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::CharterSpec;
-use folkmoot_api::msg::{Cast, ContentView, ExecuteMsg, Height, MirrorSpec, SignalSpec, TextView};
+use folkmoot_api::msg::{
+    Cast, ContentView, ExecuteMsg, Height, MirrorSpec, SignalSpec, TextView, Verdict,
+};
 use folkmoot_journal::hash_of;
 use folkmoot_protocol::links::proxy::msg::Evidence;
-use folkmoot_protocol::links::proxy::statement::{Body, Statement, hash};
+use folkmoot_protocol::links::proxy::statement::{Answer, Body, Statement, hash};
 use folkmoot_protocol::links::proxy::vectors::{self, TestKey};
 use folkmoot_protocol::links::{
-    AttachmentPage, Envelope, Head, SignedStatement, SyncMessage, Terms, VERSION,
+    AttachmentPage, Backlog, Envelope, Head, Party, SignedStatement, SyncMessage, Terms, VERSION,
 };
 use folkmoot_rules::{
     Choice, Electorate, ProposalId, Rule, SeatId, Seconds, Signal, Tally, Translation,
@@ -61,12 +65,14 @@ pub fn generate() -> Result<Value> {
         Item::JointRefund(refund),
     ];
     Ok(json!({
-        "secret_keys": { "farm": hash("farm"), "market": hash("market") },
+        "secret_keys": { "farm": hash("farm"), "market": hash("market"), "farm_next": hash(deliveries::NEXT_KEY) },
         "link_id": terms.link_id()?,
         "pairing": pairing(&terms)?,
         "sync": sync(&vote, &record)?,
         "partner_vote": vote,
         "attachments": attachments,
+        "deliveries": deliveries::sequence(&terms)?,
+        "bodies": deliveries::bodies()?,
     }))
 }
 
@@ -227,13 +233,68 @@ fn sync(vote: &PartnerVote, record: &Item) -> Result<Value> {
         }),
         ..SyncMessage::default()
     };
-    let mut envelope = Envelope {
-        message: serde_json::to_string(&message)?,
+    let (text, request) = seal(&message, terms, &terms.lower)?;
+    let result = result_of(vote)?;
+    let answer = SyncMessage {
+        version: VERSION,
+        to: terms.lower.proxy.clone(),
+        time: TIME,
+        url: terms.upper.url.clone(),
+        sent: Head {
+            number: 10,
+            ..head(&result.statement)
+        },
+        accepted: message.sent,
+        reply_to: Some(request.hash()),
+        statements: vec![result],
+        takes_attachments: true,
+        cursor: Some("|1".to_owned()),
+        release: Some("0.2.0".to_owned()),
+        backlog: Backlog {
+            unreadable: 1,
+            since: Some(TIME),
+            ..Backlog::default()
+        },
+        ..SyncMessage::default()
+    };
+    let (response_text, response) = seal(&answer, terms, &terms.upper)?;
+    Ok(
+        json!({ "signed_text": text, "request": request, "response_signed_text": response_text, "response": response }),
+    )
+}
+
+/// Returns the market's statement that it has counted the vote.
+fn result_of(vote: &PartnerVote) -> Result<SignedStatement> {
+    let statement = Statement {
+        number: 10,
+        previous: Some(hash(&vote.question)),
+        time: TIME,
+        height: 101,
+        reply_to: Some(hash(&vote.vote.statement)),
+        body: Body::Result(Answer::Verdict(Verdict::Counted)),
+    };
+    let mut signed = SignedStatement {
+        statement: serde_json::to_string(&statement)?,
+        epoch: 0,
+        block_hash: hash("a block"),
         signatures: Vec::new(),
     };
-    let text = envelope.signed_text(&terms.link_id()?, &terms.lower.proxy);
-    envelope.signatures.push(TestKey::new("farm")?.sign(&text));
-    Ok(json!({ "signed_text": text, "request": envelope }))
+    let text = signed.signed_text(&vote.terms.link_id()?, &vote.terms.upper.proxy);
+    signed.signatures.push(TestKey::new("market")?.sign(&text));
+    Ok(signed)
+}
+
+/// Returns the text that the sender signs, and the signed message.
+fn seal(message: &SyncMessage, terms: &Terms, sender: &Party) -> Result<(String, Envelope)> {
+    let mut envelope = Envelope {
+        message: serde_json::to_string(message)?,
+        signatures: Vec::new(),
+    };
+    let text = envelope.signed_text(&terms.link_id()?, &sender.proxy);
+    envelope
+        .signatures
+        .push(TestKey::new(&sender.name)?.sign(&text));
+    Ok((text, envelope))
 }
 
 fn pairing(terms: &Terms) -> Result<Value> {

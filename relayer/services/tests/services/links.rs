@@ -1,5 +1,6 @@
 //! The checks of what other sites claim, starting from the published test vectors.
 
+mod deliveries;
 mod fuzz;
 mod records;
 

@@ -36,7 +36,8 @@ pub fn schema() -> Schema {
                 "0021_shared_items.sql",
                 "0022_treasurer.sql",
                 "0023_endorsements.sql",
-                "0024_unread_items.sql"
+                "0024_unread_items.sql",
+                "0025_bank_transfers.sql"
             ]
         ),
         postgres: migrations!(
@@ -58,7 +59,8 @@ pub fn schema() -> Schema {
                 "0014_shared_items.sql",
                 "0015_treasurer.sql",
                 "0016_endorsements.sql",
-                "0017_unread_items.sql"
+                "0017_unread_items.sql",
+                "0018_bank_transfers.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

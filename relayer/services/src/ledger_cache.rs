@@ -1,17 +1,18 @@
 //! Values that are computed from all of a group's movements, so that a request doesn't have to read them.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use cosmwasm_std::Uint256;
 use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
+use crate::books::transfers::Transfers;
 use crate::dues_cache::DuesCache;
 
 #[derive(Default)]
 pub struct LedgerCache {
-    /// The key and position of each payment that was unpaid at the last check.
-    pub outstanding: MovementCache<Mutex<Vec<(String, PaymentPosition)>>>,
+    pub(crate) transfers: MovementCache<Mutex<Option<Arc<Transfers>>>>,
     /// The payments from the books, sorted by payee and then by age.
     pub by_payee: MovementCache<Vec<PaymentPosition>>,
     /// By denomination.

@@ -58,7 +58,7 @@ const ROWS: &str = r#"
     INSERT INTO link_cursors VALUES ('proxy', '0:1:0:0', '', 1, '0.2.0');
     INSERT INTO unread_items VALUES ('proxy', 'news/1', 0, 'unreadable', 1, 2, '{}');
     INSERT INTO bank_details VALUES ('g', 1, 1, 'DE89', 'w', '{}');
-    INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1, 0);
+    INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1);
     INSERT INTO bank_statements VALUES ('g', '[]', '{}', 'AA==');
     INSERT INTO books_settings VALUES ('g', 'layouts', '[]');
     INSERT INTO endorsements VALUES ('g', 'account/1', 1, 0, 1, 0, '{}');

@@ -9,9 +9,9 @@ use folkmoot_services::books::routes::{
     StakeStepToPrepare,
 };
 use folkmoot_services::books::{
-    self, Correction, DraftEntry, DuesAccount, LedgerRow, NewCharge, NewDues, NewIncome, Order,
-    OwnDues, PaymentRequest, ReportQuery, ReversibleIncome, RowSelection, RowUpdate, StatementView,
-    Status, YearReport, bank_details,
+    self, Correction, DraftEntry, DuesAccount, LedgerRow, NewCharge, NewDues, NewIncome,
+    ObligationSide, ObligationView, Order, OwnDues, PaymentRequest, ReportQuery, ReversibleIncome,
+    RowSelection, RowUpdate, StatementView, Status, TransferUpdate, YearReport, bank_details,
 };
 use folkmoot_services::paging::{PageQuery, Paged};
 use folkmoot_services::preflight::Mode;
@@ -41,6 +41,11 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::REQUEST_PAYMENT, request_payment),
         operation!(routes::RECEIPT, receipt),
         operation!(routes::MARK_PAID, mark_paid),
+        operation!(routes::OBLIGATIONS, obligations),
+        operation!(routes::OBLIGATION, obligation),
+        operation!(routes::UPDATE_TRANSFERS, update_transfers),
+        operation!(routes::WRITE_OFF, write_off),
+        operation!(routes::ENTER_DIFFERENCE, enter_difference),
         operation!(routes::IMPORT_STATEMENT, import_statement),
         operation!(routes::STATEMENT, statement),
         operation!(routes::CORRECT_READING, correct_reading),
@@ -123,12 +128,12 @@ async fn discard(req: &RequestContext, step: BooksStep) -> Prepared {
 }
 
 async fn record_debt(req: &RequestContext, step: BooksStep) -> Prepared {
-    let order = books::record_debt(req.services(), req.group()?, &step.id)?;
+    let order = books::record_debt(req.services(), req.group()?, &step.id).await?;
     prepare(req, order, mode(step.dry_run)).await
 }
 
 async fn accept_handover(req: &RequestContext, step: BooksStep) -> Prepared {
-    let order = books::accept_handover(req.services(), req.group()?, &step.id)?;
+    let order = books::accept_handover(req.services(), req.group()?, &step.id).await?;
     prepare(req, order, mode(step.dry_run)).await
 }
 
@@ -156,6 +161,36 @@ async fn mark_paid(req: &RequestContext, payment: PaymentMade) -> Result<Done, R
     )
     .await?;
     Ok(Done {})
+}
+
+async fn obligations(
+    req: &RequestContext,
+    query: PageQuery,
+) -> Result<Paged<ObligationView>, Refusal> {
+    Ok(books::obligations_page(req.services(), req.group()?, &query).await?)
+}
+
+async fn obligation(req: &RequestContext, (): ()) -> Result<ObligationView, Refusal> {
+    Ok(books::obligation_view(req.services(), req.group()?, req.segment("id")).await?)
+}
+
+async fn update_transfers(
+    req: &RequestContext,
+    update: TransferUpdate,
+) -> Result<ObligationView, Refusal> {
+    books::update_transfers(req.services(), req.group()?, &update).await?;
+    Ok(books::obligation_view(req.services(), req.group()?, &update.id).await?)
+}
+
+async fn write_off(req: &RequestContext, side: ObligationSide) -> Prepared {
+    let order = books::propose_write_off(req.services(), req.group()?, &side).await?;
+    prepare_with_records(req, &order.group, order.message).await
+}
+
+async fn enter_difference(req: &RequestContext, side: ObligationSide) -> Prepared {
+    let draft =
+        books::enter_difference(req.services(), req.group()?, &side, &random_token()).await?;
+    prepare_entry(req, draft).await
 }
 
 async fn import_statement(req: &RequestContext, file: FileContent) -> Result<Done, Refusal> {

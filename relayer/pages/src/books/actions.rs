@@ -54,7 +54,7 @@ pub(super) async fn record_rows(
 }
 
 /// `name` is the key of the signing page's subject.
-async fn sign_entry(req: &RequestContext, draft: DraftEntry, name: &str) -> Outcome {
+pub(super) async fn sign_entry(req: &RequestContext, draft: DraftEntry, name: &str) -> Outcome {
     if req.wants_json() {
         return Ok(Some(Answer::json(draft.entry)));
     }
@@ -137,7 +137,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
     for debt in &status.debts {
         // A member without the role is offered no step, and may have posted either form.
         if req.form_value("form").ends_with(&debt.id) {
-            let order = books::record_debt(cx, group, &debt.id);
+            let order = books::record_debt(cx, group, &debt.id).await;
             let heading = std::slice::from_ref(&debt.heading);
             let summary = entry_summary(req, &debt.money.coin(), heading);
             let name = match debt.step {
@@ -150,7 +150,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
     }
     for handover in &status.handovers {
         if forms::handover(req, &handover.id).is_sent() {
-            let order = books::accept_handover(cx, group, &handover.id);
+            let order = books::accept_handover(cx, group, &handover.id).await;
             let heading = std::slice::from_ref(&handover.heading);
             let summary = entry_summary(req, &handover.money.coin(), heading);
             return sign(req, order, "need-accept-handover", summary)

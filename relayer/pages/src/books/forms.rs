@@ -41,7 +41,7 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
     (form, income)
 }
 
-fn past_day(form: &mut Form<'_>) -> Option<String> {
+pub(super) fn past_day(form: &mut Form<'_>) -> Option<String> {
     let req = form.req;
     let cx = req.services();
     form.preset("date", books::date_of(cx, req.now()));

@@ -16,6 +16,7 @@ pub(crate) mod request;
 pub(crate) mod screen;
 pub(crate) mod statement;
 pub(crate) mod statement_row;
+pub(crate) mod transfers;
 mod unpaid;
 mod work;
 

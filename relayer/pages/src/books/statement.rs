@@ -71,6 +71,8 @@ struct Row {
     /// What it is in the books, or may be.
     entries: Vec<String>,
     can_change: bool,
+    /// False for a row that seems to be a joint group's.
+    is_own: bool,
 }
 
 fn description(req: &RequestContext, text: &str) -> String {
@@ -95,7 +97,17 @@ impl Rows {
         let shown = shown.into_iter().map(|row| {
             let payer = row.payer.map(|seat| req.member_name(group, seat));
             let payer = payer.map(|name| say!(req.words, "statement-dues-from", name = name));
-            let details = [req.full_day(&row.date)].into_iter().chain(payer);
+            let venture = row.venture.as_ref().map(|venture| {
+                say!(
+                    req.words,
+                    "statement-names-venture",
+                    group = req.words.quoted(&venture.name)
+                )
+            });
+            let details = [req.full_day(&row.date)]
+                .into_iter()
+                .chain(payer)
+                .chain(venture);
             let sign = if row.amount > 0 { '+' } else { '−' };
             Row {
                 id: row.id.clone(),
@@ -111,6 +123,7 @@ impl Rows {
                     .iter()
                     .map(|entry| entry.heading.clone())
                     .collect(),
+                is_own: row.venture.is_none(),
                 can_change: row.state != RowState::OpeningBalance,
             }
         });
@@ -215,6 +228,24 @@ fn rows_where_ticked(req: &RequestContext, is_ticked: bool) -> Vec<String> {
     rows.map(str::to_owned).collect()
 }
 
+/// Returns the new income without the unticked rows that name a joint group. Returns `None` if the account holds none.
+async fn own_income(
+    req: &RequestContext,
+    group: &Group,
+) -> Result<Option<Vec<String>>, folkmoot_services::Error> {
+    if books::held_ventures(req.services(), group).is_empty() {
+        return Ok(None);
+    }
+    let ticked = rows_where_ticked(req, true);
+    let mut rows = books::statement_view(req.services(), group).await?.rows;
+    rows.retain(|row| {
+        row.amount > 0
+            && matches!(row.state, RowState::New | RowState::OpeningBalance)
+            && (row.venture.is_none() || ticked.contains(&row.id))
+    });
+    Ok(Some(rows.into_iter().map(|row| row.id).collect()))
+}
+
 fn correction(req: &RequestContext) -> Correction {
     let given =
         |name: &str| Some(req.form_value(name).to_owned()).filter(|value| !value.is_empty());
@@ -236,6 +267,7 @@ async fn handle(req: &RequestContext, group: &Group) -> Outcome {
         forms::IMPORT_STATEMENT => return actions::import_statement(req, group).await,
         forms::RECORD_MISSING => {
             selection.except = rows_where_ticked(req, false);
+            selection.rows = own_income(req, group).await?;
             return actions::record_rows(req, group, &selection).await;
         }
         "record-charges" => {

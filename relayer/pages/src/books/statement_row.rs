@@ -1,11 +1,17 @@
 //! The page on which the treasurer says what one row of a statement is.
 
 use askama::Template;
-use folkmoot_services::books::{self, RowChange, RowState, RowUpdate, StatementRow, StatementView};
+use folkmoot_journal::Group;
+use folkmoot_services::books::{
+    self, Role, RowChange, RowSelection, RowState, RowUpdate, StatementRow, StatementView,
+    TransferStep, TransferUpdate,
+};
+use folkmoot_services::paging::PageQuery;
 
+use super::actions;
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page};
 
 /// The most entries that a row can be matched with on this page.
@@ -45,6 +51,108 @@ fn entries_to_match(
     }))
 }
 
+type Offered<'a> = Result<Option<(&'static str, Form<'a>)>, Refusal>;
+
+/// Offers to record the row in the books of a joint group.
+async fn in_other_books<'a>(page: &mut Page<'a>, group: &Group, row: &StatementRow) -> Offered<'a> {
+    let req = page.req;
+    let mut options = Vec::new();
+    for venture in books::held_ventures(req.services(), group) {
+        options.push((
+            venture.address.clone(),
+            venture.address,
+            req.words.foreign(&venture.name),
+        ));
+    }
+    if options.is_empty() {
+        return Ok(None);
+    }
+    let mut form = Form::new(req, "row-books");
+    let chosen = form.choice("row-books", options);
+    if let Some(address) = form.submitted(chosen) {
+        let selection = RowSelection {
+            rows: Some(vec![row.id.clone()]),
+            except: Vec::new(),
+            charges: row.amount < 0,
+            books: Some(address),
+        };
+        if let Some(reply) = actions::record_rows(req, group, &selection)
+            .await
+            .transpose()
+        {
+            page.attempt(reply);
+        }
+    }
+    Ok(Some(("statement-row-books", form)))
+}
+
+/// Offers to record the row as a transfer for one of the latest obligations.
+async fn as_transfer<'a>(page: &mut Page<'a>, group: &Group, row: &StatementRow) -> Offered<'a> {
+    let req = page.req;
+    let cx = req.services();
+    let query = PageQuery {
+        cursor: None,
+        limit: None,
+    };
+    let mut options = Vec::new();
+    for view in books::obligations_page(cx, group, &query).await?.items {
+        let Some(side) = view
+            .sides
+            .iter()
+            .find(|side| side.account_holder.address == group.address())
+        else {
+            continue;
+        };
+        let amount = match side.role {
+            Role::Payer => row.amount.saturating_neg(),
+            Role::Payee => row.amount,
+        };
+        if side.paid.saturating_add(amount) >= 0 {
+            let step = TransferStep::Record {
+                amount,
+                date: Some(row.date.clone()),
+                reference: String::new(),
+            };
+            let update = TransferUpdate {
+                id: view.id.clone(),
+                role: side.role,
+                version: side.version,
+                step,
+            };
+            options.push((
+                update,
+                format!("{}-{}", view.id, side.version),
+                view.heading,
+            ));
+        }
+    }
+    if options.is_empty() {
+        return Ok(None);
+    }
+    let mut form = Form::new(req, "row-transfer");
+    let chosen = form.choice("row-obligation", options);
+    if let Some(update) = form.submitted(chosen) {
+        page.attempt(record_transfer(req, group, row, &update).await);
+    }
+    Ok(Some(("statement-row-transfer", form)))
+}
+
+async fn record_transfer(
+    req: &RequestContext,
+    group: &Group,
+    row: &StatementRow,
+    update: &TransferUpdate,
+) -> Reply {
+    books::update_transfers(req.services(), group, update).await?;
+    // An earlier answer that the row is new would keep it from matching.
+    let reset = RowUpdate {
+        id: row.id.clone(),
+        change: RowChange::Reset,
+    };
+    books::update_row(req.services(), group, &reset).await?;
+    Ok(Answer::redirect(books::obligation_path(group, &update.id)))
+}
+
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (cx, group) = (req.services(), req.group()?);
     let view = books::statement_view(cx, group).await?;
@@ -62,6 +170,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         let payer = form.optional(|form| form.seat_in("payer", group, |_| true));
         change = form.submitted(Some(RowChange::Payer(payer)));
         forms.push(("statement-row-payer", form));
+    }
+    if row.state == RowState::New {
+        forms.extend(Box::pin(as_transfer(&mut page, group, row)).await?);
+        forms.extend(Box::pin(in_other_books(&mut page, group, row)).await?);
     }
     let options = entries_to_match(&view, row);
     if !options.is_empty() {

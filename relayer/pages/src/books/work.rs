@@ -3,8 +3,8 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    AccountHandover, Debt, DebtStep, EntryToConfirm, PaymentToMake, PaymentToReturn,
-    RequestToPayIn, Status,
+    AccountHandover, Debt, DebtStep, EntryToConfirm, ObligationView, PaymentToMake,
+    PaymentToReturn, RequestToPayIn, Status, obligation_path,
 };
 use folkmoot_words::say;
 
@@ -28,6 +28,7 @@ pub(crate) struct Work<'a> {
     to_return: Vec<Card<'a>>,
     requests: Vec<Card<'a>>,
     debts: Vec<Card<'a>>,
+    differences: Vec<Card<'a>>,
 }
 
 #[derive(Default, Template)]
@@ -46,6 +47,8 @@ struct Card<'a> {
     buttons: Buttons,
     /// Leads to the ways of cancelling a payment.
     cancel: Option<Text>,
+    /// Leads to the obligation's own page.
+    transfers: Option<Text>,
 }
 
 impl askama::filters::HtmlSafe for Work<'_> {}
@@ -73,9 +76,19 @@ impl<'a> Work<'a> {
                 .collect(),
             requests: Vec::new(),
             debts: Vec::new(),
+            differences: status
+                .differences
+                .iter()
+                .map(|view| difference_card(req, group, view))
+                .collect(),
         };
         for entry in &status.to_confirm {
-            work.to_confirm.push(entry_card(req, entry));
+            let mut card = entry_card(req, entry);
+            card.transfers = entry
+                .obligation
+                .as_ref()
+                .map(|id| transfers_link(req, group, id));
+            work.to_confirm.push(card);
         }
         for payment in payments {
             work.to_pay.push(payment_card(page, group, payment));
@@ -83,18 +96,21 @@ impl<'a> Work<'a> {
         for request in &status.share_requests {
             work.requests.push(request_card(req, request));
         }
+        let differs = |id: &str| status.differences.iter().any(|view| view.id == id);
         for debt in &status.debts {
-            let card = debt_card(req, debt);
+            let card = debt_card(req, group, debt);
             match debt.step {
                 Some(DebtStep::Pay) => work.to_pay.push(card),
+                None if differs(&debt.id) => {}
                 // It is already among the entries to confirm.
                 None if debt.is_recorded && debt.payee.address == group.address() => {}
                 _ => work.debts.push(card),
             }
         }
         for handover in &status.handovers {
-            let card = handover_card(req, handover);
+            let card = handover_card(req, group, handover);
             match handover.from.address == group.address() {
+                _ if differs(&handover.id) && !handover.may_accept => {}
                 true => work.to_pay.push(card),
                 false => work.debts.push(card),
             }
@@ -153,6 +169,10 @@ fn payment_card<'a>(page: &mut Page<'a>, group: &Group, payment: &PaymentToMake)
     Card {
         heading: payment.heading.clone(),
         lines,
+        items: payment.progress.clone(),
+        transfers: payment
+            .may_pay
+            .then(|| transfers_link(req, group, &payment.id)),
         note: (payment.payer != payment.account_holder).then(|| {
             say!(
                 words,
@@ -171,6 +191,21 @@ fn payment_card<'a>(page: &mut Page<'a>, group: &Group, payment: &PaymentToMake)
             .and_then(|file| Photo::of(req, payer, file)),
         cancel: (payment.may_cancel || payment.may_propose_cancelling)
             .then(|| req.link("page-cancel-payment", cancel_path(group, &payment.id))),
+        ..Card::default()
+    }
+}
+
+fn transfers_link(req: &RequestContext, group: &Group, id: &str) -> Text {
+    req.link("transfers-other-amount", obligation_path(group, id))
+}
+
+fn difference_card<'a>(req: &RequestContext, group: &Group, view: &ObligationView) -> Card<'a> {
+    Card {
+        heading: view.heading.clone(),
+        items: view.progress.clone(),
+        warning: view.warning.clone(),
+        is_own: view.sides.iter().any(|side| side.may_record),
+        buttons: Buttons::new([req.link("transfers-open", obligation_path(group, &view.id))]),
         ..Card::default()
     }
 }
@@ -197,9 +232,10 @@ fn return_card<'a>(req: &'a RequestContext, group: &Group, payment: &PaymentToRe
     }
 }
 
-fn debt_card<'a>(req: &'a RequestContext, debt: &Debt) -> Card<'a> {
+fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a> {
     let pays = debt.step == Some(DebtStep::Pay);
     let (label, note) = match (pays, debt.needs_transfer) {
+        (true, true) if !debt.progress.is_empty() => ("submit-mark-paid", None),
         (true, true) => ("submit-mark-paid", Some("books-transfer-to")),
         (true, false) => ("submit-pay-share", Some("books-same-account")),
         (false, true) => ("submit-record-received", None),
@@ -211,6 +247,10 @@ fn debt_card<'a>(req: &'a RequestContext, debt: &Debt) -> Card<'a> {
     let holder = req.words.quoted(&debt.account_holder.name);
     Card {
         heading: debt.heading.clone(),
+        items: debt.progress.clone(),
+        transfers: debt
+            .needs_transfer
+            .then(|| transfers_link(req, group, &debt.id)),
         note: note.map(|key| say!(req.words, key, group = holder)),
         warning: debt.warning.clone(),
         is_own: pays,
@@ -219,10 +259,16 @@ fn debt_card<'a>(req: &'a RequestContext, debt: &Debt) -> Card<'a> {
     }
 }
 
-fn handover_card<'a>(req: &'a RequestContext, handover: &AccountHandover) -> Card<'a> {
+fn handover_card<'a>(
+    req: &'a RequestContext,
+    group: &Group,
+    handover: &AccountHandover,
+) -> Card<'a> {
     let form = forms::handover(req, &handover.id);
     Card {
         heading: handover.heading.clone(),
+        items: handover.progress.clone(),
+        transfers: Some(transfers_link(req, group, &handover.id)),
         note: Some(req.t("books-handover-about")),
         warning: handover.warning.clone(),
         is_own: handover.may_accept,

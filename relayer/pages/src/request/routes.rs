@@ -174,6 +174,7 @@ fn group_routes() -> Router<Pages> {
         .route("/bank-details", page!(books::bank_details::show, await))
         .route("/funding/{kind}", page!(books::funding::steps::show, await))
         .route("/own-money", page!(books::funding::show, await))
+        .route("/payments/transfers", page!(books::transfers::show, await))
         .route("/payments/cancel", page!(books::cancelling::show, await))
         .route("/payments/new", page!(books::request::show, await))
         .route(

@@ -8,8 +8,9 @@ use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
 use super::discussion::{ArchivedDiscussion, PostFilter};
 use super::endorsements::EndorsementRow;
+use crate::books::transfers::{self, Transfer, TransferKind};
 use crate::context::Context;
-use crate::database::{Database, Flag, insert_rows};
+use crate::database::{Database, insert_rows};
 use crate::error::Error;
 use crate::register::Profile;
 use crate::secret::random_token;
@@ -27,7 +28,10 @@ pub struct Archive {
     purpose: String,
     pub(super) texts: Vec<TextRow>,
     pub(super) invitees: Vec<InviteeRow>,
+    /// The payments that are cancelled or fully paid. An archive of release 0.1.1 has only these.
     payments_made: Vec<PaymentRow>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    transfers: Vec<Transfer>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     books_settings: Vec<SettingRow>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -76,7 +80,17 @@ struct PaymentRow {
     cancelled: bool,
 }
 
-from_row!(PaymentRow { payment, reference, seat, at, cancelled as Flag });
+impl From<Transfer> for PaymentRow {
+    fn from(row: Transfer) -> Self {
+        Self {
+            payment: row.key,
+            reference: row.reference,
+            seat: row.seat,
+            at: row.at.cast_signed(),
+            cancelled: row.kind == TransferKind::Cancelled,
+        }
+    }
+}
 
 #[derive(Serialize, Deserialize)]
 struct SettingRow {
@@ -123,6 +137,9 @@ impl Archive {
         includes: PostFilter,
     ) -> Result<Self, Error> {
         let profile = cx.profile(group);
+        let mut transfers = transfers::concerning(cx.db, group.address()).await?;
+        let marks = transfers::marks(group.address(), &transfers);
+        transfers.retain(|row| row.speaks_for(group.address()));
         Ok(Self {
             format: FORMAT.to_owned(),
             chain_id: chain_id.to_owned(),
@@ -133,7 +150,8 @@ impl Archive {
             // Invitees are read before the texts, which then include the list of each.
             invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
             texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
-            payments_made: rows(cx.db, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
+            payments_made: marks.into_iter().map(PaymentRow::from).collect(),
+            transfers,
             books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1").await?,
             endorsements: EndorsementRow::read(cx.db, group.address()).await?,
             discussion: ArchivedDiscussion::read(cx, group, includes).await?,
@@ -203,17 +221,21 @@ impl Archive {
                 .execute(&mut *db)
                 .await?;
         }
+        for row in &self.transfers {
+            if row.speaks_for(&self.group) {
+                row.insert(db).await?;
+            }
+        }
         for row in &self.payments_made {
-            let columns = ["grp", "payment", "reference", "seat", "at", "cancelled"];
-            sqlx::query(insert_rows("payments_made", &columns, 1))
-                .bind(&self.group)
-                .bind(&row.payment)
-                .bind(&row.reference)
-                .bind(row.seat)
-                .bind(row.at.max(0))
-                .bind(i64::from(row.cancelled))
-                .execute(&mut *db)
-                .await?;
+            let mut mark = Transfer::mark(
+                &self.group,
+                &row.payment,
+                row.cancelled,
+                row.at.max(0).cast_unsigned(),
+            );
+            mark.reference.clone_from(&row.reference);
+            mark.seat = row.seat;
+            mark.insert_mark(db).await?;
         }
         for row in &self.books_settings {
             sqlx::query(insert_rows("books_settings", &["grp", "name", "value"], 1))

@@ -1,17 +1,165 @@
-//! Warns of transfers that may have been made in the period that a restore lost.
+//! Warns of transfers that may have been made already, above all in the period that a restore lost.
 
+use cosmwasm_std::Coin;
+use folkmoot_api::books::Entry;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use super::custody::is_same;
+use super::holder_evidence::own_entries;
+use super::key::Key;
+use super::movements::{ENTRY, GroupPayment, find_payment};
+use super::obligation::Obligation;
+use super::obligation_types::ObligationKind;
 use crate::context::Context;
-use crate::restores::Restore;
+use crate::error::Error;
+use crate::restores::{self, Restore};
 
 /// How many of a group's newest proposals are searched for an earlier attempt at a payment.
 const MAX_SEARCHED: usize = 100;
+/// How long a transfer that the books have lost casts doubt on similar ones, in seconds.
+pub(super) const REPEAT_WINDOW: u64 = 90 * 86_400;
+/// How long after a restore a joint group's partners may still repeat a lost proposal, in seconds.
+const JOINT_DELAY: u64 = 28 * 86_400;
+
+/// What an obligation is compared with.
+pub(super) struct Repeats<'a> {
+    pub(super) cx: Context<'a>,
+    pub(super) list: &'a [Obligation<'a>],
+    overpaid: Vec<&'a Obligation<'a>>,
+    restores: Vec<Restore>,
+}
+
+impl<'a> Repeats<'a> {
+    pub(super) async fn among(cx: Context<'a>, list: &'a [Obligation<'a>]) -> Result<Self, Error> {
+        let restores = restores::all(cx.db).await?;
+        let overpaid = list
+            .iter()
+            .filter(|obligation| obligation.sides.iter().any(|side| side.owed() < 0));
+        Ok(Self {
+            cx,
+            list,
+            overpaid: overpaid.collect(),
+            restores,
+        })
+    }
+
+    pub(super) fn warning(&self, obligation: &Obligation<'_>) -> Option<String> {
+        let words = self.cx.words;
+        let mut all = Vec::new();
+        if obligation.to_pay() > 0 {
+            all.extend(self.for_payer(obligation));
+        }
+        if obligation.sides.iter().any(|side| side.owed() > 0) && self.has_twin(obligation) {
+            all.push(say!(words, "transfer-maybe-repeated"));
+        }
+        all.extend(obligation.check.warning.clone());
+        (!all.is_empty()).then(|| all.join(" "))
+    }
+
+    fn for_payer(&self, obligation: &Obligation<'_>) -> Vec<String> {
+        let cx = self.cx;
+        let payer = obligation.payer;
+        let mut due_at = obligation
+            .movement()
+            .map_or(obligation.at, |payment| earliest_due(payer, payment));
+        if payer.joint_books().is_some() {
+            due_at = due_at.saturating_sub(JOINT_DELAY);
+        }
+        let mut all = Vec::from_iter(maybe_paid(cx, &self.restores, due_at));
+        let [sent, received] = obligation.sides.as_slice() else {
+            return all;
+        };
+        if received.paid() > sent.paid() {
+            let amount = cx.words.money(&obligation.coin(received.paid()));
+            all.push(say!(cx.words, "transfer-has-arrived", amount = amount));
+        }
+        if let Some(between) = obligation.between.as_ref().filter(|_| !sent.is_stated) {
+            let mut entries = between.payee.history.entries().iter();
+            if was_recorded(cx, between) {
+                all.push(say!(cx.words, "transfer-recorded-before"));
+            } else if entries
+                .any(|recorded| recorded.entry == between.entry && between.is_by_payer(recorded))
+            {
+                all.push(say!(cx.words, "transfer-was-discarded"));
+            }
+        }
+        all
+    }
+
+    fn has_twin(&self, obligation: &Obligation<'_>) -> bool {
+        let is_overpaid = self.overpaid.iter().any(|other| {
+            is_same(other.payer, obligation.payer)
+                && other.key != obligation.key
+                && other.resembles(obligation)
+        });
+        let mut entries = obligation.between.iter().flat_map(lost_entries);
+        is_overpaid
+            || entries.any(|amount| {
+                amount == obligation.amount || obligation.kind == ObligationKind::Refund
+            })
+    }
+}
+
+/// Whether the payee's books already have this payment, under the reference that it had before a restore.
+pub(super) fn has_earlier_entry(between: &GroupPayment<'_>) -> bool {
+    lost_entries(between).contains(&between.entry.amount)
+}
+
+/// Returns the amounts of the payee's recent entries for payments that the payer's books no longer have.
+fn lost_entries(between: &GroupPayment<'_>) -> Vec<Coin> {
+    let GroupPayment {
+        payer,
+        payee,
+        payment,
+        ..
+    } = *between;
+    if payer.remote().or(payee.remote()).is_none() {
+        return Vec::new();
+    }
+    let newest = payee.history.movements.iter().rev();
+    let confirmed = newest
+        .take_while(|movement| movement.at.saturating_add(REPEAT_WINDOW) > payment.at)
+        .filter(|movement| movement.is_incoming && movement.cause == ENTRY)
+        .map(|movement| (&movement.other, &movement.coin));
+    let waiting = payee
+        .history
+        .pending_entries()
+        .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
+    let lost = confirmed.chain(waiting).filter(|(reference, coin)| {
+        Key::of_entry(reference, payee.address(), coin.amount).is_some_and(|(named, key)| {
+            named == payer.address() && find_payment(payer, &key.to_string()).is_none()
+        })
+    });
+    lost.map(|(_, coin)| coin.clone()).collect()
+}
+
+/// Whether this site has already recorded a share for the same decision, which the other site doesn't list.
+fn was_recorded(cx: Context<'_>, between: &GroupPayment<'_>) -> bool {
+    let decision = |entry: &Entry| {
+        Key::of_entry(&entry.reference, "", entry.amount.amount).map(|(_, key)| key.proposal)
+    };
+    let is_own = between.payer.remote().is_none();
+    let proxy = between
+        .payee
+        .remote()
+        .and_then(|remote| cx.chain.proxy(&remote.proxy));
+    between.is_from_partner()
+        && between.from_bank.remote().is_none()
+        && own_entries(cx, between.payee)
+            .into_iter()
+            .any(|(path, entry)| {
+                let is_own_share =
+                    proxy.is_some_and(|proxy| entry.reference.starts_with(&proxy.partner().proxy));
+                is_own == (path.is_empty() && is_own_share)
+                    && entry.amount == between.entry.amount
+                    && decision(entry) == decision(&between.entry)
+            })
+}
 
 /// Returns a warning if a transfer that has been due since `due_at` may have been made before a restore.
-pub(super) fn warning(cx: Context<'_>, restores: &[Restore], due_at: u64) -> Option<String> {
+fn maybe_paid(cx: Context<'_>, restores: &[Restore], due_at: u64) -> Option<String> {
     let later = restores.iter().filter(|one| due_at <= one.restored_at);
     let backup_at = later.map(|one| one.backup_at).min()?;
     let day = cx.words.full_date(backup_at);
@@ -20,7 +168,7 @@ pub(super) fn warning(cx: Context<'_>, restores: &[Restore], due_at: u64) -> Opt
 
 /// Returns the earliest time at which a payment could have been due. A proposal that was still open in the backup may
 /// have been approved and paid in the lost period. After the restore it is approved again, or fails and is repeated.
-pub(super) fn earliest_due(payer: &Group, payment: &Movement) -> u64 {
+fn earliest_due(payer: &Group, payment: &Movement) -> u64 {
     let Some(approved) = payment.proposal.and_then(|id| payer.proposal(id)) else {
         return payment.at;
     };

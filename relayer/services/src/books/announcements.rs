@@ -4,8 +4,8 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::require_books;
+use super::movements::ENTRY;
 use super::records::{EntryKind, Income, describe};
-use super::transfers::ENTRY;
 use crate::context::Context;
 use crate::notices::Notice;
 use crate::paths;

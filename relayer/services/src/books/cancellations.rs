@@ -8,9 +8,10 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
+use super::key::key;
 use super::lines;
+use super::movements::{find_payment, is_cancellable};
 use super::records::{EntryKind, Income};
-use super::transfers::{find_payment, is_cancellable, key};
 use crate::context::Context;
 use crate::ledger_cache::PaymentPosition;
 

@@ -14,42 +14,41 @@ use super::custody::{NOW, holders, is_same, with_held};
 use super::decisions::{proposal_of, propose};
 use super::expected::units;
 use super::input::date_of;
+use super::movements::{is_cancellable, is_cancelled};
+use super::obligation::{Obligation, payment_id};
+use super::obligation_types::Role;
 use super::payments::{self, Due};
 use super::records::{EntryKind, Income, IncomeItem};
-use super::store::{self, Made};
-use super::transfers::{find_payment, is_cancelled};
+use super::transfers::{self, TransferKind, Transfers};
 use super::types::{DraftEntry, Order, PaymentToReturn};
-use super::{cancellations, income, lines};
+use super::{cancellations, income, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
 use crate::preflight::require_proposer;
 
-async fn find_due<'a>(
-    cx: Context<'a>,
-    group: &'a Group,
-    id: &str,
-) -> Result<Option<Due<'a>>, Error> {
-    require_books(cx, group)?;
-    let mut payments = payments::due(cx, group).await?.into_iter();
-    Ok(payments.find(|payment| payment.id() == id))
-}
-
 /// Cancels a payment to the caller. From then on it can't be marked as paid.
 pub async fn cancel_own(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
-    let payment = find_due(cx, group, id).await?;
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    let payment = Due::find(group, &list, id);
     let payment = payment.ok_or_else(|| Error::missing("not-waiting"))?;
     let seat = payment
         .own_seat(cx)
         .ok_or_else(|| Error::forbidden("not-the-payee"))?;
     cx.require_active(payment.payer.address())?;
-    let made = Made {
-        payment: payment.key,
-        reference: String::new(),
-        at: cx.now(),
-        cancelled: true,
-    };
-    match store::mark(cx.db, payment.payer.address(), seat, made).await? {
+    let side = payment
+        .obligation
+        .side(Role::Payer)
+        .ok_or_else(|| Error::missing("not-waiting"))?;
+    let mut row = side.row(
+        payment.payer,
+        &payment.obligation.key,
+        TransferKind::Cancelled,
+        cx.now(),
+    );
+    row.seat = seat.0.into();
+    match transfers::append(cx.db, &[row]).await? {
         true => Ok(()),
         false => Err(Error::missing("not-waiting")),
     }
@@ -73,7 +72,9 @@ pub async fn propose_cancellation(
     group: &Group,
     id: &str,
 ) -> Result<Order, Error> {
-    let (payer, position) = match find_due(cx, group, id).await? {
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    let (payer, position) = match Due::find(group, &list, id) {
         Some(payment) if payment.can_be_cancelled(cx) => {
             require_first_attempt(cx, &payment)?;
             (payment.payer, payment.position)
@@ -116,7 +117,7 @@ struct Cancelled<'a> {
 
 impl Cancelled<'_> {
     fn id(&self) -> String {
-        payments::id(self.payer, &self.key)
+        payment_id(self.payer, &self.key)
     }
 
     /// An entry would give the funders' money to the common fund.
@@ -145,20 +146,17 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
         let Some(books) = books.and_then(|books| cx.model.group(books.address())) else {
             continue;
         };
-        let mut positions = Vec::new();
-        for key in store::cancelled(cx.db, payer.address()).await? {
-            positions.extend(find_payment(payer, &key).map(|position| (key, position)));
-        }
-        if !has_own_account(payer) {
-            let unmarked = payments::unmarked(cx, payer).await?.into_iter();
-            positions.extend(unmarked.filter(|(_, position)| is_cancelled(cx, payer, *position)));
-        }
-        positions.sort_by_key(|(_, position)| position.index);
-        let cancelled = positions.into_iter().map(|(key, position)| Cancelled {
-            payer,
-            books,
-            position,
-            key,
+        let transfers = Transfers::of(cx, payer).await?;
+        let cancelled = transfers.unfinished.iter().filter_map(|position| {
+            let obligation = Obligation::of_payment(cx, payer, *position, &transfers);
+            let is_returnable = obligation.is_cancelled
+                && is_cancellable(cx, payer, &payer.history.movements[position.index]);
+            is_returnable.then_some(Cancelled {
+                payer,
+                books,
+                position: *position,
+                key: obligation.key,
+            })
         });
         all.extend(cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)));
     }
@@ -253,17 +251,16 @@ pub async fn cancellation_notices(
     if own.is_empty() && targets.is_empty() {
         return Ok(notices);
     }
-    let by_payees = store::cancelled(cx.db, group.address()).await?;
+    let transfers = Transfers::of(cx, group).await?;
     for (key, position) in own {
-        if by_payees.contains(&key) || is_cancelled(cx, group, position) {
+        if transfers.is_cancelled_by_payee(&key) || is_cancelled(cx, group, position) {
             let amount = cx
                 .words
                 .money(&group.history.movements[position.index].coin);
             notices.push(say!(cx.words, "payment-was-cancelled", amount = amount));
         }
     }
-    let marked = store::made_among(cx.db, group.address(), targets).await?;
-    if !marked.is_subset(&by_payees) {
+    if targets.iter().any(|key| transfers.paid(key) > 0) {
         notices.push(say!(cx.words, "cancel-already-paid"));
     }
     Ok(notices)

@@ -6,27 +6,26 @@
 use std::collections::{BTreeSet, HashMap};
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::books::Entry;
 use folkmoot_journal::{Group, Movement, home_number};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
+use super::access::require_books;
 use super::custody::{bank_for, is_same};
-use super::handovers::{self, Handover};
-use super::holder_evidence::{self, Consent, own_entries};
+use super::handovers::Handover;
+use super::holder_evidence::{self, Consent};
+use super::key::{Key, key};
+use super::movements::{GroupPayment, all_payments};
 use super::names::{member_names, named, quoted};
-use super::payment_reference::PaymentReference;
 use super::records::Payment;
 use super::second_member::{Endorsements, require_voter};
 use super::to_check::{self, PaymentToCheck};
-use super::transfers::{Transfer, all_payments, key};
-use super::types::{DebtStep, Status};
-use super::{debts, lines, store};
+use super::transfers::Transfers;
+use super::{lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
 use crate::trust::approvals::Cause;
-use crate::trust::findings;
 
 #[derive(Default)]
 pub(super) struct Check {
@@ -86,7 +85,8 @@ impl<'a> Checks<'a> {
         let is_group = cx.chain.group(&movement.other).is_some();
         // The other site chooses the addresses of its groups, and could give one a record with its own bank details.
         let is_disguised = is_group && Payment::find(cx, payer, &movement.other).is_some();
-        let stays = Transfer::of(cx, payer, position).is_some_and(|payment| payment.is_internal());
+        let stays =
+            GroupPayment::of(cx, payer, position).is_some_and(|payment| payment.is_internal());
         if holder.remote().is_some() || stays {
             return Ok(Check::default());
         }
@@ -136,7 +136,7 @@ impl<'a> Checks<'a> {
         let reported = Reported {
             holder,
             payer,
-            key: format!("{} {}", handover.to_bank.address(), entry.reference),
+            key: handover.key.clone(),
             payee: quoted(cx, handover.to_bank),
             amount: &handover.amount,
             own_part: entry.amount.amount,
@@ -170,9 +170,10 @@ async fn paid(
     payer: &Group,
 ) -> Result<HashMap<String, Uint256>, Error> {
     let mut all = HashMap::new();
-    for (key, mark) in store::made(cx.db, payer.address()).await? {
-        if let Some((_, amount)) = payee_and_amount(&key).filter(|_| !mark.cancelled) {
-            all.insert(key, amount);
+    let transfers = Transfers::of(cx, payer).await?;
+    for key in transfers.keys() {
+        if let Ok(amount @ 1..) = u64::try_from(transfers.paid(key)) {
+            all.insert(key.to_owned(), Uint256::from(amount));
         }
     }
     for (movement, position) in all_payments(&payer.history.movements) {
@@ -184,9 +185,7 @@ async fn paid(
 }
 
 fn payee_and_amount(key: &str) -> Option<(&str, Uint256)> {
-    let mut parts = key.split('-');
-    let payee = parts.next()?;
-    Some((payee, parts.nth(2)?.parse().ok()?))
+    Key::parse(key).map(|key| (key.payee, key.amount))
 }
 
 impl Evidence {
@@ -325,120 +324,11 @@ impl Evidence {
 
 /// Returns the payments in a group's books that wait for two members.
 pub(super) async fn waiting(cx: Context<'_>, group: &Group) -> Result<Vec<PaymentToCheck>, Error> {
-    Ok(Box::pin(super::status::status(cx, group)).await?.to_check)
-}
-
-async fn check_debt(cx: Context<'_>, transfer: &Transfer<'_>) -> Result<Check, Error> {
-    let found = all_payments(&transfer.payer.history.movements)
-        .find(|(payment, _)| std::ptr::eq(*payment, transfer.payment));
-    match found {
-        Some((_, position)) => Checks::new(cx).payment(transfer.payer, position).await,
-        None => Err(Error::missing("not-waiting")),
-    }
-}
-
-/// Whether the debt with this ID, which the caller is asked to pay, may be listed.
-pub(super) async fn is_debt_confirmed(
-    cx: Context<'_>,
-    group: &Group,
-    id: &str,
-) -> Result<bool, Error> {
-    match debts::find(cx, group, id) {
-        Some(transfer) => Ok(check_debt(cx, &transfer).await?.to_check.is_none()),
-        None => Ok(false),
-    }
-}
-
-/// Whether this site has already recorded a transfer for the same decision, which the other site doesn't list.
-fn was_recorded(cx: Context<'_>, transfer: &Transfer<'_>) -> bool {
-    let decision = |entry: &Entry| {
-        PaymentReference::parse(&entry.reference).map(|reference| reference.proposal)
-    };
-    let is_own = transfer.payer.remote().is_none();
-    let proxy = transfer
-        .payee
-        .remote()
-        .and_then(|remote| cx.chain.proxy(&remote.proxy));
-    own_entries(cx, transfer.payee)
-        .into_iter()
-        .any(|(path, entry)| {
-            let is_own_share =
-                proxy.is_some_and(|proxy| entry.reference.starts_with(&proxy.partner().proxy));
-            is_own == (path.is_empty() && is_own_share)
-                && entry.amount == transfer.entry.amount
-                && decision(entry) == decision(&transfer.entry)
-        })
-}
-
-/// Returns the handovers that wait for two members, by their IDs.
-pub(super) async fn unconfirmed_handovers(
-    cx: Context<'_>,
-    group: &Group,
-) -> Result<HashMap<String, PaymentToCheck>, Error> {
-    let mut checks = Checks::new(cx);
-    let mut unconfirmed = HashMap::new();
-    for handover in handovers::concerning(cx.chain, group) {
-        let check = checks.handover(&handover).await?;
-        unconfirmed.extend(handover.id().zip(check.to_check));
-    }
-    Ok(unconfirmed)
-}
-
-/// Withholds the transfers that rest on another site's word alone, and warns about doubtful ones.
-pub(super) async fn review(
-    cx: Context<'_>,
-    group: &Group,
-    status: &mut Status,
-) -> Result<(), Error> {
-    let words = cx.words;
-    for payment in &mut status.to_pay {
-        let payer = cx.chain.group(&payment.payer.address);
-        let Some((payer, proposal)) = payer.zip(payment.proposal) else {
-            continue;
-        };
-        let votes = findings::votes(cx, payer, proposal).await?;
-        for vote in votes.iter().filter(|vote| vote.is_flagged) {
-            let group = words.quoted(&vote.partner.name);
-            prepend(
-                &mut payment.warning,
-                say!(words, "payment-vote-flagged", group = group),
-            );
-        }
-    }
-    for mut debt in std::mem::take(&mut status.debts) {
-        let is_to_pay = debt.step == Some(DebtStep::Pay);
-        if let Some(transfer) = is_to_pay
-            .then(|| debts::find(cx, group, &debt.id))
-            .flatten()
-        {
-            if let Some(payment) = check_debt(cx, &transfer).await?.to_check {
-                status.to_check.push(payment);
-                continue;
-            }
-            if debt.needs_transfer && was_recorded(cx, &transfer) {
-                prepend(&mut debt.warning, say!(words, "transfer-recorded-before"));
-            }
-        }
-        status.debts.push(debt);
-    }
-    let mut unconfirmed = unconfirmed_handovers(cx, group).await?;
-    for handover in std::mem::take(&mut status.handovers) {
-        match unconfirmed.remove(&handover.id) {
-            Some(payment) => status.to_check.push(payment),
-            None => status.handovers.push(handover),
-        }
-    }
-    status.unconfirmed = status
-        .to_check
-        .iter()
-        .map(|payment| payment.heading.clone())
-        .collect();
-    Ok(())
-}
-
-fn prepend(warning: &mut Option<String>, sentence: String) {
-    *warning = Some(match warning.take() {
-        Some(earlier) => format!("{sentence} {earlier}"),
-        None => sentence,
-    });
+    require_books(cx, group)?;
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let open = obligations::open(cx, group).await?.into_iter();
+    Ok(open
+        .filter_map(|obligation| obligation.check.to_check)
+        .collect())
 }

@@ -7,57 +7,39 @@ use folkmoot_words::say;
 use super::access::{
     acts_for, is_running, not_the_treasurer, record_order, recorder, require_books,
 };
-use super::after_restore;
+use super::after_restore::Repeats;
 use super::custody::is_same;
+use super::movements::{GroupPayment, positions_to};
 use super::names::{named, quoted};
-use super::transfers::{self, Transfer};
+use super::obligation::Obligation;
+use super::obligation_types::Role;
+use super::obligation_views::progress;
 use super::types::{Debt, DebtStep, Order};
+use super::{obligations, payments};
 use crate::context::Context;
 use crate::error::Error;
-use crate::restores::Restore;
-use crate::secret::id_of;
 
-/// Nothing is owed to a joint group until all its partners have agreed.
-fn is_debt(transfer: &Transfer<'_>) -> bool {
-    transfer.confirmation.is_none() && is_running(transfer.payee)
-}
-
-/// Returns the debts of a group, followed by the debts to it.
-fn open<'a>(cx: Context<'a>, group: &'a Group) -> Vec<Transfer<'a>> {
-    let payees = cx.chain.groups.values();
-    let outgoing = payees.flat_map(|payee| transfers::between(cx, group, payee));
-    outgoing
-        .chain(transfers::incoming(cx, group))
-        .filter(is_debt)
-        .collect()
-}
-
-fn id(transfer: &Transfer<'_>) -> String {
-    let entry = &transfer.entry;
-    id_of(&format!(
-        "{} {} {}",
-        entry.reference,
-        entry.amount,
-        transfer.payee.address()
-    ))
-}
-
-/// Finds a debt that nobody has recorded as paid.
-pub(super) fn find<'a>(cx: Context<'a>, group: &'a Group, debt: &str) -> Option<Transfer<'a>> {
-    let mut debts = open(cx, group).into_iter();
-    debts.find(|transfer| id(transfer) == debt && transfer.recorded().is_none())
+/// Returns the payment if it is from or to this group, and the payee's books still lack it.
+fn open<'a>(group: &Group, obligation: &'a Obligation<'a>) -> Option<&'a GroupPayment<'a>> {
+    obligation.awaited_entry()?;
+    let between = obligation.between.as_ref();
+    between.filter(|between| is_same(between.payer, group) || is_same(between.payee, group))
 }
 
 /// Returns the step that the caller can take in the books of `viewed`, and the group in whose name they take it.
-fn step<'a>(
+pub(super) fn step<'a>(
     cx: Context<'a>,
     viewed: &Group,
-    transfer: &Transfer<'a>,
+    obligation: &'a Obligation<'a>,
 ) -> Option<(DebtStep, &'a Group)> {
-    if transfer.recorded().is_some() {
+    let transfer = open(viewed, obligation)?;
+    if transfer.recorded().is_some() || obligation.is_incomplete() || obligation.is_withheld() {
         return None;
     }
-    if transfer.is_from_partner() && acts_for(cx, transfer.payer) {
+    if transfer.is_from_partner()
+        && acts_for(cx, transfer.payer)
+        && !obligation.side(Role::Payer)?.is_ended
+    {
         return Some((DebtStep::Pay, transfer.payer));
     }
     // Only the account holder can see that money has arrived.
@@ -66,15 +48,19 @@ fn step<'a>(
     Some((DebtStep::Receive, recorder))
 }
 
-fn describe(cx: Context<'_>, viewed: &Group, transfer: &Transfer<'_>) -> Debt {
+fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) -> Option<Debt> {
+    let cx = repeats.cx;
+    let transfer = open(viewed, obligation)
+        .filter(|transfer| !(obligation.is_withheld() && transfer.is_from_partner()))?;
+    let step = step(cx, viewed, obligation).map(|(step, _)| step);
     let words = cx.words;
     let (key, other) = match is_same(viewed, transfer.payer) {
         true => ("debt-owed", transfer.payee),
         false if transfer.is_from_partner() => ("debt-share", transfer.payer),
         false => ("debt-due", transfer.payer),
     };
-    Debt {
-        id: id(transfer),
+    Some(Debt {
+        id: obligation.id(),
         heading: say!(
             words,
             key,
@@ -88,9 +74,10 @@ fn describe(cx: Context<'_>, viewed: &Group, transfer: &Transfer<'_>) -> Debt {
         account_holder: named(transfer.to_bank),
         needs_transfer: !transfer.is_internal(),
         is_recorded: transfer.recorded().is_some(),
-        step: step(cx, viewed, transfer).map(|(step, _)| step),
-        warning: None,
-    }
+        step,
+        warning: step.and_then(|_| repeats.warning(obligation)),
+        progress: progress(cx, obligation),
+    })
 }
 
 /// Returns the payer's proposals whose payments the payee has yet to confirm. It reveals only what the chain has.
@@ -98,41 +85,40 @@ pub fn unconfirmed_payments(cx: Context<'_>, payer: &str, payee: &str) -> Vec<Pr
     let Some((payer, payee)) = cx.chain.group(payer).zip(cx.chain.group(payee)) else {
         return Vec::new();
     };
-    let debts = transfers::between(cx, payer, payee)
-        .into_iter()
-        .filter(is_debt);
-    debts
-        .filter_map(|transfer| transfer.payment.proposal)
+    let positions = positions_to(cx, payer, payee.address()).into_iter();
+    positions
+        .filter_map(|position| GroupPayment::of(cx, payer, position))
+        .filter(|between| {
+            between.confirmation.is_none() && is_running(payee) && !between.is_returned()
+        })
+        .filter_map(|between| between.payment.proposal)
         .collect()
 }
 
-pub(super) fn list(cx: Context<'_>, group: &Group, restores: &[Restore]) -> Vec<Debt> {
-    let debts = open(cx, group).into_iter().map(|transfer| {
-        let mut debt = describe(cx, group, &transfer);
-        if debt.needs_transfer && debt.step == Some(DebtStep::Pay) {
-            let due_at = after_restore::earliest_due(transfer.payer, transfer.payment);
-            debt.warning = after_restore::warning(cx, restores, due_at);
-        }
-        debt
-    });
-    debts.collect()
+pub(super) fn list(repeats: &Repeats<'_>, group: &Group) -> Vec<Debt> {
+    let all = repeats.list.iter();
+    all.filter_map(|obligation| describe(repeats, group, obligation))
+        .collect()
 }
 
-/// Returns the debts to a group that are waiting for the caller. A partner's share waits for that partner.
-pub(super) fn to_record(cx: Context<'_>, group: &Group) -> Vec<Debt> {
-    let debts = transfers::incoming(cx, group).into_iter().filter(is_debt);
-    let own = debts.filter(|transfer| match step(cx, group, transfer) {
-        Some((DebtStep::Pay, _)) => true,
-        Some((DebtStep::Receive, _)) => !transfer.is_from_partner(),
-        None => false,
-    });
-    own.map(|transfer| describe(cx, group, &transfer)).collect()
-}
-
-/// Records in the payee's books that a debt of this group, or to it, has been paid.
-pub fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<Order, Error> {
+/// Records in the payee's books that a debt of this group, or to it, has been paid in full.
+pub async fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<Order, Error> {
     require_books(cx, group)?;
-    let transfer = find(cx, group, debt).ok_or_else(|| Error::missing("not-waiting"))?;
-    let (_, recorder) = step(cx, group, &transfer).ok_or_else(|| not_the_treasurer(cx, group))?;
-    Ok(record_order(cx, transfer.payee, recorder, transfer.entry))
+    let list = obligations::open(cx, group).await?;
+    let obligation = obligations::find(&list, group, debt)?;
+    let transfer = open(group, obligation).filter(|transfer| transfer.recorded().is_none());
+    let transfer = transfer.ok_or_else(|| Error::missing("not-waiting"))?;
+    if obligation.is_incomplete() {
+        return Err(Error::conflict("transfers-incomplete"));
+    }
+    if transfer.is_from_partner() {
+        payments::require_payable(obligation)?;
+    }
+    let (_, recorder) = step(cx, group, obligation).ok_or_else(|| not_the_treasurer(cx, group))?;
+    Ok(record_order(
+        cx,
+        transfer.payee,
+        recorder,
+        transfer.entry.clone(),
+    ))
 }

@@ -12,6 +12,8 @@ use super::access::{
 };
 use super::decisions::{proposal_of, propose};
 use super::names::member_name;
+use super::obligation::Obligation;
+use super::obligations;
 use super::records::{EntryKind, Income, describe};
 use super::types::{EntryToConfirm, Order};
 use crate::context::Context;
@@ -99,7 +101,14 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
     }
 }
 
-pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<EntryToConfirm> {
+/// Whether an entry is for a payment between groups that hasn't arrived in full.
+pub(super) fn is_premature(open: &[Obligation<'_>], recorded: &RecordedEntry) -> bool {
+    open.iter().any(|obligation| {
+        obligation.awaited_entry() == Some(&recorded.entry) && obligation.is_incomplete()
+    })
+}
+
+pub(super) fn list(cx: Context<'_>, group: &Group, open: &[Obligation<'_>]) -> Vec<EntryToConfirm> {
     let items = group.history.pending_entries().map(|recorded| {
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
@@ -110,6 +119,10 @@ pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<EntryToConfirm> {
             (_, true) => "pending-reversal",
             (_, false) => "pending-income",
         };
+        let obligation = open.iter().find(|obligation| {
+            obligation.awaited_entry() == Some(entry)
+                && obligation.sides.iter().any(|side| side.due != 0)
+        });
         EntryToConfirm {
             id: entry.reference.clone(),
             heading: say!(
@@ -123,9 +136,10 @@ pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<EntryToConfirm> {
             reversal: entry.reversal,
             recorded_by: recorded.seat,
             height: recorded.height,
-            may_confirm: confirmer(cx, group, recorded).is_some(),
+            may_confirm: confirmer(cx, group, recorded).is_some() && !is_premature(open, recorded),
             may_discard: discard_order(cx, group, recorded).is_some(),
             needs_decision: needs_decision(group, recorded),
+            obligation: obligation.map(Obligation::id),
         }
     });
     items.collect()
@@ -165,6 +179,9 @@ fn find<'g>(cx: Context<'_>, group: &'g Group, id: &str) -> Result<&'g RecordedE
 /// For a sole partner's own entry, the order is a proposal.
 pub async fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
     let recorded = find(cx, group, id)?;
+    if is_premature(&obligations::open(cx, group).await?, recorded) {
+        return Err(Error::conflict("transfers-incomplete"));
+    }
     let entry = recorded.entry.clone();
     match confirmer(cx, group, recorded) {
         Some(Confirmer::Member) => Ok(own_order(group, ExecuteMsg::ConfirmEntry(entry))),

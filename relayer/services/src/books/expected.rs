@@ -1,6 +1,6 @@
 //! Lists the transactions that the books expect in a bank account, for every group whose money is in it.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
 use cosmwasm_std::{Coin, Uint128};
@@ -10,15 +10,17 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
-use super::access::is_running;
 use super::custody::{bank_for, bank_of, is_same, with_held};
-use super::handovers;
 use super::input::date_of;
-use super::lines::{Line, Source, in_force, itemise};
+use super::key::Key;
+use super::lines::{self, Line, Source, in_force, itemise};
+use super::movements::is_payment;
+use super::obligation::Obligation;
+use super::obligation_types::Role;
+use super::obligations;
 use super::records::{EntryKind, Income, IncomeItem};
+use super::side::Side;
 use super::statement::{day_number, short_id};
-use super::store::{self, Made};
-use super::transfers::{self, Transfer, is_payment, key};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -136,17 +138,25 @@ pub(super) async fn in_account(
     denom: &str,
 ) -> Result<Vec<Expected>, Error> {
     let readable = &cx.readable.including_former();
-    let account = Account {
-        cx: Context { readable, ..cx },
+    let cx = Context { readable, ..cx };
+    let mut account = Account {
+        cx,
         bank,
         denom,
+        covered: HashSet::new(),
     };
     let mut expected = Vec::new();
-    for group in with_held(cx.chain, bank) {
-        let made = store::made(cx.db, group.address()).await?;
-        expected.extend(account.expected_of(group, &made));
+    for obligation in obligations::all(cx, bank).await? {
+        for side in &obligation.sides {
+            account.cover(&obligation, side);
+            if is_same(side.bank, bank) && obligation.amount.denom == denom {
+                expected.extend(account.of_side(&obligation, side));
+            }
+        }
     }
-    expected.extend(account.handovers());
+    for group in with_held(cx.chain, bank) {
+        expected.extend(account.expected_of(group));
+    }
     expected.sort_by_key(|transaction| (!transaction.is_confirmed, transaction.item.is_none()));
     Ok(expected)
 }
@@ -156,29 +166,41 @@ struct Account<'a> {
     cx: Context<'a>,
     bank: &'a Group,
     denom: &'a str,
+    /// The address and the reference of each entry whose money an obligation's transfers account for.
+    covered: HashSet<(String, String)>,
 }
 
 impl Account<'_> {
-    /// Returns the transactions that one group's books expect in this account.
-    fn expected_of(&self, group: &Group, made: &HashMap<String, Made>) -> Vec<Expected> {
+    fn cover(&mut self, obligation: &Obligation<'_>, side: &Side<'_>) {
+        for books in [side.group, side.bank] {
+            for reference in &side.drafts {
+                self.covered
+                    .insert((books.address().to_owned(), reference.clone()));
+            }
+        }
+        if let Some(key) = Key::parse(&obligation.key).filter(|_| side.role == Role::Payee) {
+            let reference = key.entry_reference(obligation.payer.address());
+            self.covered
+                .insert((side.group.address().to_owned(), reference));
+        }
+    }
+
+    fn is_covered(&self, group: &Group, reference: &str) -> bool {
+        self.covered
+            .contains(&(group.address().to_owned(), reference.to_owned()))
+    }
+
+    /// Returns the transactions that one group's entries expect in this account.
+    fn expected_of(&self, group: &Group) -> Vec<Expected> {
         let cx = self.cx;
-        let incoming = transfers::incoming(cx, group);
-        let from_groups: HashSet<usize> = incoming
-            .iter()
-            .filter_map(|transfer| transfer.confirmation)
-            .collect();
-        let mut all = Vec::from_iter(
-            incoming
-                .iter()
-                .filter_map(|transfer| self.arrival(transfer)),
-        );
+        let mut all = Vec::new();
         for line in in_force(itemise(cx, group)) {
             let index = line.position.index;
             if line.movement.coin.denom == self.denom
                 && is_same(bank_for(cx.chain, group, index), self.bank)
-                && !from_groups.contains(&index)
+                && !self.is_covered(group, &group.history.movements[index].other)
             {
-                all.extend(self.of_line(group, line, made));
+                all.extend(self.of_line(group, line));
             }
         }
         if is_same(bank_of(cx.chain, group), self.bank) {
@@ -200,6 +222,7 @@ impl Account<'_> {
             .history
             .pending_entries()
             .map(|recorded| &recorded.entry)
+            .filter(|entry| !self.is_covered(group, &entry.reference))
         {
             let record = Income::find(self.cx, group, &entry.reference, &entry.amount);
             let Some(record) = record.filter(|record| {
@@ -243,107 +266,106 @@ impl Account<'_> {
         }
     }
 
-    /// Returns `None` for a payment whose money is still in the account.
-    fn of_line(
-        &self,
-        group: &Group,
-        line: Line<'_>,
-        made: &HashMap<String, Made>,
-    ) -> Option<Expected> {
-        let transfer = line.transfer(self.cx, group);
-        let is_return = line.is_return();
+    /// Returns `None` for a payment, whose transfers say what left the account, and for money that never moved.
+    fn of_line(&self, group: &Group, line: Line<'_>) -> Option<Expected> {
         let movement = line.movement.as_ref();
-        let source = format!("{} {}", group.address(), line.position.index);
-        let mark_of = |key: &str| made.get(key).filter(|mark| !mark.cancelled);
-        let mark = mark_of(&key(movement, line.position));
-        let at = match line.source {
-            // The money of a cancelled payment never left, unless the payment was made all the same.
-            _ if is_return && mark_of(&movement.other).is_none() => return None,
-            Source::Item {
-                id: (entry, place),
-                item,
-                ..
-            } => {
-                return Some(Expected::of_item(
-                    format!("{entry} {place}"),
-                    item,
-                    movement.is_incoming,
-                ));
-            }
-            _ if movement.cause == Movement::STAKE_RECEIVED => {
-                let item = self.stake(payee_seat(&movement.other), &movement.coin, movement.at);
-                return Some(Expected::of_stake(source, item, true));
-            }
-            _ if movement.cause == Movement::BUDGET_RECEIVED => return None,
-            _ if transfer.as_ref().is_some_and(Transfer::is_internal) => return None,
-            _ if is_payment(movement) => match mark {
-                Some(mark) => mark.at,
-                None => transfer?.paid_at()?,
-            },
-            _ => movement.at,
-        };
-        let sign = if movement.is_incoming { 1 } else { -1 };
-        Some(Expected {
-            party: line
-                .party
-                .filter(|_| is_payment(movement))
-                .unwrap_or_default(),
-            description: line.description.unwrap_or_default(),
-            reference: mark.map(|mark| mark.reference.clone()).unwrap_or_default(),
-            ..Expected::new(source, date_of(self.cx, at), sign * units(&movement.coin))
-        })
-    }
-
-    /// Another group's payment arrives between its approval and its entry. Even an unrecorded one explains a row, which
-    /// would otherwise be offered as ordinary income and be counted twice.
-    fn arrival(&self, transfer: &Transfer<'_>) -> Option<Expected> {
-        let is_confirmed = transfer.confirmation.is_some();
-        let arrives_here = is_same(transfer.to_bank, self.bank)
-            && !transfer.is_internal()
-            && transfer.payment.coin.denom == self.denom;
-        if !arrives_here || !(is_confirmed || is_running(transfer.payee)) {
+        if line.is_return() || is_payment(movement) || movement.cause == Movement::BUDGET_RECEIVED {
             return None;
         }
-        let recorded_at = transfer
-            .recorded()
-            .map_or(self.cx.now(), |recorded| recorded.at);
-        let date = date_of(self.cx, recorded_at);
-        let approved = (date_of(self.cx, transfer.payment.at) - date).get_days();
+        if let Source::Item {
+            id: (entry, place),
+            item,
+            ..
+        } = line.source
+        {
+            return Some(Expected::of_item(
+                format!("{entry} {place}"),
+                item,
+                movement.is_incoming,
+            ));
+        }
+        let source = format!("{} {}", group.address(), line.position.index);
+        if movement.cause == Movement::STAKE_RECEIVED {
+            let item = self.stake(payee_seat(&movement.other), &movement.coin, movement.at);
+            return Some(Expected::of_stake(source, item, true));
+        }
+        let sign = if movement.is_incoming { 1 } else { -1 };
         Some(Expected {
-            window: approved - TOLERANCE..=TOLERANCE,
-            is_confirmed,
-            party: self.cx.words.quoted(transfer.payer.name()),
+            description: line.description.unwrap_or_default(),
             ..Expected::new(
-                transfer.entry.reference.clone(),
-                date,
-                units(&transfer.payment.coin),
+                source,
+                date_of(self.cx, movement.at),
+                sign * units(&movement.coin),
             )
         })
     }
 
-    fn handovers(&self) -> Vec<Expected> {
-        let all = handovers::concerning(self.cx.chain, self.bank).into_iter();
-        let transferred = all.filter(|handover| {
-            !is_same(handover.from_bank, handover.to_bank)
-                && handover.amount.denom == self.denom
-                && !handover.amount.amount.is_zero()
-        });
-        let expected = transferred.map(|handover| {
-            let sign = if is_same(handover.to_bank, self.bank) {
-                1
-            } else {
-                -1
-            };
-            Expected {
-                window: -TOLERANCE..=MAX_DELAY,
-                is_confirmed: handover.waiting.is_none(),
-                ..Expected::new(
-                    format!("handover {} {}", handover.at, handover.amount),
-                    date_of(self.cx, handover.at),
-                    sign * units(&handover.amount),
+    fn of_side(&self, obligation: &Obligation<'_>, side: &Side<'_>) -> Vec<Expected> {
+        let mut all = Vec::new();
+        for row in side.rows.iter().filter(|row| row.moved() != 0) {
+            let is_waiting =
+                side.role == Role::Payee && !side.is_stated && obligation.awaited_entry().is_some();
+            all.push(Expected {
+                reference: row.reference.clone(),
+                is_confirmed: !is_waiting,
+                ..self.of_transfer(obligation, side, row.number, row.moved(), row.at)
+            });
+        }
+        // Even an unrecorded arrival explains a row, which would otherwise be offered as income and be counted twice.
+        if side.owed() > 0 && (side.role == Role::Payee || obligation.handover.is_some()) {
+            all.push(Expected {
+                is_confirmed: false,
+                ..self.of_transfer(
+                    obligation,
+                    side,
+                    side.next_number,
+                    side.owed(),
+                    self.cx.now(),
                 )
+            });
+        }
+        all
+    }
+
+    fn of_transfer(
+        &self,
+        obligation: &Obligation<'_>,
+        side: &Side<'_>,
+        number: u32,
+        amount: i64,
+        at: u64,
+    ) -> Expected {
+        let cx = self.cx;
+        let payer = obligation.payer;
+        // Stored matches quote these sources, so a side's first transfer has no number.
+        let mut source = match (side.role, obligation.position, &obligation.between) {
+            _ if obligation.handover.is_some() => {
+                format!("handover {} {}", obligation.at, obligation.amount)
             }
-        });
-        expected.collect()
+            (Role::Payer, Some(position), _) => format!("{} {}", payer.address(), position.index),
+            (Role::Payee, _, Some(between)) => between.entry.reference.clone(),
+            _ => obligation.id(),
+        };
+        if number > 0 {
+            source = format!("{source} {number}");
+        }
+        let mut expected = Expected::new(source, date_of(cx, at), side.signed(amount));
+        let arose = (date_of(cx, obligation.at) - expected.date)
+            .get_days()
+            .min(0);
+        match (side.role, obligation.position) {
+            _ if obligation.handover.is_some() => expected.window = arose - TOLERANCE..=MAX_DELAY,
+            (Role::Payer, Some(position)) => {
+                let line = lines::payment(cx, payer, position);
+                expected.party = line.party.unwrap_or_default();
+                expected.description = line.description.unwrap_or_default();
+            }
+            (Role::Payer, None) => {}
+            (Role::Payee, _) => {
+                expected.window = arose - TOLERANCE..=TOLERANCE;
+                expected.party = cx.words.quoted(payer.name());
+            }
+        }
+        expected
     }
 }

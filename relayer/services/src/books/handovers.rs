@@ -2,19 +2,20 @@
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::joint_books::{EntryStep, payment_reference};
 use folkmoot_journal::{Group, HolderChange, Model};
 use folkmoot_words::say;
 
 use super::access::{acts_for, joint_order, not_the_treasurer, require_books};
-use super::after_restore;
+use super::after_restore::Repeats;
 use super::custody::{bank_at, holders, is_same, with_held};
+use super::key::{HANDOVER, Key};
 use super::names::{named, quoted};
+use super::obligation_views::progress;
+use super::obligations;
 use super::types::{AccountHandover, Order};
 use crate::context::Context;
 use crate::error::Error;
-use crate::restores::Restore;
-use crate::secret::id_of;
 
 pub(super) struct Handover<'a> {
     pub(super) joint: &'a Group,
@@ -24,6 +25,9 @@ pub(super) struct Handover<'a> {
     /// Includes the money that the joint group holds for federations.
     pub(super) amount: Coin,
     pub(super) at: u64,
+    pub(super) key: String,
+    /// The reference of its entry.
+    pub(super) reference: String,
     /// The entry that the successor has yet to accept.
     pub(super) waiting: Option<&'a Entry>,
 }
@@ -38,6 +42,13 @@ impl<'a> Handover<'a> {
                 && waiting.entry.amount == change.amount
         });
         let held = held_at(chain, joint, &books.denom, change.height);
+        let key = Key {
+            payee: &change.to,
+            height: change.height,
+            proposal: None,
+            amount: change.amount.amount,
+            suffix: Some(HANDOVER),
+        };
         Some(Self {
             joint,
             successor,
@@ -45,16 +56,10 @@ impl<'a> Handover<'a> {
             to_bank: bank_at(chain, successor, change.height),
             amount: Coin::new(change.amount.amount.saturating_add(held), &books.denom),
             at: change.at,
+            key: key.to_string(),
+            reference: payment_reference(&change.from, change.height, None),
             waiting: waiting.map(|waiting| &waiting.entry),
         })
-    }
-
-    pub(super) fn id(&self) -> Option<String> {
-        Some(id_of(&format!(
-            "{} {}",
-            self.joint.address(),
-            self.waiting?.reference
-        )))
     }
 }
 
@@ -73,62 +78,62 @@ fn held_at(chain: &Model, joint: &Group, denom: &str, height: u64) -> Uint256 {
     balances.fold(Uint256::zero(), Uint256::saturating_add)
 }
 
-/// Returns all handovers of a joint group, or into and out of a group's bank account.
-pub(super) fn concerning<'a>(chain: &'a Model, group: &'a Group) -> Vec<Handover<'a>> {
-    let mut all = Vec::new();
-    for joint in with_held(chain, group) {
-        let changes = joint.history.holder_changes().iter();
-        all.extend(changes.filter_map(|change| Handover::of(chain, joint, change)));
-    }
-    all.retain(|handover| {
-        let parties = [handover.joint, handover.from_bank, handover.to_bank];
-        parties.iter().any(|party| is_same(party, group))
-    });
-    all
+pub(super) fn of<'a>(chain: &'a Model, joint: &'a Group) -> Vec<Handover<'a>> {
+    let changes = joint.history.holder_changes().iter();
+    changes
+        .filter_map(|change| Handover::of(chain, joint, change))
+        .collect()
 }
 
-pub(super) fn list(cx: Context<'_>, group: &Group, restores: &[Restore]) -> Vec<AccountHandover> {
+pub(super) fn list(repeats: &Repeats<'_>) -> Vec<AccountHandover> {
+    let cx = repeats.cx;
     let words = cx.words;
-    let waiting = concerning(cx.chain, group)
-        .into_iter()
-        .filter_map(|handover| {
-            Some(AccountHandover {
-                id: handover.id()?,
-                heading: say!(
-                    words,
-                    "books-handover",
-                    from = quoted(cx, handover.from_bank),
-                    to = quoted(cx, handover.to_bank),
-                    venture = words.quoted(handover.joint.name()),
-                    amount = words.money(&handover.amount)
-                ),
-                money: (&handover.amount).into(),
-                venture: named(handover.joint),
-                from: named(handover.from_bank),
-                to: named(handover.to_bank),
-                may_accept: acts_for(cx, handover.successor),
-                warning: after_restore::warning(cx, restores, handover.at),
-            })
-        });
+    let waiting = repeats.list.iter().filter_map(|obligation| {
+        let handover = obligation.handover.as_ref()?;
+        obligation
+            .awaited_entry()
+            .filter(|_| !obligation.is_withheld())?;
+        Some(AccountHandover {
+            id: obligation.id(),
+            heading: say!(
+                words,
+                "books-handover",
+                from = quoted(cx, handover.from_bank),
+                to = quoted(cx, handover.to_bank),
+                venture = words.quoted(handover.joint.name()),
+                amount = words.money(&handover.amount)
+            ),
+            money: (&handover.amount).into(),
+            venture: named(handover.joint),
+            from: named(handover.from_bank),
+            to: named(handover.to_bank),
+            may_accept: acts_for(cx, handover.successor) && !obligation.is_incomplete(),
+            warning: repeats.warning(obligation),
+            progress: progress(cx, obligation),
+        })
+    });
     waiting.collect()
 }
 
 /// Confirms, as the new account holder's treasurer, that the money has arrived.
-pub fn accept_handover(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
+pub async fn accept_handover(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
     require_books(cx, group)?;
-    let mut all = concerning(cx.chain, group).into_iter();
-    let found = all.find(|handover| handover.id().as_deref() == Some(id));
+    let list = obligations::open(cx, group).await?;
+    let obligation = obligations::find(&list, group, id)?;
     let Some(Handover {
         joint,
         successor,
         waiting: Some(entry),
         ..
-    }) = found
+    }) = obligation.handover
     else {
         return Err(Error::missing("not-waiting"));
     };
     if !acts_for(cx, successor) {
         return Err(not_the_treasurer(cx, group));
+    }
+    if obligation.is_incomplete() {
+        return Err(Error::conflict("transfers-incomplete"));
     }
     Ok(joint_order(
         cx,

@@ -13,7 +13,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::access::{denom, record_order, require_books, require_recorder, require_running};
-use super::input::{check_amount, check_line, date_of, invalid, past_date};
+use super::input::{check_amount, check_line, checked_date, date_of, invalid};
 use super::lines::{Source, latest_entry_lines};
 use super::position::LinePosition;
 use super::records::{EntryKind, Income, IncomeItem, ItemId};
@@ -84,15 +84,7 @@ fn checked_item(cx: Context<'_>, group: &Group, new: NewIncome) -> Result<Income
     check_amount(new.amount)?;
     check_line("description", &new.description, MAX_TITLE)?;
     check_payer(group, new.payer)?;
-    let today = date_of(cx, cx.now());
-    let date = match &new.date {
-        Some(text) => past_date(cx, text).ok_or_else(|| {
-            invalid(format!(
-                "the date is {text:?}, and must be from 1970-01-01 to {today}"
-            ))
-        })?,
-        None => today,
-    };
+    let date = checked_date(cx, new.date.as_deref())?;
     Ok(IncomeItem {
         date: date.to_string(),
         amount: new.amount,

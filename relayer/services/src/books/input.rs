@@ -79,3 +79,16 @@ pub fn past_date(cx: Context<'_>, text: &str) -> Option<Date> {
         .ok()
         .filter(|date: &Date| allowed.contains(date))
 }
+
+/// Returns a caller's date, or today if there is none.
+pub(super) fn checked_date(cx: Context<'_>, text: Option<&str>) -> Result<Date, Error> {
+    let today = date_of(cx, cx.now());
+    let Some(text) = text else {
+        return Ok(today);
+    };
+    past_date(cx, text).ok_or_else(|| {
+        invalid(format!(
+            "the date is {text:?}, and must be from 1970-01-01 to {today}"
+        ))
+    })
+}

@@ -1,16 +1,16 @@
 //! The ledger for a bookkeeper: all income, reversals and payments, oldest first.
 
-use std::collections::HashMap;
-
 use folkmoot_journal::{Group, Movement};
 
 use super::access::require_books;
 use super::input::date_of;
 use super::lines::{Line, itemise, lines_from};
+use super::movements::{ENTRY, is_payment};
+use super::obligation::Obligation;
+use super::obligation_types::Role;
 use super::position::LinePosition;
 use super::records::{EntryKind, Party};
-use super::store::{self, Made};
-use super::transfers::{ENTRY, key};
+use super::transfers::Transfers;
 use super::types::{LedgerKind, LedgerRow};
 use crate::context::Context;
 use crate::error::Error;
@@ -18,10 +18,12 @@ use crate::paging::{PageQuery, PageRequest, Paged};
 
 pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
-    let marks = store::made(cx.db, group.address()).await?;
+    let transfers = Transfers::of(cx, group).await?;
     let lines = itemise(cx, group).into_iter();
     let booked = lines.filter(|line| line.movement.coin.denom == denom);
-    Ok(booked.map(|line| row(cx, group, &marks, line)).collect())
+    Ok(booked
+        .map(|line| row(cx, group, &transfers, line))
+        .collect())
 }
 
 pub async fn ledger_page(
@@ -31,22 +33,20 @@ pub async fn ledger_page(
 ) -> Result<Paged<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
     let page = PageRequest::<LinePosition>::new(query)?;
-    let marks = store::made(cx.db, group.address()).await?;
+    let transfers = Transfers::of(cx, group).await?;
     let start = page.after.map_or(0, |after| after.movement);
     let rest = lines_from(cx, group, start)
         .filter(|line| line.movement.coin.denom == denom)
         .filter(|line| Some(LinePosition::of(line)) > page.after);
     let lines = page.take(rest, LinePosition::of);
-    Ok(lines.map(|line| row(cx, group, &marks, line)))
+    Ok(lines.map(|line| row(cx, group, &transfers, line)))
 }
 
-fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line<'_>) -> LedgerRow {
+fn row(cx: Context<'_>, group: &Group, transfers: &Transfers, line: Line<'_>) -> LedgerRow {
     let movement = line.movement.as_ref();
-    let mark = marks.get(&key(movement, line.position));
-    let mark = mark.filter(|mark| !mark.cancelled);
-    let paid_at = mark
-        .map(|mark| mark.at)
-        .or_else(|| line.transfer(cx, group)?.paid_at());
+    let obligation =
+        is_payment(movement).then(|| Obligation::of_payment(cx, group, line.position, transfers));
+    let (paid_at, bank_reference) = obligation.as_ref().and_then(completion).unzip();
     let member = || {
         let seat = group.state.seats.last_of(&movement.other)?;
         Some(Party::Member(seat.seat).name(cx, group))
@@ -63,9 +63,32 @@ fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line
         money: (&movement.coin).into(),
         paid_at,
         paid_on: paid_at.map(|at| date_of(cx, at).to_string()),
-        bank_reference: mark.map(|mark| mark.reference.clone()).unwrap_or_default(),
+        bank_reference: bank_reference.unwrap_or_default(),
         proposal: movement.proposal,
     }
+}
+
+/// Returns the Unix time of the last transfer and the bank's references, once a payment has been made in full.
+fn completion(obligation: &Obligation<'_>) -> Option<(u64, String)> {
+    let sent = obligation
+        .side(Role::Payer)
+        .filter(|side| side.owed() <= 0)?;
+    let times = sent
+        .rows
+        .iter()
+        .filter(|row| row.paid() > 0)
+        .map(|row| row.at);
+    let at = times
+        .max()
+        .or_else(|| obligation.between.as_ref()?.paid_at())?;
+    let named = sent
+        .rows
+        .iter()
+        .filter(|row| row.moved() != 0 && !row.reference.is_empty());
+    Some((
+        at,
+        Vec::from_iter(named.map(|row| row.reference.as_str())).join(", "),
+    ))
 }
 
 fn kind_of(line: &Line<'_>) -> LedgerKind {

@@ -12,9 +12,9 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::custody::share_budget;
+use super::movements::{find_payment, is_payment, positioned};
 use super::names::quoted;
 use super::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
-use super::transfers::{Transfer, find_payment, is_payment, positioned};
 use crate::context::Context;
 use crate::ledger_cache::PaymentPosition;
 use crate::register::Reference;
@@ -66,11 +66,6 @@ impl<'a> Line<'a> {
             cause,
             Movement::PAYMENT_CANCELLED | Movement::SHARE_RETURNED
         ) || matches!(self.entry_kind(), Some(EntryKind::Return(_)))
-    }
-
-    /// Returns `None` unless the line is a payment to another group.
-    pub(super) fn transfer<'c>(&self, cx: Context<'c>, group: &'c Group) -> Option<Transfer<'c>> {
-        is_payment(&self.movement).then(|| Transfer::of(cx, group, self.position))?
     }
 }
 
@@ -179,6 +174,7 @@ fn repayment(cx: Context<'_>, movement: &Movement) -> Option<Payment> {
         bank_details: String::new(),
         receipt: None,
         receipt_digest: None,
+        is_write_off: false,
     })
 }
 

@@ -2,6 +2,7 @@
 //!
 //! The contract keeps the balance and enforces the rules. Names, descriptions and receipts are private records, which
 //! the chain refers to by hash. `access` says who may do what, and `custody` whose bank account holds the money.
+//! `obligations` lists who owes what, and `transfers` stores what has really moved at the bank.
 
 mod access;
 mod after_restore;
@@ -9,10 +10,12 @@ mod announcements;
 pub mod bank_details;
 mod cancellations;
 mod cancelling;
+mod claims;
 mod confirmation;
 mod custody;
 mod debts;
 mod decisions;
+mod differences;
 mod doubts;
 mod dues;
 mod dues_plan;
@@ -27,13 +30,19 @@ mod iban;
 mod import;
 mod income;
 mod input;
+pub(crate) mod key;
 mod ledger;
 mod lines;
+mod lost;
 mod matching;
+mod movements;
 mod names;
+mod obligation;
+mod obligation_types;
+mod obligation_views;
+mod obligations;
 mod payee_seat;
 mod payer;
-mod payment_reference;
 mod payments;
 mod position;
 mod reconcile;
@@ -45,6 +54,7 @@ mod review;
 pub mod routes;
 mod second_member;
 mod shares;
+mod side;
 mod statement;
 mod statement_types;
 mod status;
@@ -52,7 +62,8 @@ mod store;
 mod suggestions;
 mod tasks;
 pub mod to_check;
-mod transfers;
+mod transfer_steps;
+pub(crate) mod transfers;
 mod types;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
@@ -60,6 +71,7 @@ pub use announcements::announcements;
 pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
+pub use differences::{enter_difference, propose_write_off};
 pub(crate) use dues::has_dues;
 pub use dues::{
     DuesAccount, DuesAccounts, DuesTerms, NewDues, OwnDues, arrears_page, dues, own_dues, set_dues,
@@ -72,7 +84,10 @@ pub use income::{record_charge, record_income, reverse_income, reversible, rever
 pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
 pub use ledger::{ledger, ledger_page};
 pub use lines::{Line, in_force, itemise, latest_lines};
+pub(crate) use movements::ENTRY;
 pub use names::member_name;
+pub use obligation_types::*;
+pub use obligation_views::{obligation_path, obligation_view, obligations_page};
 pub(crate) use payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use records::Payment;
@@ -81,10 +96,11 @@ pub use request::{
     allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warning,
     request_payment,
 };
-pub use review::{record_rows, statement_view, update_row};
+pub use review::{held_ventures, record_rows, statement_view, update_row};
 pub use shares::{consequences, joint_summary, partners};
+pub(crate) use side::written_off;
 pub use statement_types::*;
 pub use status::{held_balances, released_status, status};
-pub use tasks::{Task, TaskKind, tasks};
-pub(crate) use transfers::ENTRY;
+pub use tasks::tasks;
+pub use transfer_steps::update_transfers;
 pub use types::*;

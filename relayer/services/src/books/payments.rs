@@ -12,62 +12,74 @@ use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::{Group, Movement, Proposal};
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
-use tokio::sync::Mutex;
 
-use super::access::{
-    belongs_to, has_own_account, is_running, keeper, not_the_treasurer, recorder, require_books,
-};
-use super::confirmation::Checks;
-use super::custody::{bank_for, is_same, with_held};
+use super::access::{belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books};
+use super::after_restore::Repeats;
 use super::input::{check_line, iban_fault};
+use super::key::key;
 use super::lines::{self, Source};
+use super::movements::{is_cancellable, is_payment, positioned};
 use super::names::named;
+use super::obligation::Obligation;
+use super::obligation_types::{ObligationKind, Role};
+use super::obligation_views::progress;
 use super::records::Payment;
 use super::repeats::Receipts;
-use super::store::{self, Made};
-use super::to_check::PaymentToCheck;
-use super::transfers::{
-    Transfer, all_payments, is_cancellable, is_cancelled, is_payment, key, positioned,
-};
+use super::transfer_steps::Target;
+use super::transfers::Transfers;
 use super::types::PaymentToMake;
-use super::{after_restore, bank_details, cancellations};
+use super::{bank_details, cancellations, obligations, store};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
 use crate::permissions::Operation;
 use crate::preflight::require_proposer;
 use crate::register::Reference;
-use crate::restores::Restore;
+use crate::trust::findings;
 
-/// An approved payment that is waiting for its mark.
+/// An obligation under **To pay**.
 pub(super) struct Due<'a> {
+    pub(super) obligation: &'a Obligation<'a>,
     pub(super) payer: &'a Group,
     bank: &'a Group,
     pub(super) movement: &'a Movement,
     pub(super) position: PaymentPosition,
-    pub(super) key: String,
-    warning: Option<String>,
 }
 
-/// One list can have the payments of several groups, so a joint group's or a committee's ID includes its address.
-pub(super) fn id(payer: &Group, key: &str) -> String {
-    match has_own_account(payer) {
-        true => key.to_owned(),
-        false => format!("{key}-{}", payer.address()),
+impl<'a> Due<'a> {
+    /// A share isn't listed here, because its payer records an entry in the joint books.
+    pub(super) fn of(group: &Group, obligation: &'a Obligation<'a>) -> Option<Self> {
+        let sent = obligation.side(Role::Payer)?;
+        let is_due = sent.belongs_to(group)
+            && sent.owed() > 0
+            && obligation.kind != ObligationKind::Share
+            && !obligation.is_withheld();
+        is_due.then_some(Self {
+            obligation,
+            payer: obligation.payer,
+            bank: sent.bank,
+            movement: obligation.movement()?,
+            position: obligation.position?,
+        })
     }
-}
 
-impl Due<'_> {
+    pub(super) fn find(group: &Group, list: &'a [Obligation<'a>], id: &str) -> Option<Self> {
+        due(group, list)
+            .into_iter()
+            .find(|payment| payment.id() == id)
+    }
+
     pub(super) fn id(&self) -> String {
-        id(self.payer, &self.key)
+        self.obligation.payment_id()
     }
 
-    /// False once another group has recorded that the money has arrived.
+    /// False once either side has recorded that money has moved.
     pub(super) fn can_be_cancelled(&self, cx: Context<'_>) -> bool {
-        let transfer = Transfer::of(cx, self.payer, self.position);
+        let between = self.obligation.between.as_ref();
         is_running(self.payer)
             && is_cancellable(cx, self.payer, self.movement)
-            && transfer.is_none_or(|transfer| transfer.recorded().is_none())
+            && self.obligation.sides.iter().all(|side| side.paid() == 0)
+            && between.is_none_or(|between| between.recorded().is_none())
     }
 
     /// Returns the caller's seat in their own group, if they are the payee and can cancel the payment.
@@ -85,88 +97,11 @@ impl Due<'_> {
     }
 }
 
-fn keyed(movements: &[Movement]) -> Mutex<Vec<(String, PaymentPosition)>> {
-    let payments = all_payments(movements);
-    Mutex::new(
-        payments
-            .map(|(payment, position)| (key(payment, position), position))
-            .collect(),
-    )
-}
-
-/// Returns the payments that neither this nor another process has marked. A mark is permanent, so only the payments
-/// that had none at the last check are looked up.
-pub(super) async fn unmarked(
-    cx: Context<'_>,
-    group: &Group,
-) -> Result<Vec<(String, PaymentPosition)>, Error> {
-    let cached = cx.ledgers.outstanding.get(group, keyed);
-    let mut payments = cached.lock().await.clone();
-    let keys = payments.iter().map(|(key, _)| key.as_str()).collect();
-    let made = store::made_among(cx.db, group.address(), keys).await?;
-    payments.retain(|(key, _)| !made.contains(key));
-    cached.lock().await.clone_from(&payments);
-    Ok(payments)
-}
-
 /// Returns a group's payments, and those that it makes for joint groups and committees.
-pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>, Error> {
-    Ok(by_confirmation(cx, group).await?.0)
-}
-
-/// Returns the payments that wait for two members.
-pub(super) async fn unconfirmed(
-    cx: Context<'_>,
-    group: &Group,
-) -> Result<Vec<PaymentToCheck>, Error> {
-    let payers = with_held(cx.chain, group);
-    if payers.iter().all(|payer| payer.remote().is_none()) {
-        return Ok(Vec::new());
-    }
-    Ok(by_confirmation(cx, group).await?.1)
-}
-
-/// Returns the payments that may be made, and those that are withheld. Only the account holder's site checks them.
-async fn by_confirmation<'a>(
-    cx: Context<'a>,
-    group: &'a Group,
-) -> Result<(Vec<Due<'a>>, Vec<PaymentToCheck>), Error> {
-    let mut sorted = (Vec::new(), Vec::new());
-    let mut checks = Checks::new(cx);
-    for mut payment in reported(cx, group).await? {
-        let check = checks.payment(payment.payer, payment.position).await?;
-        payment.warning = check.warning;
-        match check.to_check {
-            Some(waiting) => sorted.1.push(waiting),
-            None => sorted.0.push(payment),
-        }
-    }
-    Ok(sorted)
-}
-
-async fn reported<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>, Error> {
-    let mut all = Vec::new();
-    for payer in with_held(cx.chain, group) {
-        let payer = cx.model.group(payer.address()).unwrap_or(payer);
-        for (key, position) in unmarked(cx, payer).await? {
-            let bank = bank_for(cx.chain, payer, position.index);
-            let needs_mark = Transfer::of(cx, payer, position)
-                .is_none_or(|transfer| !transfer.is_from_partner() && !transfer.is_settled());
-            let needs_mark = needs_mark && !is_cancelled(cx, payer, position);
-            if needs_mark && (is_same(payer, group) || is_same(bank, group)) {
-                let movement = &payer.history.movements[position.index];
-                all.push(Due {
-                    payer,
-                    bank,
-                    movement,
-                    position,
-                    key,
-                    warning: None,
-                });
-            }
-        }
-    }
-    Ok(all)
+pub(super) fn due<'a>(group: &Group, list: &'a [Obligation<'a>]) -> Vec<Due<'a>> {
+    list.iter()
+        .filter_map(|obligation| Due::of(group, obligation))
+        .collect()
 }
 
 /// Returns the total that the treasurer has yet to transfer to one member: repayments, and approved expenses.
@@ -176,7 +111,10 @@ pub(super) async fn owed_to(
     seat: SeatId,
     denom: &str,
 ) -> Result<Uint256, Error> {
-    let unpaid = unmarked(cx, group).await?;
+    let mut unpaid = obligations::open(cx, group).await?;
+    unpaid.retain(|obligation| {
+        obligation.payer.address() == group.address() && obligation.amount.denom == denom
+    });
     if unpaid.is_empty() {
         return Ok(Uint256::zero());
     }
@@ -185,38 +123,55 @@ pub(super) async fn owed_to(
         payee_seat(to) == Some(seat)
             || Reference::from_address(to).is_some_and(|record| requests.contains(&record.hex()))
     };
-    let movements = unpaid
+    let own = unpaid
         .iter()
-        .filter(|(_, position)| !is_cancelled(cx, group, *position))
-        .map(|(_, position)| &group.history.movements[position.index]);
-    let own = movements.filter(|payment| payment.coin.denom == denom && is_own(&payment.other));
-    Ok(own.fold(Uint256::zero(), |sum, payment| {
-        sum.saturating_add(payment.coin.amount)
-    }))
+        .filter(|obligation| is_own(obligation.payee_address()));
+    Ok(own
+        .map(|obligation| Uint256::from(obligation.to_pay().unsigned_abs()))
+        .sum())
+}
+
+/// Returns a warning for each partner whose vote on a payment has no matching record.
+async fn flagged_votes(cx: Context<'_>, payment: &Due<'_>) -> Result<Vec<String>, Error> {
+    let payer = cx.chain.group(payment.payer.address());
+    let Some((payer, proposal)) = payer.zip(payment.movement.proposal) else {
+        return Ok(Vec::new());
+    };
+    let votes = findings::votes(cx, payer, proposal).await?;
+    let flagged = votes.iter().filter(|vote| vote.is_flagged);
+    let sentences = flagged.map(|vote| {
+        say!(
+            cx.words,
+            "payment-vote-flagged",
+            group = cx.words.quoted(&vote.partner.name)
+        )
+    });
+    Ok(sentences.collect())
 }
 
 pub(super) async fn list(
-    cx: Context<'_>,
+    repeats: &Repeats<'_>,
     group: &Group,
-    restores: &[Restore],
 ) -> Result<Vec<PaymentToMake>, Error> {
-    // An account holder that has left must still make the payments that were approved before.
-    let readable = &cx.readable.including_former();
-    let cx = Context { readable, ..cx };
+    let cx = repeats.cx;
     let mut all = Vec::new();
     let mut receipts = HashMap::new();
-    for payment in due(cx, group).await? {
+    for payment in due(group, repeats.list) {
         let mut item = describe(cx, &payment).await?;
         let payer = payment.payer;
         if item.receipt.is_some() && !receipts.contains_key(payer.address()) {
-            let cancelled = store::cancelled(cx.db, payer.address()).await?;
+            let transfers = Transfers::of(cx, payer).await?;
+            let cancelled = transfers
+                .keys()
+                .filter(|key| transfers.is_cancelled_by_payee(key));
+            let cancelled = cancelled.map(str::to_owned).collect();
             receipts.insert(payer.address(), Receipts::of(cx, payer, &cancelled));
         }
-        let due_at = after_restore::earliest_due(payer, payment.movement);
+        let flagged = flagged_votes(cx, &payment).await?;
         let warnings = [
-            after_restore::warning(cx, restores, due_at),
+            (!flagged.is_empty()).then(|| flagged.join(" ")),
+            repeats.warning(payment.obligation),
             item.warning.take(),
-            payment.warning.clone(),
             cancellations::is_on_hold(payer, payment.position)
                 .then(|| say!(cx.words, "cancel-is-proposed")),
             receipts
@@ -242,15 +197,16 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
         .party
         .unwrap_or_else(|| words.foreign(&due.movement.other));
     let payee = cx.chain.group(&due.movement.other);
+    let rest = due.obligation.coin(due.obligation.to_pay());
     let mut item = PaymentToMake {
         id: due.id(),
         heading: say!(
             words,
             "pay-member",
-            coins = words.money(&due.movement.coin),
+            coins = words.money(&rest),
             name = shown
         ),
-        money: (&due.movement.coin).into(),
+        money: (&rest).into(),
         payee: payee.map_or(shown, |payee| payee.name().to_owned()),
         payer: named(due.payer),
         account_holder: named(due.bank),
@@ -259,10 +215,11 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
         receipt: None,
         bank_details: None,
         warning: None,
+        progress: progress(cx, due.obligation),
         may_pay: keeper(cx, due.bank, Operation::MarkPaid).is_some(),
         may_cancel: due.own_seat(cx).is_some(),
         may_propose_cancelling: due.can_be_cancelled(cx)
-            && !cancellations::is_proposed(due.payer, &due.key)
+            && !cancellations::is_proposed(due.payer, &due.obligation.key)
             && require_proposer(cx, due.payer).is_ok(),
     };
     let Source::Payment(payment) = line.source else {
@@ -295,51 +252,56 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
     Ok(item)
 }
 
-/// Returns a waiting payment that the caller may make, and the caller's seat in the group that holds the money.
-async fn find_own<'a>(
+/// Returns the payer's side of a waiting payment that the caller may make.
+fn find_own<'a>(
     cx: Context<'a>,
-    group: &'a Group,
+    group: &Group,
+    list: &'a [Obligation<'a>],
     id: &str,
-) -> Result<(Due<'a>, SeatId), Error> {
-    require_books(cx, group)?;
-    let mut payments = due(cx, group).await?.into_iter();
-    let Some(payment) = payments.find(|payment| payment.id() == id) else {
+) -> Result<Target<'a>, Error> {
+    let Some(payment) = Due::find(group, list, id) else {
         return Err(match recorder(cx, group) {
             Some(_) => Error::missing("not-waiting"),
             None => not_the_treasurer(cx, group),
         });
     };
-    let treasurer = keeper(cx, payment.bank, Operation::MarkPaid);
-    let treasurer = treasurer.ok_or_else(|| not_the_treasurer(cx, group))?;
-    Ok((payment, treasurer.seat))
+    keeper(cx, payment.bank, Operation::MarkPaid).ok_or_else(|| not_the_treasurer(cx, group))?;
+    Target::new(cx, payment.obligation, Role::Payer)
 }
 
 /// Refuses a caller who can't mark this payment as paid.
 pub async fn require_payer(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
-    find_own(cx, group, id).await.map(drop)
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    find_own(cx, group, &list, id).map(drop)
 }
 
-/// Marks a payment as made. `group` is the payer or its account holder, and `reference` is the bank's.
+/// Refuses a payment that waits for two members, or for a vote on cancelling it.
+pub(super) fn require_payable(obligation: &Obligation<'_>) -> Result<(), Error> {
+    match obligation.position {
+        _ if obligation.is_withheld() => Err(Error::conflict("transfer-withheld")),
+        Some(position) if cancellations::is_on_hold(obligation.payer, position) => {
+            Err(Error::conflict("payment-on-hold"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Records a transfer of all that is left to pay. `group` is the payer or its account holder, and `reference` is the
+/// bank's.
 pub async fn mark_paid(
     cx: Context<'_>,
     group: &Group,
     id: &str,
     reference: &str,
 ) -> Result<(), Error> {
-    let (payment, treasurer) = find_own(cx, group, id).await?;
-    if cancellations::is_on_hold(payment.payer, payment.position) {
-        return Err(Error::conflict("payment-on-hold"));
-    }
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    let target = find_own(cx, group, &list, id)?;
     check_line("reference", reference, MAX_NAME)?;
-    let made = Made {
-        payment: payment.key,
-        reference: reference.to_owned(),
-        at: cx.now(),
-        cancelled: false,
-    };
-    match store::mark(cx.db, payment.payer.address(), treasurer, made).await? {
-        true => Ok(()),
-        false => Err(Error::missing("not-waiting")),
+    match target.record(target.side.owed(), None, reference).await {
+        Err(error) if error.code == "transfers-changed" => Err(Error::missing("not-waiting")),
+        result => result,
     }
 }
 
@@ -368,20 +330,19 @@ pub(super) fn positions_of(group: &Group, proposal: &Proposal) -> Vec<(String, P
 
 /// Whether an executed proposal is waiting for a transfer. The books are private, so this is false for a non-member.
 pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Result<bool, Error> {
-    let mut keys = positions_of(group, proposal);
+    let keys = positions_of(group, proposal);
     if keys.is_empty() || !belongs_to(cx, group) {
         return Ok(false);
     }
-    keys.retain(|(_, position)| {
-        let transfer = Transfer::of(cx, group, *position);
-        !is_cancelled(cx, group, *position)
-            && transfer.is_none_or(|transfer| is_running(transfer.payee) && !transfer.is_settled())
-    });
-    let wanted = keys.iter().map(|(key, _)| key.as_str()).collect();
-    Ok(store::made_among(cx.db, group.address(), wanted)
-        .await?
-        .len()
-        < keys.len())
+    let transfers = Transfers::of(cx, group).await?;
+    for (_, position) in keys {
+        let mut obligation = Obligation::of_payment(cx, group, position, &transfers);
+        obligations::end_sides(cx, &mut obligation).await?;
+        if obligation.to_pay() > 0 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Returns a receipt to those who may read the group's register, and to a former account holder that must pay it.
@@ -406,7 +367,8 @@ async fn must_pay(cx: Context<'_>, group: &str, receipt: &str) -> Result<bool, E
     };
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let payments = due(cx, payer).await?.into_iter();
+    let list = obligations::open(cx, payer).await?;
+    let payments = due(payer, &list).into_iter();
     let mut files = payments
         .filter(|payment| cx.member_of(payment.bank).is_ok())
         .filter_map(|payment| Payment::find(cx, payer, &payment.movement.other)?.receipt_file());

@@ -130,6 +130,9 @@ pub struct Payment {
     /// The start of the receipt's unsalted hash, by which a repeated receipt is recognised.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) receipt_digest: Option<String>,
+    /// Whether it gives up a claim, so that nobody transfers it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_write_off: bool,
 }
 
 impl Payment {

@@ -8,8 +8,9 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
+use super::key::key;
+use super::movements::{is_cancelled, is_payment, positioned};
 use super::records::Payment;
-use super::transfers::{is_cancelled, is_payment, key, positioned};
 use crate::context::Context;
 
 /// How many of the latest movements are searched, so that a page costs the same in a group of any age.

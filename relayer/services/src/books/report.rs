@@ -14,8 +14,8 @@ use super::access::require_books;
 use super::expected::units;
 use super::input::{date_of, invalid};
 use super::lines::{Line, Source, itemise, without_reversed};
+use super::movements::ENTRY;
 use super::records::EntryKind;
-use super::transfers::ENTRY;
 use crate::context::Context;
 use crate::error::Error;
 

@@ -170,6 +170,7 @@ async fn store_request(
         bank_details: details,
         receipt: None,
         receipt_digest: None,
+        is_write_off: false,
     };
     if let Some(receipt) = &request.receipt {
         check_receipt(cx, group, receipt).await?;

@@ -8,10 +8,13 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 use serde_json::json;
 
-use super::access::require_statement;
+use super::access::{is_running, require_statement};
+use super::custody::{bank_of, is_same, with_held};
 use super::doubts::{self, DATE_ORDERS, SIGNS, name_in, price};
 use super::income::{self, check_payer};
 use super::input::invalid;
+use super::names::named;
+use super::payer::words_in_order;
 use super::reconcile::{Checked, Comparison};
 use super::records::{EntryKind, Income};
 use super::statement::{Choice, Statement};
@@ -20,7 +23,7 @@ use super::statement_types::{
     StatementView,
 };
 use super::store;
-use super::types::DraftEntry;
+use super::types::{DraftEntry, NamedGroup};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -55,7 +58,32 @@ fn signs(statement: &Statement) -> Option<Signs> {
     layout.signs.or(mixed).or(assumed)
 }
 
-fn shown(comparison: &Comparison<'_>, checked: &Checked) -> StatementRow {
+/// Returns the joint groups in whose books a row of this group's statement can be recorded.
+pub fn held_ventures(cx: Context<'_>, bank: &Group) -> Vec<NamedGroup> {
+    let held = with_held(cx.chain, bank).into_iter().skip(1);
+    held.filter(|group| {
+        group.joint_books().is_some()
+            && is_running(group)
+            && is_same(bank_of(cx.chain, group), bank)
+    })
+    .map(named)
+    .collect()
+}
+
+/// Finds the joint group that a new row names. Banks shorten texts, so the first two words of a name are enough.
+fn named_venture<'v>(ventures: &'v [NamedGroup], checked: &Checked) -> Option<&'v NamedGroup> {
+    let is_open = checked.state == RowState::New && checked.row.payer.is_none();
+    ventures.iter().filter(|_| is_open).find(|venture| {
+        let mut name = words_in_order(&venture.name);
+        name.truncate(2);
+        !name.is_empty()
+            && words_in_order(&checked.row.description)
+                .windows(name.len())
+                .any(|words| words == name)
+    })
+}
+
+fn shown(comparison: &Comparison<'_>, ventures: &[NamedGroup], checked: &Checked) -> StatementRow {
     let item = checked.row.item();
     StatementRow {
         id: checked.row.id.clone(),
@@ -65,6 +93,7 @@ fn shown(comparison: &Comparison<'_>, checked: &Checked) -> StatementRow {
         description: item.description,
         payer: item.payer,
         state: checked.state,
+        venture: named_venture(ventures, checked).cloned(),
         entries: checked
             .entries
             .iter()
@@ -93,11 +122,12 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
                 .map_or("ignored", |role| role.name())
                 .to_owned(),
         });
+    let ventures = &held_ventures(cx, group);
     let rows = comparison.iter().flat_map(|comparison| {
         comparison
             .rows
             .iter()
-            .map(move |checked| shown(comparison, checked))
+            .map(move |checked| shown(comparison, ventures, checked))
     });
     let open = comparison.iter().flat_map(|comparison| {
         comparison
@@ -221,7 +251,7 @@ pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> R
     }
 }
 
-/// Records new rows as one entry in the group's own books.
+/// Records new rows as one entry in the group's own books, or in those of a joint group whose money it holds.
 pub async fn record_rows(
     cx: Context<'_>,
     group: &Group,
@@ -241,6 +271,18 @@ pub async fn record_rows(
         matches!(checked.state, RowState::New | RowState::OpeningBalance)
             && (checked.row.amount < 0) == selection.charges
     });
+    let ventures = held_ventures(cx, group);
+    let wanted_books = selection
+        .books
+        .as_ref()
+        .filter(|address| *address != group.address());
+    let books = match wanted_books {
+        Some(address) if ventures.iter().any(|venture| venture.address == *address) => {
+            cx.group(address)?
+        }
+        Some(_) => return Err(Error::conflict("books-not-held")),
+        None => group,
+    };
     match &selection.rows {
         Some(ids) => {
             let wanted: HashSet<&String> = ids.iter().collect();
@@ -251,7 +293,9 @@ pub async fn record_rows(
         }
         // Money out is usually a payment, which needs a vote. Each charge must be picked.
         None if selection.charges => new.clear(),
-        None => {}
+        None => new.retain(|checked| {
+            named_venture(&ventures, checked).map(|venture| &venture.address) == wanted_books
+        }),
     }
     new.retain(|checked| !selection.except.contains(&checked.row.id));
     if new.is_empty() {
@@ -261,6 +305,13 @@ pub async fn record_rows(
         true => EntryKind::Charge,
         false => EntryKind::Income,
     };
-    let items = new.iter().map(|checked| checked.row.item()).collect();
-    income::draft(cx, group, &Income::of(kind, items), key).await
+    let mut items = Vec::from_iter(new.iter().map(|checked| checked.row.item()));
+    if wanted_books.is_some() {
+        // A member's number means a partner in joint books, which have no dues.
+        for item in &mut items {
+            item.payer = None;
+            item.may_be_dues = false;
+        }
+    }
+    income::draft(cx, books, &Income::of(kind, items), key).await
 }

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::dues::{DuesAccount, NewDues, OwnDues};
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
+use super::obligation_types::{ObligationSide, ObligationView, TransferUpdate};
 use super::report::{ReportQuery, YearReport};
 use super::statement_types::{Correction, RowSelection, RowUpdate, StatementView};
 use super::types::{
@@ -94,6 +95,36 @@ pub const MARK_PAID: Route<PaymentMade, Done> = Route::post(
     "/api/v1/groups/{group}/books/mark-paid",
     "markPaid",
     "Mark an approved payment as paid",
+);
+
+pub const OBLIGATIONS: Route<PageQuery, Paged<ObligationView>> = Route::get(
+    "/api/v1/groups/{group}/books/obligations",
+    "listObligations",
+    "List what the group pays and what other groups pay it, newest first",
+);
+
+pub const OBLIGATION: Route<(), ObligationView> = Route::get(
+    "/api/v1/groups/{group}/books/obligations/{id}",
+    "getObligation",
+    "Get an obligation with each side's bank transfers",
+);
+
+pub const UPDATE_TRANSFERS: Route<TransferUpdate, ObligationView> = Route::post(
+    "/api/v1/groups/{group}/books/transfers",
+    "updateTransfers",
+    "Record the amount that really moved, correct it, or settle outside the site",
+);
+
+pub const WRITE_OFF: Route<ObligationSide, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/write-off",
+    "proposeWriteOff",
+    "Prepare a proposal to give up what the group is owed",
+);
+
+pub const ENTER_DIFFERENCE: Route<ObligationSide, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/enter-difference",
+    "enterDifference",
+    "Prepare the entry for an amount that will never be transferred",
 );
 
 pub const CANCEL_OWN: Route<BooksItemId, Done> = Route::post(

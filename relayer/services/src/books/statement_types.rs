@@ -6,7 +6,7 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::types::Reconciliation;
+use super::types::{NamedGroup, Reconciliation};
 
 /// The last statement, as it was understood and compared with the books.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -92,6 +92,9 @@ pub struct StatementRow {
     pub description: String,
     pub payer: Option<SeatId>,
     pub state: RowState,
+    /// Set if a new row names a joint group whose money is in this account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub venture: Option<NamedGroup>,
     /// What it is in the books, or may be.
     pub entries: Vec<OpenEntry>,
 }
@@ -161,7 +164,7 @@ pub enum RowChange {
 #[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RowSelection {
-    /// The rows' IDs. By default, all new income.
+    /// The rows' IDs. By default, all new income that names the joint group in `books`, or names none.
     pub rows: Option<Vec<String>>,
     /// The IDs of rows to leave for later.
     #[serde(default)]
@@ -169,4 +172,7 @@ pub struct RowSelection {
     /// Record money that left the account, as bank charges or direct debits. This needs `rows`.
     #[serde(default)]
     pub charges: bool,
+    /// The address of a joint group whose money is in this account, to record the rows in its books.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub books: Option<String>,
 }

@@ -1,65 +1,88 @@
 //! Reports the outstanding work in a group's books.
 
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Coin;
 use folkmoot_api::books::currency;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
 use folkmoot_words::{Words, say};
 
 use super::access::{recorder, require_books};
+use super::after_restore::Repeats;
 use super::custody::{bank_of, is_same, with_held};
+use super::expected::units;
 use super::names::named;
-use super::types::{HeldBalance, PaymentToMake, Status};
-use super::{cancelling, confirmation, debts, entries, handovers, payments, reconcile, shares};
+use super::obligation::Obligation;
+use super::payments::Due;
+use super::transfers::total;
+use super::types::{HeldBalance, Status};
+use super::{
+    cancelling, debts, entries, handovers, obligation_views, obligations, payments, reconcile,
+    shares,
+};
 use crate::context::Context;
 use crate::error::Error;
-use crate::restores;
 
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let denom = require_books(cx, group)?;
-    let restores = restores::all(cx.db).await?;
-    let to_pay = payments::list(cx, group, &restores).await?;
-    let mut status = Status {
+    // An account holder that has left must still make the payments that were approved before.
+    let readable = &cx.readable.including_former();
+    let with_former = Context { readable, ..cx };
+    let open = obligations::open(with_former, group).await?;
+    let repeats = Repeats::among(with_former, &open).await?;
+    let mut to_check = Vec::new();
+    let mut differences = Vec::new();
+    for obligation in &open {
+        let differs = obligation.sides.iter().any(|side| obligation.differs(side));
+        if let Some(mut payment) = obligation.check.to_check.clone() {
+            payment.warning = repeats.warning(obligation);
+            to_check.push(payment);
+        } else if differs && Due::of(group, obligation).is_none() {
+            differences.push(obligation_views::view(&repeats, obligation).await?);
+        }
+    }
+    let unconfirmed = to_check
+        .iter()
+        .map(|payment| payment.heading.clone())
+        .collect();
+    Ok(Status {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         balance: group.common_fund(&denom),
         may_record: recorder(cx, group).is_some(),
-        to_confirm: entries::list(cx, group),
-        held: held(cx, group, &denom, &to_pay),
-        to_pay,
-        unconfirmed: Vec::new(),
-        to_check: payments::unconfirmed(cx, group).await?,
+        to_confirm: entries::list(cx, group, &open),
+        held: held(cx, group, &denom, &open),
+        to_pay: payments::list(&repeats, group).await?,
+        unconfirmed,
+        to_check,
+        differences,
         to_return: cancelling::to_return(cx, group).await?,
-        debts: debts::list(cx, group, &restores),
+        debts: debts::list(&repeats, group),
         share_requests: shares::requests(cx, group),
-        handovers: handovers::list(cx, group, &restores),
+        handovers: handovers::list(&repeats),
         bank: reconcile::report(cx, group, &denom).await?,
         joint: shares::joint_summary(cx, group),
-    };
-    confirmation::review(cx, group, &mut status).await?;
-    Ok(status)
+    })
 }
 
 /// Returns the joint groups and committees whose money is in this group's bank account.
 pub async fn held_balances(cx: Context<'_>, group: &Group) -> Result<Vec<HeldBalance>, Error> {
     let denom = require_books(cx, group)?;
-    let to_pay = payments::list(cx, group, &[]).await?;
-    Ok(held(cx, group, &denom, &to_pay))
+    let open = obligations::open(cx, group).await?;
+    Ok(held(cx, group, &denom, &open))
 }
 
-/// An approved payment has left the joint books, but stays in the account until it is made.
-fn held(cx: Context<'_>, group: &Group, denom: &str, to_pay: &[PaymentToMake]) -> Vec<HeldBalance> {
+/// An approved payment has left the joint books, but stays in the account until it is made. Part of a share is in
+/// the account before it is in the books.
+fn held(cx: Context<'_>, group: &Group, denom: &str, open: &[Obligation<'_>]) -> Vec<HeldBalance> {
     let mut all = Vec::new();
     for joint in with_held(cx.chain, group).into_iter().skip(1) {
-        let unpaid = to_pay
-            .iter()
-            .filter(|payment| payment.payer.address == joint.address());
-        let amount = unpaid
-            .map(|payment| payment.money.amount)
-            .fold(joint.common_fund(denom), Uint256::saturating_add);
-        if is_same(bank_of(cx.chain, joint), group) && !amount.is_zero() {
+        let sides = open.iter().flat_map(|obligation| &obligation.sides);
+        let own = sides.filter(|side| is_same(side.group, joint) && is_same(side.bank, group));
+        let balance = units(&Coin::new(joint.common_fund(denom), denom));
+        let amount = balance.saturating_add(total(own.map(|side| side.signed(side.unbooked()))));
+        if is_same(bank_of(cx.chain, joint), group) && amount > 0 {
             all.push(HeldBalance {
                 venture: named(joint),
-                money: (&Coin::new(amount, denom)).into(),
+                money: (&Coin::new(amount.unsigned_abs(), denom)).into(),
             });
         }
     }
@@ -95,6 +118,12 @@ pub fn released_status(words: &Words, status: &Status) -> BooksStatus {
                 Some(warning) => format!("{} {warning}", debt.heading),
                 None => debt.heading.clone(),
             })
+            .chain(
+                status
+                    .differences
+                    .iter()
+                    .map(|view| format!("{}. {}", view.heading, view.progress.join(" "))),
+            )
             .collect(),
         bank: status.bank.clone().map(|bank| BankComparison {
             agrees: bank.agrees,

@@ -1,87 +1,12 @@
-//! The queries for payments that have been made, receipts, bank statements and settings.
+//! The queries for receipts, bank statements and settings.
 
-use std::collections::{HashMap, HashSet};
-
-use folkmoot_database::internal::from_row;
 use folkmoot_rules::SeatId;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use sqlx::{AnyConnection, AssertSqlSafe};
+use sqlx::AnyConnection;
 
-use crate::database::{Database, Flag};
+use crate::database::Database;
 use crate::register::Reference;
-
-/// A treasurer's mark that a payment has been made, or its payee's that it won't be.
-pub(super) struct Made {
-    /// The payment's key.
-    pub(super) payment: String,
-    /// The bank's reference for the transfer.
-    pub(super) reference: String,
-    pub(super) at: u64,
-    pub(super) cancelled: bool,
-}
-
-from_row!(Made { payment, reference, at as i64, cancelled as Flag });
-
-/// Returns a group's marks, by the payment's key.
-pub(super) async fn made(db: &Database, group: &str) -> sqlx::Result<HashMap<String, Made>> {
-    let query = sqlx::query_as(
-        "SELECT payment, reference, at, cancelled FROM payments_made WHERE grp = $1",
-    );
-    let marks: Vec<Made> = query.bind(group).fetch_all(db.readers()).await?;
-    Ok(marks
-        .into_iter()
-        .map(|mark| (mark.payment.clone(), mark))
-        .collect())
-}
-
-/// Returns those of the keys whose payments have been marked.
-pub(super) async fn made_among(
-    db: &Database,
-    group: &str,
-    keys: Vec<&str>,
-) -> sqlx::Result<HashSet<String>> {
-    if keys.is_empty() {
-        return Ok(HashSet::new());
-    }
-    let sql = format!(
-        "SELECT payment FROM payments_made WHERE grp = $1 AND payment IN (SELECT value FROM {})",
-        db.dialect().json_strings(2)
-    );
-    let made: Vec<String> = sqlx::query_scalar(AssertSqlSafe(sql))
-        .bind(group)
-        .bind(Value::from(keys).to_string())
-        .fetch_all(db.readers())
-        .await?;
-    Ok(HashSet::from_iter(made))
-}
-
-/// Returns the keys of the payments that their payees have cancelled.
-pub(super) async fn cancelled(db: &Database, group: &str) -> sqlx::Result<HashSet<String>> {
-    let query =
-        sqlx::query_scalar("SELECT payment FROM payments_made WHERE grp = $1 AND cancelled = 1");
-    let keys: Vec<String> = query.bind(group).fetch_all(db.readers()).await?;
-    Ok(HashSet::from_iter(keys))
-}
-
-/// `seat` is the caller's, in their own group. Returns false if the payment has a mark already, which is kept.
-pub(super) async fn mark(
-    db: &Database,
-    group: &str,
-    seat: SeatId,
-    made: Made,
-) -> sqlx::Result<bool> {
-    let result = sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at, cancelled) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING")
-        .bind(group)
-        .bind(made.payment)
-        .bind(made.reference)
-        .bind(i64::from(seat.0))
-        .bind(made.at.cast_signed())
-        .bind(i64::from(made.cancelled))
-        .execute(db.writer())
-        .await?;
-    Ok(result.rows_affected() > 0)
-}
 
 /// Returns the size of a group's signed receipts, in bytes of base64.
 pub(super) async fn size_of_receipts(db: &Database, group: &str) -> sqlx::Result<i64> {

@@ -1,170 +1,247 @@
 //! The steps in the books that are waiting for the caller.
 
+use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
+use super::obligation::Obligation;
+use super::obligation_types::{ObligationKind, Role};
+use super::obligation_views::{may_confirm_settlement, obligation_path};
+use super::payments::Due;
+use super::records::payer_of;
 use super::types::DebtStep;
-use super::{
-    bank_details, cancelling, confirmation, debts, dues, entries, handovers, payments, shares,
-};
+use super::{bank_details, cancelling, debts, dues, entries, obligations, shares, transfers};
 use crate::context::Context;
 use crate::error::Error;
+use crate::notices::Notice;
+use crate::paths;
 use crate::permissions::Operation;
 
-pub struct Task<'a> {
-    pub kind: TaskKind,
-    /// The group in whose books the step is taken.
-    pub group: &'a Group,
-    /// Stays the same for as long as the task exists.
-    pub key: String,
-    /// An amount or a date, in the caller's language.
-    pub label: String,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TaskKind {
-    ConfirmEntry,
-    Pay,
-    ReturnPayment,
-    PayDues,
-    PayShare,
-    RecordDebt,
-    AnswerRequest,
-    HandOver,
-    AcceptHandover,
-    BankDetails,
-}
-
-impl TaskKind {
-    /// Members read the message `need-<name>`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::ConfirmEntry => "confirm-entry",
-            Self::Pay => "pay",
-            Self::ReturnPayment => "return-payment",
-            Self::PayDues => "pay-dues",
-            Self::PayShare => "pay-share",
-            Self::RecordDebt => "record-debt",
-            Self::AnswerRequest => "answer-share-request",
-            Self::HandOver => "hand-over",
-            Self::AcceptHandover => "accept-handover",
-            Self::BankDetails => "bank-details",
-        }
-    }
-
-    const fn task(self, group: &Group, key: String, label: String) -> Task<'_> {
-        Task {
-            kind: self,
-            group,
-            key,
-            label,
-        }
-    }
+struct Tasks<'a> {
+    cx: Context<'a>,
+    home: &'a Group,
+    all: Vec<Notice>,
 }
 
 /// Returns the tasks that come with the caller's seat in a group, including those in its joint groups' books.
-pub async fn tasks<'a>(cx: Context<'a>, home: &'a Group) -> Result<Vec<Task<'a>>, Error> {
+pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {
     let words = cx.words;
     let seat = cx.member_of(home)?;
     if denom(cx, home).is_none() {
         return Ok(Vec::new());
     }
-    let mut all = Vec::new();
+    let mut tasks = Tasks {
+        cx,
+        home,
+        all: Vec::new(),
+    };
     if keeper(cx, home, Operation::KeepBooks).is_some() {
-        for task in keepers_tasks(cx, home) {
-            if is_confirmed(cx, &task).await? {
-                all.push(task);
-            }
-        }
-        for payment in payments::due(cx, home).await? {
-            all.push(TaskKind::Pay.task(home, payment.id(), words.money(&payment.movement.coin)));
-        }
-        for payment in cancelling::to_return(cx, home).await? {
-            let label = words.money(&payment.money.coin());
-            all.push(TaskKind::ReturnPayment.task(home, payment.id, label));
-        }
+        Box::pin(tasks.of_treasurer()).await?;
     } else if home.joint_books().is_none() {
-        all = to_confirm(cx, home);
+        Box::pin(tasks.of_member()).await?;
     }
+    let mut all = tasks.all;
     if let Some((period, owed)) = dues::reminder(cx, home).await? {
-        all.push(TaskKind::PayDues.task(home, period, words.money(&owed)));
+        let path = paths::below(home.address(), "dues");
+        all.push(Notice::need(
+            cx,
+            home,
+            "pay-dues",
+            &period,
+            words.money(&owed),
+            path,
+        ));
     }
     if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
-        let label = say!(words, "backup-from", at = words.moment(from, cx.now()));
-        all.push(TaskKind::BankDetails.task(home, from.to_string(), label));
+        let about = say!(words, "backup-from", at = words.moment(from, cx.now()));
+        let path = paths::below(home.address(), "bank-details");
+        all.push(Notice::need(
+            cx,
+            home,
+            "bank-details",
+            &from.to_string(),
+            about,
+            path,
+        ));
     }
     Ok(all)
 }
 
-/// False for a transfer that rests on another site's word alone.
-async fn is_confirmed(cx: Context<'_>, task: &Task<'_>) -> Result<bool, Error> {
-    Ok(match task.kind {
-        TaskKind::PayShare => confirmation::is_debt_confirmed(cx, task.group, &task.key).await?,
-        TaskKind::HandOver => {
-            let unconfirmed = confirmation::unconfirmed_handovers(cx, task.group).await?;
-            !unconfirmed.contains_key(&task.key)
+impl Tasks<'_> {
+    /// Adds a step in the books of `group`. Members read the message `need-<what>`.
+    fn add(&mut self, what: &str, group: &Group, id: &str, amount: &Coin) {
+        let words = self.cx.words;
+        let amount = words.money(amount);
+        let (page, about) = match is_same(group, self.home) {
+            true => ("books", amount),
+            false => (
+                "treasury",
+                format!("{amount} · {}", words.foreign(group.name())),
+            ),
+        };
+        let path = paths::below(group.address(), page);
+        self.all
+            .push(Notice::need(self.cx, self.home, what, id, about, path));
+    }
+
+    /// Adds a step on an obligation's own page.
+    fn add_for(&mut self, what: &str, obligation: &Obligation<'_>, id: i64, amount: &Coin) {
+        let path = obligation_path(self.home, &obligation.id());
+        let about = self.cx.words.money(amount);
+        self.all.push(Notice::need(
+            self.cx,
+            self.home,
+            what,
+            &id.to_string(),
+            about,
+            path,
+        ));
+    }
+
+    async fn of_member(&mut self) -> Result<(), Error> {
+        let Self { cx, home, .. } = *self;
+        let has_debts = home
+            .history
+            .pending_entries()
+            .any(|recorded| payer_of(cx, &recorded.entry.reference).is_some());
+        let open = match has_debts || transfers::has_settlements(cx.db, home.address()).await? {
+            true => obligations::open(cx, home).await?,
+            false => Vec::new(),
+        };
+        self.confirm_entries(home, &open);
+        self.confirm_settlements(&open).await
+    }
+
+    async fn of_treasurer(&mut self) -> Result<(), Error> {
+        let Self { cx, home, .. } = *self;
+        let open = obligations::open(cx, home).await?;
+        self.in_books(home, &open);
+        for joint in Vec::from_iter(joint_groups(cx.model)) {
+            // Somebody who keeps the books of two partners gets the joint group's tasks once.
+            let first = own_partners(cx, joint).first().copied();
+            if first.is_some_and(|partner| is_same(bank_of(cx.chain, partner), home)) {
+                self.in_books(joint, &obligations::open(cx, joint).await?);
+            }
         }
-        _ => true,
-    })
-}
+        for obligation in open.iter().filter(|obligation| !obligation.is_withheld()) {
+            self.at_bank(obligation);
+        }
+        for payment in cancelling::to_return(cx, home).await? {
+            self.add("return-payment", home, &payment.id, &payment.money.coin());
+        }
+        self.confirm_settlements(&open).await
+    }
 
-fn to_confirm<'a>(cx: Context<'a>, group: &'a Group) -> Vec<Task<'a>> {
-    let waiting = group.history.pending_entries();
-    let own = waiting.filter(|recorded| entries::is_asked(cx, group, recorded));
-    let tasks = own.map(|recorded| {
-        let entry = &recorded.entry;
-        TaskKind::ConfirmEntry.task(
-            group,
-            entry.reference.clone(),
-            cx.words.money(&entry.amount),
-        )
-    });
-    tasks.collect()
-}
+    fn confirm_entries(&mut self, group: &Group, open: &[Obligation<'_>]) {
+        for recorded in group.history.pending_entries() {
+            if entries::is_asked(self.cx, group, recorded) && !entries::is_premature(open, recorded)
+            {
+                self.add(
+                    "confirm-entry",
+                    group,
+                    &recorded.entry.reference,
+                    &recorded.entry.amount,
+                );
+            }
+        }
+    }
 
-fn keepers_tasks<'a>(cx: Context<'a>, home: &'a Group) -> Vec<Task<'a>> {
-    let words = cx.words;
-    // Somebody who keeps the books of two partners gets the joint group's tasks once.
-    let joint = joint_groups(cx.model).filter(|joint| {
-        let first = own_partners(cx, joint).first().copied();
-        first.is_some_and(|partner| is_same(bank_of(cx.chain, partner), home))
-    });
-    let mut all = Vec::new();
-    for group in std::iter::once(home).chain(joint) {
-        all.extend(to_confirm(cx, group));
-        for debt in debts::to_record(cx, group) {
-            let kind = match debt.step {
-                Some(DebtStep::Pay) => TaskKind::PayShare,
-                _ => TaskKind::RecordDebt,
+    async fn confirm_settlements(&mut self, open: &[Obligation<'_>]) -> Result<(), Error> {
+        for obligation in open {
+            for side in &obligation.sides {
+                if is_same(side.bank, self.home) && may_confirm_settlement(self.cx, side).await? {
+                    self.add_for(
+                        "confirm-settlement",
+                        obligation,
+                        side.next_number.into(),
+                        &obligation.amount,
+                    );
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn in_books(&mut self, group: &Group, open: &[Obligation<'_>]) {
+        let cx = self.cx;
+        self.confirm_entries(group, open);
+        for obligation in open
+            .iter()
+            .filter(|obligation| obligation.payee_address() == group.address())
+        {
+            // A share waits for its payer, until a treasurer has recorded a transfer.
+            let is_sent = obligation.kind != ObligationKind::Share
+                || obligation.sides.iter().any(|side| side.is_stated);
+            let is_paid = obligation
+                .side(Role::Payer)
+                .is_some_and(|side| side.is_stated && side.owed() <= 0);
+            let what = match debts::step(cx, group, obligation) {
+                Some((DebtStep::Pay, _)) if !is_paid => "pay-share",
+                Some((DebtStep::Pay, _)) => "record-share",
+                Some((DebtStep::Receive, _)) if is_sent => "record-debt",
+                _ => continue,
             };
-            all.push(kind.task(group, debt.id, words.money(&debt.money.coin())));
+            self.add(what, group, &obligation.id(), &obligation.amount);
         }
         for request in shares::requests(cx, group) {
             let partner = cx.chain.group(&request.partner.address);
             let is_asked =
                 partner.is_some_and(|partner| !is_same(partner, group) && acts_for(cx, partner));
             if is_asked && request.proposal.is_none() {
-                let key = format!(
+                let id = format!(
                     "{}-{}",
                     request.partner.address,
                     group.history.shares_requested_height()
                 );
-                all.push(TaskKind::AnswerRequest.task(
-                    group,
-                    key,
-                    words.money(&request.money.coin()),
-                ));
+                self.add("answer-share-request", group, &id, &request.money.coin());
             }
         }
     }
-    for handover in handovers::list(cx, home, &[]) {
-        let kind = match handover.to.address == home.address() {
-            true => TaskKind::AcceptHandover,
-            false => TaskKind::HandOver,
-        };
-        all.push(kind.task(home, handover.id, words.money(&handover.money.coin())));
+
+    fn at_bank(&mut self, obligation: &Obligation<'_>) {
+        let home = self.home;
+        if let Some(payment) = Due::of(home, obligation) {
+            return self.add(
+                "pay",
+                home,
+                &payment.id(),
+                &obligation.coin(obligation.to_pay()),
+            );
+        }
+        let awaits_handover = obligation.handover.is_some() && obligation.awaited_entry().is_some();
+        for side in obligation
+            .sides
+            .iter()
+            .filter(|side| is_same(side.bank, home))
+        {
+            // A debtor hears of a claim even if its own figures say that it has paid.
+            let claimed = obligation
+                .sides
+                .iter()
+                .find(|other| !side.is_ended && other.is_stated && other.signed(other.owed()) > 0);
+            if let Some(open) = Some(side)
+                .filter(|side| obligation.differs(side))
+                .or(claimed)
+            {
+                let amount = open.owed().saturating_add(open.to_enter());
+                self.add_for(
+                    "settle-difference",
+                    obligation,
+                    amount,
+                    &obligation.coin(amount),
+                );
+            } else if awaits_handover && side.role == Role::Payee {
+                self.add(
+                    "accept-handover",
+                    home,
+                    &obligation.id(),
+                    &obligation.amount,
+                );
+            } else if obligation.handover.is_some() && side.owed() > 0 {
+                self.add("hand-over", home, &obligation.id(), &obligation.amount);
+            }
+        }
     }
-    all
 }

@@ -1,232 +1,349 @@
-//! Identifies payments, and links a payment between groups to the payee's entry for it.
+//! The table of bank transfers. A row is complete without the chain, and only a later row corrects it.
 
-use std::collections::HashMap;
-use std::ops::Range;
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
-use folkmoot_api::action::Action;
-use folkmoot_api::books::{Entry, is_booked};
-use folkmoot_api::joint_books::payment_reference;
-use folkmoot_journal::{Group, Movement, RecordedEntry};
-use folkmoot_rules::Status;
+use folkmoot_database::internal::from_row;
+use folkmoot_journal::Group;
+use serde::{Deserialize, Serialize};
+use sqlx::AnyConnection;
 
-use super::access::denom;
-use super::custody::{bank_for, bank_of, is_same, share_budget};
+use super::key::{HANDOVER, Key, key};
+use super::movements::all_payments;
 use crate::context::Context;
+use crate::database::Database;
 use crate::ledger_cache::PaymentPosition;
 
-/// The cause of a movement that an entry made.
-pub(crate) const ENTRY: &str = "entry_confirmed";
+/// The most rows that one side can add to one obligation.
+pub(crate) const MAX_ROWS: u32 = 500;
 
-pub(super) fn is_payment(movement: &Movement) -> bool {
-    !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum TransferKind {
+    /// Money moved at the bank.
+    Moved,
+    /// The whole amount moved, according to a release that stored no amounts.
+    Marked,
+    /// The payee has cancelled the payment.
+    Cancelled,
+    /// Counts another obligation's transfer towards this one. The reference is that obligation's ID.
+    Carried,
+    /// Ends this side once a second member agrees. The reference is the reason.
+    Settled,
+    /// Counts once a decision has paid the address in the reference.
+    WrittenOff,
+    /// Counts while the books have the entry in the reference.
+    Entered,
+    /// Takes back the row whose number is the amount.
+    TakenBack,
+    /// Has no effect. Another site has withdrawn the row, or a later release wrote it.
+    #[serde(other)]
+    Void,
 }
 
-/// Identifies a payment in its group. One request could be approved twice, so its record alone isn't enough.
-pub(super) fn key(payment: &Movement, position: PaymentPosition) -> String {
-    let proposal = payment.proposal.map_or(0, |id| id.0);
-    let first = format!(
-        "{}-{}-{proposal}-{}",
-        payment.other, payment.height, payment.coin.amount
-    );
-    match position.repeat {
-        0 => first,
-        repeat => format!("{first}-{repeat}"),
+impl From<String> for TransferKind {
+    fn from(name: String) -> Self {
+        serde_json::from_value(name.into()).unwrap_or(Self::Void)
     }
 }
 
-/// Finds a payment by its [`key`], which contains its height.
-pub(super) fn find_payment(group: &Group, wanted: &str) -> Option<PaymentPosition> {
-    let height: u64 = wanted.split('-').nth(1)?.parse().ok()?;
-    let all = &group.history.movements;
-    let start = all.partition_point(|movement| movement.height < height);
-    let end = all.partition_point(|movement| movement.height <= height);
-    let mut block = positioned(all, start..end);
-    let found = block
-        .find(|(movement, position)| is_payment(movement) && key(movement, *position) == wanted);
-    found.map(|(_, position)| position)
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Transfer {
+    /// The address of the group whose books owe the money.
+    pub(crate) payer: String,
+    /// The obligation's [`Key`], which has the payee and the amount due.
+    pub(crate) key: String,
+    /// On the payee's side, the address of the group that has the bank account. Empty on the payer's side.
+    pub(crate) receiver: String,
+    /// Counts a side's rows from 0, so that a form that is sent twice adds one row.
+    pub(crate) number: u32,
+    pub(crate) kind: TransferKind,
+    /// In the currency's smallest unit. Negative for money that went back to the payer.
+    pub(crate) amount: i64,
+    /// In Unix seconds.
+    pub(crate) at: u64,
+    pub(crate) reference: String,
+    /// The address of the recorder's group, or of the proxy through which the row came. Empty for a mark.
+    pub(crate) source: String,
+    /// The recorder's number, or 0 for a row from another site.
+    pub(crate) seat: i64,
 }
 
-/// Whether a payment is of a kind that can be cancelled. A member's own money, a share, a refund and a budget are not.
-pub(super) fn is_cancellable(cx: Context<'_>, payer: &Group, payment: &Movement) -> bool {
-    let is_bound = |payee: &Group| payee.joint_books().is_some() || share_budget(payer, payee);
-    payment.cause == "coins_paid" && !cx.chain.group(&payment.other).is_some_and(is_bound)
-}
+from_row!(Transfer {
+    payer = "grp", key = "payment", receiver, number as i64, kind as String, amount, at as i64, reference, source, seat
+});
 
-/// Whether a decision has cancelled a payment.
-pub(super) fn is_cancelled(cx: Context<'_>, payer: &Group, position: PaymentPosition) -> bool {
-    let payment = &payer.history.movements[position.index];
-    let key = key(payment, position);
-    // A copy of a group on another site has its decisions, but not their events.
-    let is_in_copy = || {
-        let executed = payer
-            .proposals()
-            .filter(|proposal| proposal.view.status == Status::Executed);
-        let mut actions = executed.flat_map(|proposal| &proposal.content.actions);
-        actions.any(|action| matches!(action, Action::CancelPayment(cancellation) if cancellation.payment == key))
-    };
-    (payer.history.is_cancelled(&key) || payer.remote().is_some() && is_in_copy())
-        && is_cancellable(cx, payer, payment)
-}
-
-/// Returns the movements in a range of whole blocks, each with its position.
-pub(super) fn positioned(
-    movements: &[Movement],
-    blocks: Range<usize>,
-) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
-    let mut seen = HashMap::new();
-    blocks.map(move |index| {
-        let movement = &movements[index];
-        let mut repeat = 0;
-        if is_payment(movement) {
-            let proposal = movement.proposal.map(|id| id.0);
-            let amount = movement.coin.amount.to_be_bytes();
-            let same = seen.entry((movement.height, proposal, &movement.other, amount));
-            repeat = *same.and_modify(|count| *count += 1).or_insert(0);
+impl Transfer {
+    /// Builds the first row of a payer's side, as release 0.1.1 describes it.
+    pub(crate) fn mark(payer: &str, key: &str, is_cancelled: bool, at: u64) -> Self {
+        Self {
+            payer: payer.to_owned(),
+            key: key.to_owned(),
+            receiver: String::new(),
+            number: 0,
+            kind: match is_cancelled {
+                true => TransferKind::Cancelled,
+                false => TransferKind::Marked,
+            },
+            amount: 0,
+            at,
+            reference: String::new(),
+            source: String::new(),
+            seat: 0,
         }
-        (movement, PaymentPosition { index, repeat })
+    }
+
+    pub(crate) const fn is_local(&self) -> bool {
+        self.seat > 0
+    }
+
+    /// Whether the row is on this group's own side. Both sides of a handover are the joint group's.
+    pub(crate) fn speaks_for(&self, group: &str) -> bool {
+        match Key::parse(&self.key) {
+            Some(key) if !self.receiver.is_empty() && key.suffix != Some(HANDOVER) => {
+                key.payee == group
+            }
+            _ => self.payer == group,
+        }
+    }
+
+    /// Names the row for a second member's agreement.
+    pub(super) fn subject(&self) -> String {
+        format!(
+            "settled/{}/{}/{}/{}",
+            self.payer, self.key, self.receiver, self.number
+        )
+    }
+
+    /// Returns the amount that a bank statement shows for this row, or 0.
+    pub(crate) fn moved(&self) -> i64 {
+        match self.kind {
+            TransferKind::Moved => self.amount,
+            TransferKind::Marked => Key::parse(&self.key).map_or(0, |key| key.units()),
+            _ => 0,
+        }
+    }
+
+    /// Returns the amount that counts as paid towards this row's obligation.
+    pub(crate) fn paid(&self) -> i64 {
+        match self.kind {
+            TransferKind::Carried => self.amount,
+            _ => self.moved(),
+        }
+    }
+
+    /// Stores a mark, unless the payer's side has rows, which say more.
+    pub(crate) async fn insert_mark(&self, db: &mut AnyConnection) -> sqlx::Result<()> {
+        let query = sqlx::query(
+            "SELECT seat FROM payments_made WHERE grp = $1 AND payment = $2 AND receiver = ''",
+        );
+        if query
+            .bind(&self.payer)
+            .bind(&self.key)
+            .fetch_optional(&mut *db)
+            .await?
+            .is_none()
+        {
+            self.insert(db).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns false if the side already has a row with this number, which is kept.
+    pub(crate) async fn insert(&self, db: &mut AnyConnection) -> sqlx::Result<bool> {
+        let kind = serde_json::json!(self.kind);
+        let result = sqlx::query(
+            "INSERT INTO payments_made (grp, payment, payee, receiver, number, kind, amount, at, reference, source, seat, revision) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, \
+             (SELECT coalesce(max(revision), 0) + 1 FROM payments_made WHERE grp = $1)) \
+             ON CONFLICT (grp, payment, receiver, number) DO UPDATE \
+             SET kind = $6, amount = $7, at = $8, reference = $9, source = $10, seat = $11, revision = excluded.revision \
+             WHERE payments_made.kind = 'void'",
+        )
+        .bind(&self.payer)
+        .bind(&self.key)
+        .bind(Key::parse(&self.key).map_or("", |key| key.payee))
+        .bind(&self.receiver)
+        .bind(i64::from(self.number))
+        .bind(kind.as_str().unwrap_or_default())
+        .bind(self.amount)
+        .bind(i64::try_from(self.at).unwrap_or_default())
+        .bind(&self.reference)
+        .bind(&self.source)
+        .bind(self.seat)
+        .execute(db)
+        .await?;
+        Ok(result.rows_affected() > 0)
+    }
+}
+
+pub(crate) fn total(amounts: impl IntoIterator<Item = i64>) -> i64 {
+    amounts.into_iter().fold(0, i64::saturating_add)
+}
+
+/// Returns those of one side's rows that haven't been taken back.
+pub(crate) fn standing(rows: &[Transfer]) -> Vec<Transfer> {
+    let corrections = rows
+        .iter()
+        .filter(|row| row.kind == TransferKind::TakenBack);
+    let taken_back: HashSet<i64> = corrections.map(|row| row.amount).collect();
+    let kept = rows.iter().filter(|row| {
+        !matches!(row.kind, TransferKind::TakenBack | TransferKind::Void)
+            && !taken_back.contains(&i64::from(row.number))
+    });
+    kept.cloned().collect()
+}
+
+/// Stores all the rows, or none. Returns false if somebody else has added a row meanwhile.
+pub(super) async fn append(db: &Database, rows: &[Transfer]) -> sqlx::Result<bool> {
+    let mut transaction = db.begin_write().await?;
+    for row in rows {
+        if !row.insert(transaction.connection()).await? {
+            return Ok(false);
+        }
+    }
+    transaction.commit().await?;
+    Ok(true)
+}
+
+/// Returns the groups that have a row for a payment to this payee.
+pub(super) async fn payers_of(db: &Database, payee: &str) -> sqlx::Result<Vec<String>> {
+    let query = sqlx::query_scalar("SELECT DISTINCT grp FROM payments_made WHERE payee = $1");
+    query.bind(payee).fetch_all(db.readers()).await
+}
+
+/// Whether a group's treasurer has ever asked to settle anything outside the site.
+pub(super) async fn has_settlements(db: &Database, bank: &str) -> sqlx::Result<bool> {
+    let query = sqlx::query(
+        "SELECT seat FROM payments_made WHERE source = $1 AND kind = 'settled' LIMIT 1",
+    );
+    Ok(query
+        .bind(bank)
+        .fetch_optional(db.readers())
+        .await?
+        .is_some())
+}
+
+/// Both sides' rows for everything that one group pays.
+#[derive(Default)]
+pub(crate) struct Transfers {
+    revision: i64,
+    by_key: HashMap<String, Vec<Transfer>>,
+    /// All payments except those that were made in one transfer of the right amount.
+    pub(super) unfinished: Vec<PaymentPosition>,
+    /// The keys that have rows, and belong to no payment in the books.
+    pub(super) unmatched: Vec<String>,
+}
+
+impl Transfers {
+    /// Reads the rows again only after this or another process has changed one, or the books have changed.
+    pub(super) async fn of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Self>> {
+        let query = sqlx::query_scalar(
+            "SELECT coalesce(max(revision), 0) FROM payments_made WHERE grp = $1",
+        );
+        let revision: i64 = query
+            .bind(payer.address())
+            .fetch_one(cx.db.readers())
+            .await?;
+        let cache = cx
+            .ledgers
+            .transfers
+            .get(payer, |_| tokio::sync::Mutex::default());
+        let mut cached = cache.lock().await;
+        if let Some(known) = cached.as_ref().filter(|known| known.revision == revision) {
+            return Ok(Arc::clone(known));
+        }
+        let query = sqlx::query_as(
+            "SELECT * FROM payments_made WHERE grp = $1 ORDER BY payment, receiver, number",
+        );
+        let rows = query
+            .bind(payer.address())
+            .fetch_all(cx.db.readers())
+            .await?;
+        Ok(Arc::clone(
+            cached.insert(Arc::new(Self::new(payer, revision, rows))),
+        ))
+    }
+
+    fn new(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Self {
+        let mut all = Self {
+            revision,
+            ..Self::default()
+        };
+        for row in rows {
+            all.by_key.entry(row.key.clone()).or_default().push(row);
+        }
+        let mut unmatched: HashSet<String> = all.by_key.keys().cloned().collect();
+        for (payment, position) in all_payments(&payer.history.movements) {
+            let key = key(payment, position);
+            let amount = super::expected::units(&payment.coin);
+            let is_paid =
+                matches!(all.rows(&key), [row] if row.receiver.is_empty() && row.moved() == amount);
+            if !is_paid || payer.history.is_cancelled(&key) {
+                all.unfinished.push(position);
+            }
+            unmatched.remove(&key);
+        }
+        all.unmatched = Vec::from_iter(unmatched);
+        all.unmatched.sort();
+        all
+    }
+
+    /// Returns both sides' rows, sorted by receiver and then by number.
+    pub(super) fn rows(&self, key: &str) -> &[Transfer] {
+        self.by_key.get(key).map(Vec::as_slice).unwrap_or_default()
+    }
+
+    pub(super) fn side(&self, key: &str, receiver: &str) -> Vec<Transfer> {
+        let rows = self.rows(key).iter();
+        rows.filter(|row| row.receiver == receiver)
+            .cloned()
+            .collect()
+    }
+
+    /// Returns the amount that the payer's treasurer has recorded for a payment.
+    pub(super) fn paid(&self, key: &str) -> i64 {
+        total(standing(&self.side(key, "")).iter().map(Transfer::paid))
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = &str> {
+        self.by_key.keys().map(String::as_str)
+    }
+
+    pub(super) fn is_cancelled_by_payee(&self, key: &str) -> bool {
+        let mut rows = self.rows(key).iter();
+        rows.any(|row| row.kind == TransferKind::Cancelled && row.receiver.is_empty())
+    }
+}
+
+/// Returns the rows for the payments of a group and to it, sorted for [`by_side`].
+pub(crate) async fn concerning(db: &Database, group: &str) -> sqlx::Result<Vec<Transfer>> {
+    let query = sqlx::query_as(
+        "SELECT * FROM payments_made WHERE grp = $1 OR payee = $1 ORDER BY grp, payment, receiver, number",
+    );
+    query.bind(group).fetch_all(db.readers()).await
+}
+
+pub(crate) fn by_side(rows: &[Transfer]) -> impl Iterator<Item = &[Transfer]> {
+    rows.chunk_by(|row, next| {
+        row.payer == next.payer && row.key == next.key && row.receiver == next.receiver
     })
 }
 
-pub(super) fn all_payments(
-    movements: &[Movement],
-) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
-    positioned(movements, 0..movements.len()).filter(|(movement, _)| is_payment(movement))
-}
-
-/// A payment to a group that keeps books in the same currency.
-pub(super) struct Transfer<'a> {
-    pub(super) payer: &'a Group,
-    pub(super) payee: &'a Group,
-    pub(super) payment: &'a Movement,
-    /// The entry with which the payee confirms it.
-    pub(super) entry: Entry,
-    /// The index of that entry among the payee's movements, once it is confirmed.
-    pub(super) confirmation: Option<usize>,
-    pub(super) from_bank: &'a Group,
-    pub(super) to_bank: &'a Group,
-    is_cancelled: bool,
-}
-
-impl<'a> Transfer<'a> {
-    /// Returns `None` for a payment to anybody else.
-    pub(super) fn of(cx: Context<'a>, payer: &'a Group, position: PaymentPosition) -> Option<Self> {
-        let payment = &payer.history.movements[position.index];
-        let payee = cx.chain.group(&payment.other)?;
-        denom(cx, payee).filter(|denom| *denom == payment.coin.denom)?;
-        let first = payment_reference(payer.address(), payment.height, payment.proposal);
-        let reference = match position.repeat {
-            0 => first,
-            repeat => format!("{first}/{repeat}"),
-        };
-        // A budget reaches the payee's books without an entry.
-        let source = match share_budget(payer, payee) {
-            true => payer.address(),
-            false => reference.as_str(),
-        };
-        let confirmation = find_incoming(payee, payment, earliest(payer, payee, payment), source);
-        Some(Self {
-            payer,
-            payee,
-            payment,
-            entry: Entry {
-                amount: payment.coin.clone(),
-                reference,
-                reversal: false,
-            },
-            confirmation,
-            is_cancelled: is_cancelled(cx, payer, position),
-            from_bank: bank_for(cx.chain, payer, position.index),
-            to_bank: match confirmation {
-                Some(index) => bank_for(cx.chain, payee, index),
-                None => bank_of(cx.chain, payee),
-            },
-        })
-    }
-
-    /// Whether the money stays in one bank account, as an account holder's own share and refund do.
-    pub(super) fn is_internal(&self) -> bool {
-        is_same(self.from_bank, self.to_bank)
-    }
-
-    /// Whether it was a share or a payment that has been cancelled.
-    pub(super) fn is_returned(&self) -> bool {
-        let source = format!("{}/{}", self.payee.address(), self.entry.reference);
-        let is_returned_share = || {
-            self.payee.joint_books().is_some()
-                && find_incoming(self.payer, self.payment, self.payment.height, &source).is_some()
-        };
-        self.confirmation.is_none() && (self.is_cancelled || is_returned_share())
-    }
-
-    /// Whether a partner is paying its joint group. It then records the entry, instead of marking the payment.
-    pub(super) fn is_from_partner(&self) -> bool {
-        let seat = self.payee.state.seats.of(self.payer.address());
-        self.payee.joint_books().is_some() && seat.is_some_and(crate::membership::has_joined)
-    }
-
-    /// Returns the payee's entry, if it is waiting or confirmed.
-    pub(super) fn recorded(&self) -> Option<&'a RecordedEntry> {
-        let entries = self.payee.history.entries();
-        let height = earliest(self.payer, self.payee, self.payment);
-        let start = entries.partition_point(|recorded| recorded.height < height);
-        let latest = entries[start..]
-            .iter()
-            .rfind(|recorded| recorded.entry == self.entry)?;
-        (latest.ended.is_none() || self.confirmation.is_some()).then_some(latest)
-    }
-
-    /// Returns when a payment to a joint group was recorded there, which counts as having paid it.
-    pub(super) fn paid_at(&self) -> Option<u64> {
-        self.payee.joint_books()?;
-        Some(self.recorded()?.at)
-    }
-
-    /// Whether the payer has nothing left to do, even though nobody has marked the payment.
-    pub(super) fn is_settled(&self) -> bool {
-        self.is_internal() || self.paid_at().is_some() || self.is_returned()
-    }
-}
-
-/// Returns the lowest height at which the payee can have answered a payment. Another site's heights say nothing.
-fn earliest(payer: &Group, payee: &Group, payment: &Movement) -> u64 {
-    match payer.remote().or(payee.remote()) {
-        Some(_) => 0,
-        None => payment.height,
-    }
-}
-
-/// Finds the movement that answers a payment. It can only follow the payment, and usually does so soon.
-fn find_incoming(group: &Group, payment: &Movement, height: u64, source: &str) -> Option<usize> {
-    let movements = &group.history.movements;
-    let start = movements.partition_point(|movement| movement.height < height);
-    let offset = movements[start..].iter().position(|movement| {
-        movement.is_incoming && movement.other == source && movement.coin == payment.coin
-    })?;
-    Some(start + offset)
-}
-
-fn sort_by_payee(movements: &[Movement]) -> Vec<PaymentPosition> {
-    let mut positions = Vec::from_iter(all_payments(movements).map(|(_, position)| position));
-    positions.sort_by_key(|position| &movements[position.index].other);
-    positions
-}
-
-/// Returns one group's payments to another, oldest first, without cancelled shares.
-pub(super) fn between<'a>(cx: Context<'a>, payer: &'a Group, payee: &Group) -> Vec<Transfer<'a>> {
-    let payee_at =
-        |position: &PaymentPosition| payer.history.movements[position.index].other.as_str();
-    let positions = cx.ledgers.by_payee.get(payer, sort_by_payee);
-    let first = positions.partition_point(|position| payee_at(position) < payee.address());
-    positions[first..]
-        .iter()
-        .take_while(|position| payee_at(position) == payee.address())
-        .filter_map(|position| Transfer::of(cx, payer, *position))
-        .filter(|transfer| !transfer.is_returned())
-        .collect()
-}
-
-/// Returns all groups' payments to a group.
-pub(super) fn incoming<'a>(cx: Context<'a>, payee: &Group) -> Vec<Transfer<'a>> {
-    let payers = cx.chain.groups.values();
-    payers.flat_map(|payer| between(cx, payer, payee)).collect()
+/// Returns the last row of each of a group's payments that is cancelled or fully paid. Release 0.1.1 knows no others.
+pub(crate) fn marks(payer: &str, rows: &[Transfer]) -> Vec<Transfer> {
+    let own = by_side(rows).filter(|side| side[0].payer == payer && side[0].receiver.is_empty());
+    let complete = own.filter_map(|side| {
+        let key = Key::parse(&side[0].key).filter(|key| key.suffix != Some(HANDOVER))?;
+        let rows = standing(side);
+        let is_paid = total(rows.iter().map(Transfer::paid)) >= key.units();
+        let mut last = rows
+            .into_iter()
+            .rfind(|row| row.kind == TransferKind::Cancelled || (is_paid && row.paid() > 0))?;
+        if last.kind == TransferKind::Carried {
+            last.reference.clear();
+        }
+        Some(last)
+    });
+    complete.collect()
 }

@@ -11,6 +11,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::obligation_types::ObligationView;
 use super::to_check::PaymentToCheck;
 
 /// A message for the caller to sign. Its texts have yet to be sealed.
@@ -69,6 +70,9 @@ pub struct Status {
     /// The cancelled payments whose money has yet to return to the books.
     pub to_return: Vec<PaymentToReturn>,
     pub debts: Vec<Debt>,
+    /// The obligations outside `to_pay` whose transfers are short, too large, disputed or lost. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub differences: Vec<ObligationView>,
     pub share_requests: Vec<RequestToPayIn>,
     pub handovers: Vec<AccountHandover>,
     /// The joint groups and committees whose money is in this group's bank account.
@@ -95,6 +99,9 @@ pub struct EntryToConfirm {
     pub may_discard: bool,
     /// Whether a sole partner recorded it, so that confirming it takes a vote.
     pub needs_decision: bool,
+    /// The ID of the obligation, if the entry is for another group's bank transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub obligation: Option<String>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -115,6 +122,9 @@ pub struct PaymentToMake {
     /// Only for a caller who may pay.
     pub bank_details: Option<String>,
     pub warning: Option<String>,
+    /// What each side's treasurer has recorded so far. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub progress: Vec<String>,
     pub may_pay: bool,
     /// Whether the caller is the payee, and can cancel it alone.
     pub may_cancel: bool,
@@ -163,10 +173,13 @@ pub struct Debt {
     pub account_holder: NamedGroup,
     /// False if both groups' money is in one bank account.
     pub needs_transfer: bool,
+    /// What each side's treasurer has recorded so far. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub progress: Vec<String>,
     pub is_recorded: bool,
     /// Set if the caller may record it.
     pub step: Option<DebtStep>,
-    /// Set if the transfer may have been made before a restore.
+    /// Set if the transfer may have been made already.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
 }
@@ -203,8 +216,11 @@ pub struct AccountHandover {
     pub venture: NamedGroup,
     pub from: NamedGroup,
     pub to: NamedGroup,
+    /// What each side's treasurer has recorded so far. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub progress: Vec<String>,
     pub may_accept: bool,
-    /// Set if the transfer may have been made before a restore.
+    /// Set if the transfer may have been made already.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
 }

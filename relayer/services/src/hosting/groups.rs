@@ -40,7 +40,9 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM endorsements WHERE grp = $1",
     "DELETE FROM bank_statements WHERE grp = $1",
     "DELETE FROM books_settings WHERE grp = $1",
-    "UPDATE payments_made SET reference = '' WHERE grp = $1",
+    "UPDATE payments_made SET reference = '', \
+     revision = (SELECT max(revision) + 1 FROM payments_made) \
+     WHERE (grp = $1 AND receiver = '') OR (payee = $1 AND receiver != '')",
     "DELETE FROM api_tokens WHERE grp = $1",
     // Those that also cover another group stay.
     "DELETE FROM mailed WHERE wallet IN (SELECT wallet FROM subscriptions WHERE groups = $1)",

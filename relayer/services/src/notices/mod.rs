@@ -3,7 +3,6 @@
 //! Notices aren't stored. Each is derived from the current state, for one reader, so it ends when its cause does.
 
 mod admissions;
-mod books;
 pub mod changes;
 mod committees;
 mod decisions;

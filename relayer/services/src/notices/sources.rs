@@ -75,7 +75,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(funding::notices(cx, group, seat));
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(committees::notices(cx, group, seat));
-    all.extend(super::books::tasks(cx, group).await?);
+    all.extend(crate::books::tasks(cx, group).await?);
     all.extend(crate::books::to_check::notices(cx, group).await?);
     Ok(all)
 }

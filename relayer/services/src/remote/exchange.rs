@@ -134,7 +134,8 @@ impl Exchange {
         for group in posts::groups(scope) {
             let query = sqlx::query_as(
                 "SELECT count(*), CAST(coalesce(sum(length(text) + length(details)), 0) AS BIGINT), \
-                 (SELECT count(*) FROM payments_made WHERE grp = $1) FROM posts WHERE grp = $1",
+                 (SELECT CAST(coalesce(sum(revision), 0) AS BIGINT) FROM payments_made WHERE grp = $1 OR payee = $1) \
+                 FROM posts WHERE grp = $1",
             );
             let query = query.bind(group.address());
             let (posts, length, marks): (i64, i64, i64) =

@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::transfers::SharedTransfers;
 use crate::discussion::Kind;
 
 /// The largest item, in bytes of JSON. The largest file fits.
@@ -32,6 +33,7 @@ pub(super) enum Item {
     Text(SharedText),
     Post(Box<SharedPost>),
     Paid(PaidMark),
+    Transfers(SharedTransfers),
 }
 
 /// A group without its people.

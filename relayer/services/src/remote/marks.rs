@@ -1,4 +1,4 @@
-//! Shares the account holder's marks that a joint group's payments have been made.
+//! Tells a site of release 0.1.1 which of a joint group's payments have been made in full, and stores its marks.
 
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::LinkSide;
@@ -8,32 +8,36 @@ use sqlx::AnyConnection;
 use super::addresses::{local_address, partner_address, replace_in_text};
 use super::items::{Item, PaidMark, Place, to_json};
 use super::scope::Scope;
+use crate::books::transfers::{Transfer, TransferKind, concerning, marks};
 use crate::database::Database;
 use crate::secret::id_of;
 
 /// In bytes. A key has an address and three numbers.
-const MAX_KEY: usize = 256;
+pub(super) const MAX_KEY: usize = 256;
+
+/// Returns the groups whose payments concern a link.
+pub(super) fn groups<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
+    match scope.proxy.side {
+        LinkSide::Above => scope.shared.clone(),
+        LinkSide::Below => scope.written_in(),
+        LinkSide::House | LinkSide::Reviewed => Vec::new(),
+    }
+}
 
 /// Returns the key and the JSON of each mark.
 pub(super) async fn to_send(
     db: &Database,
     scope: &Scope<'_>,
 ) -> sqlx::Result<Vec<(String, String)>> {
-    let groups = match scope.proxy.side {
-        LinkSide::Above => scope.shared.clone(),
-        LinkSide::Below => scope.written_in(),
-        LinkSide::House | LinkSide::Reviewed => Vec::new(),
-    };
     let mut all = Vec::new();
-    for group in groups {
-        let query = sqlx::query_as(
-            "SELECT payment, reference, at, cancelled FROM payments_made WHERE grp = $1 AND at < $2 AND (seat > 0 OR $3 = 0)",
-        );
-        // A mark that came from another site has no seat, and isn't sent back to the group's site.
-        let query = query.bind(group.address()).bind(scope.until.cast_signed());
-        let query = query.bind(i64::from(scope.is_received(group) && !relays(scope)));
-        let rows: Vec<(String, String, i64, i64)> = query.fetch_all(db.readers()).await?;
-        for (mut payment, reference, at, cancelled) in rows {
+    for group in groups(scope) {
+        let rows = concerning(db, group.address()).await?;
+        for row in marks(group.address(), &rows) {
+            let is_echo = !row.is_local() && scope.is_received(group) && !relays(scope);
+            if is_echo || row.at >= scope.until {
+                continue;
+            }
+            let mut payment = row.key;
             let key = format!("paid/{}", id_of(&format!("{} {payment}", group.address())));
             if scope.is_received(group) {
                 let replace = |word: &str| partner_address(scope.chain, scope.proxy, word);
@@ -42,9 +46,9 @@ pub(super) async fn to_send(
             let mark = PaidMark {
                 group: scope.place(group),
                 payment,
-                reference,
-                at: at.cast_unsigned(),
-                cancelled: cancelled != 0,
+                reference: row.reference,
+                at: row.at,
+                cancelled: row.kind == TransferKind::Cancelled,
             };
             all.push((key, to_json(&Item::Paid(mark))));
         }
@@ -58,7 +62,7 @@ fn relays(scope: &Scope<'_>) -> bool {
 }
 
 /// Whether a partner holds a joint group's money, or has held it. It may do so through the link's own group.
-fn has_held(scope: &Scope<'_>, joint: &Group) -> bool {
+pub(super) fn has_held(scope: &Scope<'_>, joint: &Group) -> bool {
     let holds = |holder: &str, joint: &Group| {
         let mut changes = joint.history.holder_changes().iter();
         let books = joint.joint_books();
@@ -95,13 +99,11 @@ pub(super) async fn store(
             _ => return Ok(false),
         },
     };
-    sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at, cancelled) VALUES ($1, $2, $3, 0, $4, $5) ON CONFLICT DO NOTHING")
-        .bind(address)
-        .bind(payment)
-        .bind(mark.reference)
-        .bind(mark.at.min(scope.chain.now.at).cast_signed())
-        .bind(i64::from(mark.cancelled))
-        .execute(db)
-        .await?;
+    let at = mark.at.min(scope.chain.now.at);
+    let row = Transfer {
+        reference: mark.reference,
+        ..Transfer::mark(&address, &payment, mark.cancelled, at)
+    };
+    row.insert_mark(db).await?;
     Ok(true)
 }

@@ -26,6 +26,7 @@ mod scope;
 mod status;
 mod summary;
 mod texts;
+mod transfers;
 mod unread;
 
 pub(crate) use acts::address_to_partner;

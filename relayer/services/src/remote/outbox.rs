@@ -15,9 +15,10 @@ use super::former::{LAST_VERSION, LastSummaries};
 use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
 use super::scope::Scope;
 use super::texts::TextToSend;
-use super::{details, marks, posts, summary, texts};
+use super::{details, marks, posts, summary, texts, transfers};
 use crate::database::Database;
 use crate::register::Registers;
+use crate::secret::id_of;
 
 /// The bytes of items in a page. The rest is left for keys and cursors, and for other kinds of attachment.
 const PAGE_BYTES: usize = MAX_ATTACHMENT_BYTES * 5 / 8;
@@ -70,6 +71,9 @@ impl Outbox {
         }
         for (key, json) in marks::to_send(db, scope).await? {
             outbox.add(key, "mark".to_owned(), Source::Json(json));
+        }
+        for (key, json) in transfers::to_send(db, scope).await? {
+            outbox.add(key, id_of(&json), Source::Json(json));
         }
         let authors = Authors {
             db,

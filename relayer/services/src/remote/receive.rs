@@ -10,7 +10,7 @@ use super::items::{Item, MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, Thread, from
 use super::quotas::{KEPT_FOR_COMMENTS, Quota, Usage};
 use super::scope::Scope;
 use super::unread::{self, Unread, size};
-use super::{marks, posts, texts};
+use super::{marks, posts, texts, transfers};
 use crate::database::Database;
 
 /// What a row takes besides its item, roughly, in bytes.
@@ -325,6 +325,10 @@ impl<'a> Receiver<'a> {
                 let register = texts::store(self.db, scope, key, text).await?;
                 // A text that arrives again stays erasable.
                 register.map(|register| with_body(register.max(earlier.body)))
+            }
+            Item::Transfers(rows) if key.starts_with(transfers::TRANSFERS_KEY) => {
+                let is_stored = transfers::store(self.db, scope, rows).await?;
+                is_stored.then(Stored::default)
             }
             Item::Paid(mark) if key.starts_with("paid/") => {
                 let is_stored = marks::store(self.db, scope, mark).await?;

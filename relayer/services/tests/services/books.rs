@@ -1,7 +1,7 @@
 //! Income, payments and dues in a club's books.
 
 use folkmoot_rules::{Choice, SeatId, Status};
-use folkmoot_services::books::{self, TaskKind};
+use folkmoot_services::books;
 use serde_json::json;
 
 use crate::default_site::{DefaultSite, HIKERS, input};
@@ -42,12 +42,12 @@ async fn only_an_approved_payment_is_a_task_and_only_until_it_is_paid() {
         site.decide(&club, &HIKERS, Choice::No).await,
         Status::Rejected
     );
-    assert_eq!(site.tasks("Hana", &club).await, []);
+    assert!(site.tasks("Hana", &club).await.is_empty());
 
     site.request_payment("Hedy", &club, 4_280).await;
     site.decide(&club, &HIKERS, Choice::Yes).await;
     assert_eq!(site.balance("Hana", &club).await, 95_720);
-    assert_eq!(site.tasks("Hana", &club).await, [TaskKind::Pay]);
+    assert_eq!(site.tasks("Hana", &club).await, ["pay"]);
 
     let payment = site.books("Hana", &club).await.to_pay.remove(0);
     assert_eq!(payment.payee, "Lakeside");
@@ -56,7 +56,7 @@ async fn only_an_approved_payment_is_a_task_and_only_until_it_is_paid() {
     books::mark_paid(cx, group, &payment.id, "TX-17")
         .await
         .unwrap();
-    assert_eq!(site.tasks("Hana", &club).await, []);
+    assert!(site.tasks("Hana", &club).await.is_empty());
 }
 
 async fn set_monthly_dues(site: &DefaultSite, club: &str, amount: u64, first_day: &str) {
@@ -82,14 +82,14 @@ async fn dues_fall_due_at_midnight_and_a_debt_outlasts_their_end() {
     assert_eq!(owed(&site, &club, "Hedy").await, 0);
     site.wait(1).await;
     assert_eq!(owed(&site, &club, "Hedy").await, 1_000);
-    assert_eq!(site.tasks("Hedy", &club).await, [TaskKind::PayDues]);
+    assert_eq!(site.tasks("Hedy", &club).await, ["pay-dues"]);
 
     // Hedy pays for two and a half months.
     site.record_income("Hana", &club, 2_500, Some(HEDY)).await;
     assert_eq!(owed(&site, &club, "Hedy").await, 1_000);
     site.confirm("Hugo", &club).await;
     site.wait_until("2026-03-31T12:00Z").await;
-    assert_eq!(site.tasks("Hedy", &club).await, []);
+    assert!(site.tasks("Hedy", &club).await.is_empty());
 
     set_monthly_dues(&site, &club, 0, "2026-05-01").await;
     site.wait_until("2026-12-31T12:00Z").await;

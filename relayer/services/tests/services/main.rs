@@ -11,5 +11,6 @@ mod meetings;
 mod notices;
 mod sealing;
 mod site;
+mod transfers;
 mod unsigned;
 mod ventures;

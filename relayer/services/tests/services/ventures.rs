@@ -2,7 +2,7 @@
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, SeatId};
-use folkmoot_services::books::{self, DebtStep, TaskKind};
+use folkmoot_services::books::{self, DebtStep};
 use folkmoot_services::{Error, ventures};
 use harness::builders::DAY;
 use serde_json::json;
@@ -66,7 +66,9 @@ impl Venture {
                 .find(|debt| matches!(debt.step, Some(DebtStep::Pay)));
             let visit = site.visit(payer).await;
             let (cx, group) = visit.in_group(&venture.address);
-            let order = books::record_debt(cx, group, &share.unwrap().id).unwrap();
+            let order = books::record_debt(cx, group, &share.unwrap().id)
+                .await
+                .unwrap();
             site.sign(payer, &order.group, order.message).await;
             site.confirm(confirmer, &venture.address).await;
         }
@@ -90,8 +92,8 @@ async fn a_joint_payment_needs_both_clubs_and_falls_to_the_account_holder() {
     assert_eq!(site.balance("Sol", &address).await, 60_000);
     site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
     assert_eq!(site.balance("Sol", &address).await, 10_000);
-    assert_eq!(site.tasks("Hana", &hikers).await, [TaskKind::Pay]);
-    assert_eq!(site.tasks("Sam", &swimmers).await, []);
+    assert_eq!(site.tasks("Hana", &hikers).await, ["pay"]);
+    assert!(site.tasks("Sam", &swimmers).await.is_empty());
 
     let stranger = site.visit("Zed").await;
     let refused = stranger.context().group(&address).err();
@@ -103,7 +105,7 @@ async fn a_share_returns_if_the_partner_never_decides() {
     let Venture { site, hikers, .. } = Venture::proposed().await;
     site.decide(&hikers, &HIKERS, Choice::Yes).await;
     assert_eq!(site.balance("Hana", &hikers).await, 60_000);
-    assert_eq!(site.tasks("Hana", &hikers).await, []);
+    assert!(site.tasks("Hana", &hikers).await.is_empty());
     site.wait(90 * DAY).await;
     assert_eq!(site.balance("Hana", &hikers).await, 100_000);
 }

@@ -191,6 +191,7 @@ async fn record(args: &RecordArgs, output: &mut Output) -> Result<(), CliError> 
         rows: Some(args.rows.clone()).filter(|rows| !rows.is_empty()),
         except: Vec::new(),
         charges: args.charges,
+        books: None,
     };
     let work = async |app: &WebApp| app.call(&RECORD_ROWS, &[&args.group], &selection).await;
     let entry = WebApp::with(&site, work).await?;

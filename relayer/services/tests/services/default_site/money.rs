@@ -1,7 +1,7 @@
 //! Everyday steps in the books. Amounts are in cents.
 
 use folkmoot_rules::SeatId;
-use folkmoot_services::books::{self, NewIncome, Status, TaskKind};
+use folkmoot_services::books::{self, NewIncome, Status};
 use folkmoot_services::secret::random_token;
 use serde_json::json;
 
@@ -19,12 +19,15 @@ impl DefaultSite {
         balance.to_string().parse().unwrap()
     }
 
-    /// Returns the tasks about money that a member finds at home and in mail.
-    pub async fn tasks(&self, name: &str, club: &str) -> Vec<TaskKind> {
+    /// Returns the kinds of the tasks about money that a member finds at home and in mail.
+    pub async fn tasks(&self, name: &str, club: &str) -> Vec<String> {
         let visit = self.visit(name).await;
         let (cx, club) = visit.in_group(club);
         let tasks = books::tasks(cx, club).await.unwrap();
-        tasks.iter().map(|task| task.kind).collect()
+        tasks
+            .iter()
+            .map(|task| task.key.split('/').nth(1).unwrap().to_owned())
+            .collect()
     }
 
     pub async fn record_income(&self, name: &str, group: &str, amount: u64, payer: Option<SeatId>) {

@@ -1,0 +1,209 @@
+//! Real amounts on the pages, between two sites, and after a partner's restore.
+
+use serde_json::json;
+
+use super::books::form;
+use super::joint_steps::{
+    CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_plain, follow, import, pay, today,
+};
+use super::partner_checks::{funded, request_payment};
+use super::remote_steps::{Backup, save_page};
+use super::two_sites::TwoSites;
+use super::venture::{Venture, at};
+use super::{Browser, DAY, between};
+
+const DIFFERENCE: &str = "Sort out a difference at the bank";
+const REPEAT: &str = "This may have been paid already";
+
+/// Opens the first obligation that a section of the current page links to.
+async fn open_in<'b>(member: &'b mut Browser, group: &str, section: &str) -> &'b mut Browser {
+    let section = between(&member.html, &format!("id=\"{section}\""), "</section>");
+    let id = between(section, "payments/transfers?id=", "\"");
+    let path = at(group, &format!("payments/transfers?id={id}"));
+    member.open(&path).await
+}
+
+/// Sends a form with the first option of its drop-down list.
+async fn choose_first<'b>(member: &'b mut Browser, kind: &str, field: &str) -> &'b mut Browser {
+    let list = between(&member.html, &format!("name=\"{field}\""), "</form>");
+    let mut values = list
+        .split("value=\"")
+        .skip(1)
+        .filter_map(|rest| rest.split('"').next());
+    let value = values.find(|value| !value.is_empty()).unwrap().to_owned();
+    member
+        .send(&form(member, kind), &[(field, value.as_str())])
+        .await
+}
+
+#[tokio::test]
+async fn both_sites_see_a_short_share_until_the_rest_has_arrived() {
+    let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let ([hana, ..], [sam, ..]) = &mut members;
+    country.complete(sam, PAY_SHARE, "pay-share").await;
+    sites.settles().await;
+    let day = today(hana, &town.hikers).await;
+    open_in(follow(hana, CONFIRM).await, &town.venture, "to-confirm").await;
+    let arrived = form(hana, "transfer-arrived");
+    let fields = [("amount", "150"), ("date", day.as_str())];
+    hana.send(&arrived, &fields)
+        .await
+        .shows(200, "That leaves $50 to pay");
+    assert_plain(hana);
+    save_page(hana, "short-transfer");
+    hana.send(&arrived, &fields)
+        .await
+        .shows(409, "Nothing was added");
+    save_page(
+        hana.open(&at(&town.venture, "books"))
+            .await
+            .lacks("form-confirm-entry"),
+        "differences",
+    );
+    sites.wait(1).await;
+
+    follow(sam, DIFFERENCE)
+        .await
+        .shows(200, "says $150 has arrived")
+        .lacks("form-transfer-arrived");
+    let api = format!("/api/v1{}", at(&country.swimmers, "books"));
+    let (_, list) = sam.api_get(&format!("{api}/obligations")).await;
+    let step = json!({ "record": { "amount": 5_000, "reference": "REST-OF-SHARE" } });
+    let update =
+        json!({ "id": list["items"][0]["id"], "role": "payer", "version": 0, "step": step });
+    let (_, view) = sam.api_post(&format!("{api}/transfers"), &update).await;
+    assert_eq!(view["sides"][1]["owed"], 5_000, "{view}");
+    sites.wait(1).await;
+    follow(hana, DIFFERENCE).await.shows(200, "REST-OF-SHARE");
+    hana.send(
+        &form(hana, "transfer-arrived"),
+        &[("amount", "50"), ("date", &day)],
+    )
+    .await;
+    town.complete(hana, CONFIRM, "confirm-entry").await;
+    assert_balance(hana, &town.venture, "$200").await;
+    save_page(
+        hana.open(&at(&town.hikers, "payments/transfers"))
+            .await
+            .shows(200, "says $200 has arrived"),
+        "transfers",
+    );
+}
+
+#[tokio::test]
+async fn a_payment_outlives_the_partners_restore() {
+    let (mut sites, mut members) = Box::pin(funded()).await;
+    let mut backup = Backup::default();
+    sites.town = Box::pin(sites.town.backed_up(&mut backup)).await;
+    request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "250").await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    pay(&mut members.1[0], "Pay $250").await;
+    sites.town = Box::pin(sites.town.restored(&backup)).await;
+    sites.wait(1).await;
+    let TwoSites { town, country } = &sites;
+    let books = at(&country.swimmers, "books");
+    members.1[0]
+        .open(&books)
+        .await
+        .shows(200, "also holds $350")
+        .shows(200, "the books no longer expect it");
+
+    request_payment(town, &mut members.0[0], &town.venture, "250").await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    let ([hana, ..], [sam, ..]) = &mut members;
+    hana.open(&at(&town.venture, "books"))
+        .await
+        .shows(200, REPEAT);
+    follow(sam, PAY).await.shows(200, REPEAT);
+    open_in(sam, &country.swimmers, "to-pay").await;
+    choose_first(sam, "transfer-count", "transfer-earlier")
+        .await
+        .shows(200, "Nothing is left to do");
+    sam.open(&books)
+        .await
+        .shows(200, "also holds $350")
+        .lacks("id=\"differences\"");
+    sites.wait(1).await;
+    hana.open(&at(&town.venture, "books"))
+        .await
+        .lacks("Pay $250")
+        .lacks("id=\"differences\"");
+}
+
+#[tokio::test]
+async fn a_refund_that_a_restore_repeats_is_received_once() {
+    let (mut sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+    let mut backup = Backup::default();
+    sites.town = Box::pin(sites.town.backed_up(&mut backup)).await;
+    sites.wait(1).await;
+    sites
+        .country
+        .leave(&sites.country.swimmers, &mut swimmers, "$200")
+        .await;
+    sites.wait(1).await;
+    pay(&mut hikers[0], "Pay $200").await;
+    sites.wait(1).await;
+    follow(&mut swimmers[0], RECORD)
+        .await
+        .shows(200, "says it has paid $200");
+    sites.country.receive(&mut swimmers).await;
+    sites.town = Box::pin(sites.town.restored(&backup)).await;
+    sites.wait(1).await;
+    sites.wait(DAY).await;
+    follow(&mut hikers[0], PAY).await.shows(200, REPEAT);
+    swimmers[0].open("/").await.lacks(RECORD);
+    assert_balance(&mut swimmers[0], &sites.country.swimmers, "$1,000").await;
+}
+
+#[tokio::test]
+async fn a_group_that_leaves_a_silent_venture_keeps_a_claim() {
+    let (sites, (_, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+    let country = &sites.country;
+    country.set_connected(false).await;
+    country
+        .leave(&country.swimmers, &mut swimmers, "$200")
+        .await;
+    country.wait(2 * DAY).await;
+    let [sam, sue, _] = &mut swimmers;
+    let day = today(sam, &country.swimmers).await;
+    follow(sam, DIFFERENCE)
+        .await
+        .shows(200, "the last known refund");
+    sam.send(
+        &form(sam, "transfer-arrived"),
+        &[("amount", "200"), ("date", &day)],
+    )
+    .await;
+    country.complete(sam, DIFFERENCE, "transfer-enter").await;
+    country.complete(sue, CONFIRM, "confirm-entry").await;
+    assert_balance(sam, &country.swimmers, "$1,000").await;
+    sam.open("/").await.lacks(DIFFERENCE);
+}
+
+#[tokio::test]
+async fn a_row_of_the_statement_chooses_its_books_or_its_obligation() {
+    let (site, [mut hana, ..], [mut sam, ..]) = Box::pin(Venture::funded()).await;
+    let open_row = async |hana: &mut Browser, amount: &str, balance: &str| {
+        import(hana, &site.hikers, amount, balance).await;
+        let row = between(&hana.html, "/statement/", "\"").to_owned();
+        hana.open(&at(&site.hikers, &format!("statement/{row}")))
+            .await;
+    };
+    open_row(&mut hana, "300.00", "1500.00").await;
+    save_page(&hana, "statement-row");
+    choose_first(&mut hana, "row-books", "row-books").await;
+    site.club.while_polling(hana.sign()).await;
+    site.complete(&mut sam, CONFIRM, "confirm-entry").await;
+    assert_balance(&mut sam, &site.venture, "$900").await;
+
+    open_row(&mut hana, "70.00", "1570.00").await;
+    choose_first(&mut hana, "row-transfer", "row-obligation")
+        .await
+        .shows(200, "$70 too much");
+    hana.open(&at(&site.hikers, "books"))
+        .await
+        .shows(200, "The books agree with the bank");
+}

@@ -1,0 +1,101 @@
+//! Keeps the transfers whose obligation has gone: a restore lost it, or another bank account now receives the money.
+
+use cosmwasm_std::Coin;
+use folkmoot_journal::Group;
+
+use super::access::denom;
+use super::after_restore::REPEAT_WINDOW;
+use super::custody::{bank_of, is_same, with_held};
+use super::key::Key;
+use super::obligation::Obligation;
+use super::obligation_types::{ObligationKind, Role};
+use super::side::Side;
+use super::transfers::{Transfer, Transfers};
+use crate::context::Context;
+
+/// Returns an obligation for each side that has rows, and that none of the payer's `known` obligations has.
+pub(super) fn beside<'a>(
+    cx: Context<'a>,
+    payer: &'a Group,
+    known: &[Obligation<'a>],
+    transfers: &Transfers,
+) -> Vec<Obligation<'a>> {
+    let sides = |key: &str| {
+        transfers
+            .rows(key)
+            .chunk_by(|row, next| row.receiver == next.receiver)
+    };
+    let mut found = Vec::new();
+    for key in &transfers.unmatched {
+        if known.iter().all(|obligation| obligation.key != *key) {
+            found.extend(sides(key).filter_map(|rows| of_side(cx, payer, rows, true)));
+        }
+    }
+    for obligation in known {
+        let receiver = obligation
+            .side(Role::Payee)
+            .map_or("", |side| side.bank.address());
+        let strays = sides(&obligation.key)
+            .filter(|rows| !["", receiver].contains(&rows[0].receiver.as_str()));
+        found.extend(strays.filter_map(|rows| of_side(cx, payer, rows, false)));
+    }
+    found
+}
+
+fn of_side<'a>(
+    cx: Context<'a>,
+    payer: &'a Group,
+    rows: &[Transfer],
+    has_vanished: bool,
+) -> Option<Obligation<'a>> {
+    let first = rows.first()?;
+    let key = Key::parse(&first.key)?;
+    let local = rows.iter().find(|row| row.is_local());
+    let side = if first.receiver.is_empty() {
+        // The journal may lack a group's early history.
+        payer
+            .history
+            .movements
+            .first()
+            .filter(|oldest| oldest.height <= key.height)?;
+        // Only another site's treasurer can deal with its rows, so they are shown for a limited time.
+        let is_reported =
+            payer.remote().is_none() && first.at.saturating_add(REPEAT_WINDOW) > cx.now();
+        if local.is_none() && !is_reported {
+            return None;
+        }
+        let recorder = local.and_then(|row| cx.chain.group(&row.source));
+        let bank = recorder.unwrap_or_else(|| bank_of(cx.chain, payer));
+        Side::new(cx, Role::Payer, (payer, bank), 0, rows.to_vec())
+    } else {
+        let payee = cx.chain.group(key.payee)?;
+        let bank = cx.chain.group(&local?.receiver)?;
+        let held = with_held(cx.chain, bank);
+        held.iter().find(|group| is_same(group, payee))?;
+        let reference = key.entry_reference(payer.address());
+        let is_booked = payee
+            .history
+            .movements
+            .iter()
+            .any(|movement| movement.other == reference)
+            || payee
+                .history
+                .pending_entries()
+                .any(|recorded| recorded.entry.reference == reference);
+        let due = match has_vanished && is_booked {
+            true => key.units(),
+            false => 0,
+        };
+        Side::new(cx, Role::Payee, (payee, bank), due, rows.to_vec())
+    };
+    let amount = Coin::new(key.amount, denom(cx, side.group)?);
+    let mut lost = Obligation::new(
+        ObligationKind::Lost,
+        payer,
+        first.key.clone(),
+        amount,
+        first.at,
+    );
+    lost.sides.push(side);
+    Some(lost)
+}

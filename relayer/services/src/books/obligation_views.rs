@@ -1,0 +1,263 @@
+//! Describes obligations and their transfers to members.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::access::require_books;
+use super::after_restore::Repeats;
+use super::input::date_of;
+use super::names::{named, quoted};
+use super::obligation::Obligation;
+use super::obligation_types::{
+    EarlierTransfer, ObligationKind, ObligationView, Role, SideView, TransferRow,
+};
+use super::records::Payment;
+use super::second_member::Endorsements;
+use super::side::Side;
+use super::transfer_steps::Target;
+use super::transfers::{Transfer, TransferKind};
+use super::{lines, obligations};
+use crate::context::Context;
+use crate::error::Error;
+use crate::paging::{PageQuery, PageRequest, Paged};
+use crate::paths;
+
+/// Returns the path of an obligation's page in a group's books.
+pub fn obligation_path(group: &Group, id: &str) -> String {
+    paths::with(
+        &paths::below(group.address(), "payments/transfers"),
+        &[("id", id)],
+    )
+}
+
+/// Names the payer and the payee for a sentence.
+pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, String) {
+    if let Some(handover) = &obligation.handover {
+        return (quoted(cx, handover.from_bank), quoted(cx, handover.to_bank));
+    }
+    let payer = obligation.payer;
+    let address = obligation.payee_address();
+    let payee = match (cx.chain.group(address), obligation.position) {
+        (Some(payee), _) => Some(quoted(cx, payee)),
+        (None, Some(position)) => lines::payment(cx, payer, position).party,
+        (None, None) => {
+            Payment::find(cx, payer, address).map(|record| record.payee.name(cx, payer))
+        }
+    };
+    (
+        quoted(cx, payer),
+        payee.unwrap_or_else(|| say!(cx.words, "transfer-unknown-payee")),
+    )
+}
+
+pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
+    let words = cx.words;
+    let (payer, payee) = parties(cx, obligation);
+    say!(
+        words,
+        "transfer-heading",
+        amount = words.money(&obligation.amount),
+        payer = payer,
+        payee = payee,
+        day = words.day(obligation.at, cx.now())
+    )
+}
+
+/// Says what each side has recorded, and what is left. Empty until a treasurer has recorded anything.
+pub(super) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
+    let words = cx.words;
+    let note = match obligation.kind {
+        ObligationKind::Lost => Some("transfer-is-lost"),
+        ObligationKind::Claim => Some("transfer-is-claim"),
+        _ => obligation.is_cancelled.then_some("payment-cancelled"),
+    };
+    let mut all = Vec::from_iter(note.map(|key| say!(words, key)));
+    for side in obligation.sides.iter().filter(|side| side.next_number > 0) {
+        let mut parts = vec![match side.role {
+            Role::Payer => ("transfer-says-paid", side.paid()),
+            Role::Payee => ("transfer-says-arrived", side.paid()),
+        }];
+        match side.owed() {
+            1.. => parts.push(("transfer-still-owed", side.owed())),
+            ..=-1 if obligation.kind != ObligationKind::Lost => {
+                parts.push(("transfer-owed-back", side.owed()))
+            }
+            _ => {}
+        }
+        let written_off = side.sum(TransferKind::WrittenOff);
+        let is_settled = side.settlement().is_some();
+        let is_voting = Target {
+            cx,
+            obligation,
+            side,
+        }
+        .is_write_off_proposed();
+        parts.extend((written_off != 0).then_some(("transfer-has-written-off", written_off)));
+        parts.extend(
+            (is_voting && cx.member_of(side.bank).is_ok()).then_some(("transfer-is-voting", 0)),
+        );
+        parts.extend((is_settled && side.is_ended).then_some(("transfer-is-settled", 0)));
+        parts.extend((is_settled && !side.is_ended).then_some(("transfer-awaits-second", 0)));
+        parts.extend((side.to_enter() != 0).then_some(("transfer-to-enter", side.to_enter())));
+        let sentences = parts.into_iter().map(|(key, amount)| {
+            say!(
+                words,
+                key,
+                group = quoted(cx, side.bank),
+                amount = words.money(&obligation.coin(amount))
+            )
+        });
+        all.push(Vec::from_iter(sentences).join(" "));
+    }
+    let has_arrived = obligation
+        .side(Role::Payee)
+        .is_some_and(|side| side.is_stated && side.owed() <= 0);
+    if has_arrived && obligation.awaited_entry().is_some() {
+        all.push(say!(words, "transfer-needs-entry"));
+    }
+    all
+}
+
+fn row_view(target: Target<'_>, row: &Transfer) -> TransferRow {
+    let Target {
+        cx,
+        obligation,
+        side,
+    } = target;
+    let words = cx.words;
+    let (key, amount) = match row.kind {
+        TransferKind::Cancelled => ("cancelled-payment", 0),
+        TransferKind::Settled => ("transfer-row-settled", 0),
+        TransferKind::WrittenOff => ("transfer-row-written-off", row.amount),
+        TransferKind::Entered => ("transfer-row-entered", row.amount),
+        TransferKind::Carried if row.amount < 0 => ("transfer-row-carried-out", row.amount),
+        TransferKind::Carried => ("transfer-row-carried-in", row.amount),
+        _ if row.moved() < 0 => ("transfer-row-back", row.moved()),
+        _ if side.role == Role::Payer => ("transfer-row-paid", row.moved()),
+        _ => ("transfer-row-arrived", row.moved()),
+    };
+    let mut parts = vec![
+        say!(words, key, amount = words.money(&obligation.coin(amount))),
+        words.day(row.at, cx.now()),
+    ];
+    if !row.reference.is_empty() && (row.moved() != 0 || row.kind == TransferKind::Settled) {
+        parts.push(words.foreign(&row.reference));
+    }
+    TransferRow {
+        number: row.number,
+        heading: parts.join(" · "),
+        moved: row.moved(),
+        date: date_of(cx, row.at).to_string(),
+        may_take_back: target.may_take_back(row),
+    }
+}
+
+pub(super) async fn may_confirm_settlement(
+    cx: Context<'_>,
+    side: &Side<'_>,
+) -> Result<bool, Error> {
+    Ok(match side.settlement().filter(|_| !side.is_ended) {
+        Some(row) => Endorsements::load(cx, side.bank, &row.subject())
+            .await?
+            .may_endorse(cx),
+        None => false,
+    })
+}
+
+pub(super) async fn view(
+    repeats: &Repeats<'_>,
+    obligation: &Obligation<'_>,
+) -> Result<ObligationView, Error> {
+    let cx = repeats.cx;
+    let mut sides = Vec::new();
+    for side in &obligation.sides {
+        let may_confirm_settlement = may_confirm_settlement(cx, side).await?;
+        let target = Target {
+            cx,
+            obligation,
+            side,
+        };
+        let may_record = target.is_treasurer();
+        let earlier = target
+            .earlier(repeats.list)
+            .into_iter()
+            .map(|other| EarlierTransfer {
+                id: other.obligation.id(),
+                heading: heading(cx, other.obligation),
+            });
+        sides.push(SideView {
+            role: side.role,
+            account_holder: named(side.bank),
+            version: side.next_number,
+            paid: side.paid(),
+            owed: side.owed(),
+            to_enter: side.signed(side.to_enter()),
+            rows: side.rows.iter().map(|row| row_view(target, row)).collect(),
+            earlier: earlier.collect(),
+            may_record,
+            may_settle: may_record && target.can_settle(),
+            may_confirm_settlement,
+            may_write_off: may_record && target.can_write_off(),
+        });
+    }
+    Ok(ObligationView {
+        id: obligation.id(),
+        kind: obligation.kind,
+        heading: heading(cx, obligation),
+        money: (&obligation.amount).into(),
+        payer: named(obligation.payer),
+        is_open: obligation.is_open(),
+        progress: progress(cx, obligation),
+        warning: repeats.warning(obligation),
+        sides,
+    })
+}
+
+pub async fn obligation_view(
+    cx: Context<'_>,
+    group: &Group,
+    id: &str,
+) -> Result<ObligationView, Error> {
+    require_books(cx, group)?;
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let list = obligations::all(cx, group).await?;
+    let repeats = Repeats::among(cx, &list).await?;
+    view(&repeats, obligations::find(&list, group, id)?).await
+}
+
+/// Returns a page of the obligations that involve the bank, newest first.
+pub async fn obligations_page(
+    cx: Context<'_>,
+    group: &Group,
+    query: &PageQuery,
+) -> Result<Paged<ObligationView>, Error> {
+    require_books(cx, group)?;
+    let page = PageRequest::<String>::new(query)?;
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let list = obligations::all(cx, group).await?;
+    let mut sorted = Vec::new();
+    for (index, obligation) in list.iter().enumerate() {
+        let cursor = format!("{:012}-{}", obligation.at, obligation.id());
+        let needs_bank = obligation.is_cancelled
+            || obligation
+                .sides
+                .iter()
+                .any(|side| side.due != 0 || side.is_stated);
+        if needs_bank && page.after.as_ref().is_none_or(|after| cursor < *after) {
+            sorted.push((cursor, index));
+        }
+    }
+    sorted.sort_unstable();
+    let found = page.take(sorted.into_iter().rev(), |(cursor, _)| cursor.clone());
+    let repeats = Repeats::among(cx, &list).await?;
+    let mut items = Vec::new();
+    for (_, index) in &found.items {
+        items.push(view(&repeats, &list[*index]).await?);
+    }
+    Ok(Paged {
+        items,
+        next: found.next,
+    })
+}

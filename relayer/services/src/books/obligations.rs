@@ -1,0 +1,160 @@
+//! Lists what a group owes and is owed. Every page, task and check of a statement filters this list.
+
+use std::collections::BTreeMap;
+
+use folkmoot_journal::Group;
+
+use super::confirmation::Checks;
+use super::custody::{is_same, with_held};
+use super::movements::{all_payments, positions_to};
+use super::obligation::Obligation;
+use super::obligation_types::{ObligationKind, Role};
+use super::second_member::Endorsements;
+use super::transfers::{self, Transfer, TransferKind, Transfers};
+use super::{claims, handovers, lost};
+use crate::context::Context;
+use crate::error::Error;
+
+/// Returns every obligation of a group and of its bank account, including those that have been met.
+pub(super) async fn all<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    list(cx, group, true).await
+}
+
+/// Returns the obligations that need a transfer, an entry or a decision. It doesn't read the payments that were simply
+/// paid, so its cost doesn't grow with them.
+pub(super) async fn open<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut found = list(cx, group, false).await?;
+    found.retain(|obligation| obligation.is_open() && !obligation.is_over_for(group));
+    Ok(found)
+}
+
+/// Finds an obligation by any of its IDs.
+pub(super) fn find<'l, 'a>(
+    list: &'l [Obligation<'a>],
+    group: &Group,
+    id: &str,
+) -> Result<&'l Obligation<'a>, Error> {
+    let found = list.iter().find(|obligation| {
+        let is_own_payment = obligation.position.is_some() && obligation.has(Role::Payer, group);
+        obligation.id() == id || (is_own_payment && obligation.payment_id() == id)
+    });
+    found.ok_or_else(|| Error::missing("not-waiting"))
+}
+
+async fn list<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    includes_paid: bool,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let held = with_held(cx.chain, group);
+    let mut found = Vec::new();
+    for payer in &held {
+        let payer = cx.model.group(payer.address()).unwrap_or(payer);
+        let transfers = Transfers::of(cx, payer).await?;
+        found.extend(owed_by(cx, payer, &transfers, includes_paid));
+    }
+    for payer in other_payers(cx, &held).await? {
+        let transfers = Transfers::of(cx, payer).await?;
+        let mut own = Vec::from_iter(claims::of_leaver(cx, payer, &transfers));
+        for payee in &held {
+            for position in positions_to(cx, payer, payee.address()) {
+                own.push(Obligation::of_payment(cx, payer, position, &transfers));
+            }
+        }
+        own.extend(lost::beside(cx, payer, &own, &transfers));
+        found.extend(own);
+    }
+    found.retain(|obligation| {
+        obligation.has(Role::Payer, group) || obligation.has(Role::Payee, group)
+    });
+    let mut checks = Checks::new(cx);
+    for obligation in &mut found {
+        end_sides(cx, obligation).await?;
+        obligation.check = match (&obligation.handover, obligation.position) {
+            _ if obligation.to_pay() == 0 => continue,
+            (Some(handover), _) => checks.handover(handover).await?,
+            (None, Some(position)) => checks.payment(obligation.payer, position).await?,
+            (None, None) => continue,
+        };
+    }
+    Ok(found)
+}
+
+fn owed_by<'a>(
+    cx: Context<'a>,
+    payer: &'a Group,
+    transfers: &Transfers,
+    includes_paid: bool,
+) -> Vec<Obligation<'a>> {
+    let mut positions = transfers.unfinished.clone();
+    if includes_paid {
+        positions.extend(all_payments(&payer.history.movements).map(|(_, position)| position));
+    }
+    for payee in cx.chain.groups.values() {
+        positions.extend(positions_to(cx, payer, payee.address()));
+    }
+    positions.sort_by_key(|position| position.index);
+    positions.dedup_by_key(|position| position.index);
+    let mut found = Vec::new();
+    for position in positions {
+        found.push(Obligation::of_payment(cx, payer, position, transfers));
+    }
+    for handover in handovers::of(cx.chain, payer) {
+        found.push(Obligation::of_handover(cx, handover, transfers));
+    }
+    found.extend(lost::beside(cx, payer, &found, transfers));
+    found
+}
+
+/// Returns the other groups that may owe one of these groups money.
+async fn other_payers<'a>(cx: Context<'a>, payees: &[&'a Group]) -> Result<Vec<&'a Group>, Error> {
+    let mut found = BTreeMap::new();
+    for payee in payees {
+        let with_rows = transfers::payers_of(cx.db, payee.address()).await?;
+        for payer in cx.chain.groups.values() {
+            let payer: &Group = payer;
+            let may_owe = with_rows.iter().any(|address| address == payer.address())
+                || !positions_to(cx, payer, payee.address()).is_empty()
+                || claims::leaver(cx, payer).is_some_and(|(leaver, _)| is_same(leaver, payee));
+            if may_owe && !payees.iter().any(|own| is_same(own, payer)) {
+                found.insert(payer.address(), payer);
+            }
+        }
+    }
+    Ok(found.into_values().collect())
+}
+
+/// Ends each side that two of its members have settled, or whose debt the other side has written off.
+pub(super) async fn end_sides(
+    cx: Context<'_>,
+    obligation: &mut Obligation<'_>,
+) -> Result<(), Error> {
+    let written_off = |role| {
+        obligation
+            .side(role)
+            .map_or(0, |side| side.sum(TransferKind::WrittenOff))
+    };
+    let by_payer = written_off(Role::Payer);
+    let by_payee = written_off(Role::Payee);
+    for side in &mut obligation.sides {
+        side.is_ended = match side.role {
+            // No entry of the contract stands for a claim, so all of it is entered as a difference.
+            _ if obligation.kind == ObligationKind::Claim => side.owed() == 0,
+            Role::Payer => (1..=by_payee).contains(&side.owed()),
+            Role::Payee => (by_payer..0).contains(&side.owed()),
+        };
+        if let Some(subject) = side.settlement().map(Transfer::subject) {
+            side.is_ended |= side.bank.remote().is_some()
+                || Endorsements::load(cx, side.bank, &subject)
+                    .await?
+                    .is_agreed();
+        }
+    }
+    Ok(())
+}

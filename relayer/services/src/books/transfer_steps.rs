@@ -1,0 +1,297 @@
+//! A treasurer records what really moved in her own bank account, and corrects her mistakes.
+
+use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::access::{keeper, not_the_treasurer, require_books};
+use super::custody::is_same;
+use super::input::{check_amount, check_line, checked_date, date_of, invalid};
+use super::obligation::Obligation;
+use super::obligation_types::{ObligationKind, Role, TransferStep, TransferUpdate};
+use super::side::Side;
+use super::transfers::{self, MAX_ROWS, Transfer, TransferKind};
+use super::{obligations, payments, second_member};
+use crate::context::Context;
+use crate::error::Error;
+use crate::permissions::Operation;
+
+/// One side of an obligation, as the caller acts on it.
+#[derive(Clone, Copy)]
+pub(super) struct Target<'a> {
+    pub(super) cx: Context<'a>,
+    pub(super) obligation: &'a Obligation<'a>,
+    pub(super) side: &'a Side<'a>,
+}
+
+impl<'a> Target<'a> {
+    pub(super) fn new(
+        cx: Context<'a>,
+        obligation: &'a Obligation<'a>,
+        role: Role,
+    ) -> Result<Self, Error> {
+        let side = obligation
+            .side(role)
+            .ok_or_else(|| Error::missing("not-waiting"))?;
+        Ok(Self {
+            cx,
+            obligation,
+            side,
+        })
+    }
+
+    pub(super) fn is_treasurer(self) -> bool {
+        let operation = match self.side.role {
+            Role::Payer => Operation::MarkPaid,
+            Role::Payee => Operation::KeepBooks,
+        };
+        keeper(self.cx, self.side.bank, operation).is_some()
+    }
+
+    pub(super) fn require_treasurer(self) -> Result<(), Error> {
+        match self.is_treasurer() {
+            true => Ok(()),
+            false => Err(not_the_treasurer(self.cx, self.side.bank)),
+        }
+    }
+
+    /// A joint group can't give up a current partner's share, which would then count as paid in.
+    pub(super) fn is_due_share(self) -> bool {
+        self.obligation.kind == ObligationKind::Share
+            && self.side.role == Role::Payee
+            && (self.side.owed() > 0 || self.obligation.awaited_entry().is_some())
+    }
+
+    pub(super) fn can_settle(self) -> bool {
+        let needs_bank = self.side.due != 0 || self.side.is_stated;
+        // A waiting entry must first be confirmed or discarded, or its money would be entered twice.
+        let between = self
+            .obligation
+            .between
+            .as_ref()
+            .filter(|_| self.side.role == Role::Payee);
+        let has_entry = between
+            .is_some_and(|between| between.confirmation.is_none() && between.recorded().is_some());
+        needs_bank
+            && !has_entry
+            && self.obligation.is_open()
+            && !self.side.is_ended
+            && self.side.settlement().is_none()
+            && !self.is_due_share()
+    }
+
+    pub(super) fn may_take_back(self, row: &Transfer) -> bool {
+        match row.kind {
+            TransferKind::Moved | TransferKind::Marked | TransferKind::Carried => {
+                self.is_treasurer()
+            }
+            TransferKind::Settled => {
+                self.is_treasurer()
+                    || (!self.side.is_ended && self.cx.may(self.side.bank, Operation::ConfirmEntry))
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the obligations whose excess in this bank account may be this obligation's transfer.
+    pub(super) fn earlier(self, list: &'a [Obligation<'a>]) -> Vec<Self> {
+        let own = self.obligation;
+        if self.side.owed() <= 0 {
+            return Vec::new();
+        }
+        let others = list.iter().filter_map(|obligation| {
+            let side = obligation
+                .side(self.side.role)
+                .filter(|side| side.owed() < 0)?;
+            let is_same_money = is_same(obligation.payer, own.payer)
+                && is_same(side.group, self.side.group)
+                && is_same(side.bank, self.side.bank);
+            (obligation.resembles(own) && is_same_money).then_some(Self {
+                obligation,
+                side,
+                ..self
+            })
+        });
+        others.collect()
+    }
+
+    /// Builds the side's next row. A transfer that only an entry stood for is stored first, so that it still counts.
+    fn rows(
+        self,
+        kind: TransferKind,
+        amount: i64,
+        reference: &str,
+        at: u64,
+    ) -> Result<Vec<Transfer>, Error> {
+        let Self {
+            cx,
+            obligation,
+            side,
+        } = self;
+        cx.require_active(side.bank.address())?;
+        if side.next_number >= MAX_ROWS {
+            return Err(invalid(say!(
+                cx.words,
+                "fault-transfer-rows",
+                limit = MAX_ROWS.to_string()
+            )));
+        }
+        let mut rows = Vec::from_iter(side.implied().cloned());
+        rows.push(Transfer {
+            amount,
+            reference: reference.to_owned(),
+            ..side.row(obligation.payer, &obligation.key, kind, at)
+        });
+        for (row, number) in rows.iter_mut().zip(side.next_number..) {
+            row.number = number;
+            row.seat = cx.member_of(side.bank)?.seat.0.into();
+        }
+        Ok(rows)
+    }
+
+    pub(super) async fn add(
+        self,
+        kind: TransferKind,
+        amount: i64,
+        reference: &str,
+    ) -> Result<(), Error> {
+        store(self.cx, &self.rows(kind, amount, reference, self.cx.now())?).await
+    }
+
+    pub(super) async fn record(
+        self,
+        amount: i64,
+        date: Option<&str>,
+        reference: &str,
+    ) -> Result<(), Error> {
+        let cx = self.cx;
+        self.require_treasurer()?;
+        check_amount(amount.unsigned_abs())?;
+        if !reference.is_empty() {
+            check_line("reference", reference, MAX_NAME)?;
+        }
+        if amount < 0 && self.side.paid().saturating_add(amount) < 0 {
+            let money = |amount| cx.words.money(&self.obligation.coin(amount));
+            return Err(invalid(say!(
+                cx.words,
+                "fault-transfer-back",
+                amount = money(amount),
+                limit = money(self.side.paid().max(0))
+            )));
+        }
+        if amount > 0 && self.side.role == Role::Payer && self.side.owed() > 0 {
+            payments::require_payable(self.obligation)?;
+        }
+        let date = checked_date(cx, date)?;
+        let at = match date == date_of(cx, cx.now()) {
+            true => cx.now(),
+            false => cx.words.read_date(&date.to_string()).unwrap_or_default(),
+        };
+        store(cx, &self.rows(TransferKind::Moved, amount, reference, at)?).await
+    }
+
+    async fn take_back(self, list: &'a [Obligation<'a>], number: u32) -> Result<(), Error> {
+        let cx = self.cx;
+        let row = self.side.rows.iter().find(|row| row.number == number);
+        let row = row.ok_or_else(|| Error::missing("not-waiting"))?;
+        if !self.may_take_back(row) {
+            self.require_treasurer()?;
+            return Err(Error::missing("not-waiting"));
+        }
+        let mut rows = self.rows(TransferKind::TakenBack, number.into(), "", cx.now())?;
+        if row.kind == TransferKind::Carried
+            && let Some(other) = list.iter().find(|other| other.id() == row.reference)
+        {
+            let other = Self::new(cx, other, self.side.role)?;
+            let is_twin = |twin: &&Transfer| {
+                twin.kind == row.kind
+                    && twin.at == row.at
+                    && twin.amount == row.amount.saturating_neg()
+            };
+            if let Some(twin) = other.side.rows.iter().find(is_twin) {
+                rows.extend(other.rows(
+                    TransferKind::TakenBack,
+                    twin.number.into(),
+                    "",
+                    cx.now(),
+                )?);
+            }
+        }
+        store(cx, &rows).await
+    }
+
+    async fn count_earlier(self, list: &'a [Obligation<'a>], id: &str) -> Result<(), Error> {
+        self.require_treasurer()?;
+        let earlier = self
+            .earlier(list)
+            .into_iter()
+            .find(|other| other.obligation.id() == id);
+        let earlier = earlier.ok_or_else(|| Error::missing("not-waiting"))?;
+        let amount = self.side.owed().min(earlier.side.owed().saturating_neg());
+        let now = self.cx.now();
+        let mut rows = self.rows(TransferKind::Carried, amount, id, now)?;
+        rows.extend(earlier.rows(TransferKind::Carried, -amount, &self.obligation.id(), now)?);
+        store(self.cx, &rows).await
+    }
+
+    async fn settle(self, reason: &str) -> Result<(), Error> {
+        self.require_treasurer()?;
+        check_line("reason", reason, MAX_TITLE)?;
+        if self.is_due_share() {
+            return Err(Error::conflict("share-is-due"));
+        }
+        if !self.can_settle() {
+            return Err(Error::missing("not-waiting"));
+        }
+        let rows = self.rows(TransferKind::Settled, 0, reason, self.cx.now())?;
+        if let Some(row) = rows.last() {
+            second_member::endorse(self.cx, self.side.bank, &row.subject()).await?;
+        }
+        store(self.cx, &rows).await
+    }
+
+    async fn confirm_settlement(self) -> Result<(), Error> {
+        let row = self
+            .side
+            .settlement()
+            .ok_or_else(|| Error::missing("not-waiting"))?;
+        second_member::endorse(self.cx, self.side.bank, &row.subject()).await?;
+        Ok(())
+    }
+}
+
+async fn store(cx: Context<'_>, rows: &[Transfer]) -> Result<(), Error> {
+    match transfers::append(cx.db, rows).await? {
+        true => Ok(()),
+        false => Err(Error::conflict("transfers-changed")),
+    }
+}
+
+/// Adds a row to the caller's own side of an obligation. It changes no balance.
+pub async fn update_transfers(
+    cx: Context<'_>,
+    group: &Group,
+    update: &TransferUpdate,
+) -> Result<(), Error> {
+    require_books(cx, group)?;
+    let list = obligations::all(cx, group).await?;
+    let target = Target::new(
+        cx,
+        obligations::find(&list, group, &update.id)?,
+        update.role,
+    )?;
+    if update.version != target.side.next_number {
+        return Err(Error::conflict("transfers-changed"));
+    }
+    match &update.step {
+        TransferStep::Record {
+            amount,
+            date,
+            reference,
+        } => target.record(*amount, date.as_deref(), reference).await,
+        TransferStep::TakeBack { number } => target.take_back(&list, *number).await,
+        TransferStep::CountEarlier { id } => target.count_earlier(&list, id).await,
+        TransferStep::Settle { reason } => target.settle(reason).await,
+        TransferStep::ConfirmSettlement {} => target.confirm_settlement().await,
+    }
+}

@@ -1,0 +1,257 @@
+//! Transfers that are short, doubled, bounced or never made.
+
+mod modelled_bank;
+
+use cosmwasm_std::Uint256;
+use folkmoot_rules::Choice;
+use folkmoot_services::Error;
+use folkmoot_services::books::{
+    self, ObligationSide, ObligationView, Order, Role, SideView, TransferStep, TransferUpdate,
+};
+use folkmoot_services::secret::random_token;
+use serde_json::json;
+
+use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, input};
+use crate::ventures::Venture;
+
+/// One club's side of an obligation. The first member acts as its treasurer.
+#[derive(Clone, Copy)]
+struct Party<'a> {
+    site: &'a DefaultSite,
+    club: &'a str,
+    members: [&'a str; 3],
+    id: &'a str,
+    role: Role,
+}
+
+fn moved(amount: i64) -> TransferStep {
+    input(json!({ "record": { "amount": amount } }))
+}
+
+async fn sign(site: &DefaultSite, name: &str, order: Order) {
+    Box::pin(site.sign(name, &order.group, order.message)).await;
+}
+
+async fn record_debt(site: &DefaultSite, name: &str, group: &str, id: &str) -> Result<(), Error> {
+    let visit = site.visit(name).await;
+    let (cx, group) = visit.in_group(group);
+    sign(site, name, books::record_debt(cx, group, id).await?).await;
+    Ok(())
+}
+
+/// Has the Hikers approve a payment, and returns its obligation's ID.
+async fn approve(
+    site: &DefaultSite,
+    hikers: &str,
+    payee: serde_json::Value,
+    amount: i64,
+) -> String {
+    let visit = site.visit("Hedy").await;
+    let (cx, group) = visit.in_group(hikers);
+    let request = input(json!({ "payee": payee, "amount": amount, "description": "Boats" }));
+    sign(
+        site,
+        "Hedy",
+        books::request_payment(cx, group, request).await.unwrap(),
+    )
+    .await;
+    site.decide(hikers, &HIKERS, Choice::Yes).await;
+    let payment = site.books("Hana", hikers).await.to_pay.pop().unwrap();
+    Party::hikers(site, hikers, &payment.id, Role::Payer)
+        .view()
+        .await
+        .id
+}
+
+impl<'a> Party<'a> {
+    const fn hikers(site: &'a DefaultSite, club: &'a str, id: &'a str, role: Role) -> Self {
+        Self {
+            site,
+            club,
+            members: HIKERS,
+            id,
+            role,
+        }
+    }
+
+    const fn swimmers(self, club: &'a str, role: Role) -> Self {
+        Self {
+            club,
+            members: SWIMMERS,
+            role,
+            ..self
+        }
+    }
+
+    async fn view(self) -> ObligationView {
+        let visit = self.site.visit(self.members[0]).await;
+        let (cx, club) = visit.in_group(self.club);
+        books::obligation_view(cx, club, self.id).await.unwrap()
+    }
+
+    async fn side(self) -> SideView {
+        let mut sides = self.view().await.sides.into_iter();
+        sides.find(|side| side.role == self.role).unwrap()
+    }
+
+    async fn send(self, name: &str, version: u32, step: TransferStep) -> Result<(), Error> {
+        let visit = self.site.visit(name).await;
+        let (cx, club) = visit.in_group(self.club);
+        let update = TransferUpdate {
+            id: self.id.to_owned(),
+            role: self.role,
+            version,
+            step,
+        };
+        Box::pin(books::update_transfers(cx, club, &update)).await
+    }
+
+    async fn take(self, step: TransferStep) -> Result<(), Error> {
+        self.send(self.members[0], self.side().await.version, step)
+            .await
+    }
+
+    async fn settle(self) {
+        self.take(input(json!({ "settle": { "reason": "In kind" } })))
+            .await
+            .unwrap();
+        let side = self.side().await;
+        assert_ne!(side.owed, 0, "one member can't settle it");
+        let tasks = self.site.tasks(self.members[1], self.club).await;
+        assert!(tasks.iter().any(|task| task == "confirm-settlement"));
+        self.send(
+            self.members[1],
+            side.version,
+            TransferStep::ConfirmSettlement {},
+        )
+        .await
+        .unwrap();
+    }
+
+    fn wanted(self) -> ObligationSide {
+        ObligationSide {
+            id: self.id.to_owned(),
+            role: self.role,
+        }
+    }
+
+    async fn write_off(self, choice: Choice) -> Result<(), Error> {
+        let visit = self.site.visit(self.members[0]).await;
+        let (cx, club) = visit.in_group(self.club);
+        let order = books::propose_write_off(cx, club, &self.wanted()).await?;
+        sign(self.site, self.members[0], order).await;
+        self.site.decide(self.club, &self.members, choice).await;
+        Ok(())
+    }
+
+    async fn enter_difference(self) {
+        let visit = self.site.visit(self.members[0]).await;
+        let (cx, club) = visit.in_group(self.club);
+        let draft = books::enter_difference(cx, club, &self.wanted(), &random_token()).await;
+        sign(self.site, self.members[0], draft.unwrap().order).await;
+        self.site.confirm(self.members[1], self.club).await;
+    }
+}
+
+#[tokio::test]
+async fn a_short_share_stays_owed_and_a_double_one_is_owed_back() {
+    let Venture {
+        site,
+        hikers,
+        swimmers,
+        address,
+    } = Box::pin(Venture::proposed()).await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
+    let id = site.books("Sam", &swimmers).await.debts.remove(0).id;
+    record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
+    let holder = Party::hikers(&site, &hikers, &id, Role::Payee);
+    holder.take(moved(15_000)).await.unwrap();
+    assert_eq!(holder.side().await.owed, 5_000);
+    assert!(!site.books("Hana", &address).await.to_confirm[0].may_confirm);
+    let seen = site.books("Sam", &swimmers).await.differences.remove(0);
+    assert!(seen.progress.concat().contains("$150"), "{seen:?}");
+    assert_eq!(
+        holder.write_off(Choice::Yes).await.unwrap_err().code,
+        "share-is-due"
+    );
+    let repeated = holder.send("Hana", 0, moved(15_000)).await;
+    assert_eq!(repeated.unwrap_err().code, "transfers-changed");
+
+    holder.take(moved(5_000)).await.unwrap();
+    site.confirm("Hana", &address).await;
+    assert!(!holder.view().await.is_open);
+    holder.take(moved(20_000)).await.unwrap();
+    assert_eq!(holder.side().await.owed, -20_000);
+    assert_eq!(site.balance("Hana", &address).await, 20_000);
+    let held = site.books("Hana", &hikers).await.held.remove(0);
+    assert_eq!(held.money.amount, Uint256::from(40_000_u64));
+}
+
+#[tokio::test]
+async fn only_the_creditors_decision_ends_its_claim() {
+    let (site, hikers) = DefaultSite::with_club().await;
+    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
+    site.fund(&hikers, &HIKERS).await;
+    site.fund(&swimmers, &SWIMMERS).await;
+    let id = approve(&site, &hikers, json!({ "group": swimmers }), 20_000).await;
+    let debtor = Party::hikers(&site, &hikers, &id, Role::Payer);
+    let creditor = debtor.swimmers(&swimmers, Role::Payee);
+    assert_eq!(
+        debtor.write_off(Choice::Yes).await.unwrap_err().code,
+        "not-the-creditor"
+    );
+    let other_side = Party::hikers(&site, &hikers, &id, Role::Payee);
+    assert_eq!(
+        other_side.take(moved(20_000)).await.unwrap_err().code,
+        "treasurer-only"
+    );
+    debtor.settle().await;
+    debtor.enter_difference().await;
+    assert!(site.tasks("Hana", &hikers).await.is_empty());
+    creditor.write_off(Choice::No).await.unwrap();
+    assert_eq!(creditor.side().await.owed, 20_000);
+
+    creditor.write_off(Choice::Yes).await.unwrap();
+    record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
+    site.confirm("Sue", &swimmers).await;
+    assert!(site.tasks("Sam", &swimmers).await.is_empty());
+    assert_eq!(site.balance("Sam", &swimmers).await, 100_000);
+    assert_eq!(site.balance("Hana", &hikers).await, 100_000);
+}
+
+#[tokio::test]
+async fn a_higher_invoice_takes_one_joint_vote_and_tickets_go_to_the_venture() {
+    let Venture {
+        site,
+        hikers,
+        swimmers,
+        address,
+    } = Box::pin(Venture::funded()).await;
+    site.request_payment("Sam", &address, 50_000).await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
+    let id = site.books("Hana", &hikers).await.to_pay.remove(0).id;
+    let holder = Party::hikers(&site, &hikers, &id, Role::Payer);
+    holder.take(moved(54_000)).await.unwrap();
+    holder.write_off(Choice::Yes).await.unwrap();
+    site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
+    assert_eq!(site.balance("Hana", &address).await, 6_000);
+    assert!(site.tasks("Hana", &hikers).await.is_empty());
+
+    let visit = site.visit("Hana").await;
+    let (cx, club) = visit.in_group(&hikers);
+    let file = "Date,Description,Amount\n2026-01-01,Lakeside,-540.00\n2026-01-01,SUMMER COMMITTEE TICKETS,300.00\n";
+    books::import_statement(cx, club, file.as_bytes())
+        .await
+        .unwrap();
+    let as_own = books::record_rows(cx, club, &input(json!({})), "key").await;
+    assert_eq!(as_own.unwrap_err().code, "no-rows-chosen");
+    let draft = books::record_rows(cx, club, &input(json!({ "books": address })), "key").await;
+    sign(&site, "Hana", draft.unwrap().order).await;
+    site.confirm("Sam", &address).await;
+    assert_eq!(site.balance("Hana", &address).await, 36_000);
+    let bank = site.books("Hana", &hikers).await.bank.unwrap();
+    assert!(bank.agrees, "{bank:?}");
+    assert_eq!(bank.expected_balance, 96_000);
+}

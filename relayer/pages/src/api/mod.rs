@@ -1,6 +1,7 @@
 //! The REST routes for private data. A handler calls the same service as the corresponding page, and returns JSON.
 
 mod api_tokens;
+mod bank_account;
 mod books;
 mod comments;
 mod founding;

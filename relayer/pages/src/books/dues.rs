@@ -10,6 +10,7 @@ use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Control, Form, Page, Table, Text};
 
@@ -19,6 +20,8 @@ pub(crate) struct StandingDues<'a> {
     req: &'a RequestContext,
     terms: Option<DuesTerms>,
     own: Option<Own>,
+    /// Leads to the group's bank account.
+    account: Text,
     arrears: Option<Arrears>,
     form: Option<Form<'a>>,
 }
@@ -67,6 +70,10 @@ impl<'a> StandingDues<'a> {
         };
         Ok(Self {
             req,
+            account: req.link(
+                "page-bank-account",
+                paths::below(group.address(), "bank-account"),
+            ),
             own: own(req, &dues, denom),
             arrears: accounts.map(|accounts| arrears(page, group, &accounts, denom)),
             terms: dues.terms,

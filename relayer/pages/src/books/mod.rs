@@ -1,6 +1,7 @@
 //! The pages of a group's books. [`folkmoot_services::books`] does the work, and checks permissions.
 
 pub(crate) mod actions;
+pub(crate) mod bank_account;
 pub(crate) mod bank_details;
 pub(crate) mod cancelling;
 mod checks;

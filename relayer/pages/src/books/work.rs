@@ -204,6 +204,7 @@ fn difference_card<'a>(req: &RequestContext, group: &Group, view: &ObligationVie
         heading: view.heading.clone(),
         items: view.progress.clone(),
         warning: view.warning.clone(),
+        bank_details: view.bank_details.clone(),
         is_own: view.sides.iter().any(|side| side.may_record),
         buttons: Buttons::new([req.link("transfers-open", obligation_path(group, &view.id))]),
         ..Card::default()
@@ -253,6 +254,7 @@ fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a
             .then(|| transfers_link(req, group, &debt.id)),
         note: note.map(|key| say!(req.words, key, group = holder)),
         warning: debt.warning.clone(),
+        bank_details: debt.bank_details.clone(),
         is_own: pays,
         form: debt.step.map(|_| form),
         ..Card::default()
@@ -271,6 +273,7 @@ fn handover_card<'a>(
         transfers: Some(transfers_link(req, group, &handover.id)),
         note: Some(req.t("books-handover-about")),
         warning: handover.warning.clone(),
+        bank_details: handover.bank_details.clone(),
         is_own: handover.may_accept,
         form: handover.may_accept.then_some(form),
         ..Card::default()

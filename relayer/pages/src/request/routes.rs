@@ -171,6 +171,7 @@ fn group_routes() -> Router<Pages> {
         .route("/statement", page!(books::statement::show, await))
         .route("/statement/{id}", page!(books::statement_row::show, await))
         .route("/report", page!(books::report::show))
+        .route("/bank-account", page!(books::bank_account::show, await))
         .route("/bank-details", page!(books::bank_details::show, await))
         .route("/funding/{kind}", page!(books::funding::steps::show, await))
         .route("/own-money", page!(books::funding::show, await))

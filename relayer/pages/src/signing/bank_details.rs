@@ -1,9 +1,9 @@
-//! Collects the signatures for a change of a member's bank details.
+//! Collects the signatures for a member's bank details, or for the group's bank account.
 
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
-use folkmoot_services::books::bank_details;
 use folkmoot_services::books::routes::{BankDetailsForm, BankDetailsSignature};
+use folkmoot_services::books::{bank_account, bank_details};
 use folkmoot_services::permissions::Operation;
 
 use super::challenge::check_origin;
@@ -28,11 +28,45 @@ pub(crate) async fn prepare(
         seat.seat,
         random_token()
     );
+    let kind = SigningKind::BankDetails {
+        seat: seat.seat,
+        details,
+    };
+    store(req, group, kind, text, "bank-details").await
+}
+
+/// Like [`prepare`], for the group's account with this ID.
+pub(crate) async fn prepare_for_group(
+    req: &RequestContext,
+    group: &Group,
+    id: &str,
+) -> Result<BankDetailsForm, Refusal> {
+    let details = bank_account::to_sign(req.services(), group, id).await?;
+    let seat = req.services().member_of(group)?.seat;
+    let text = format!(
+        "Folkmoot group bank account\nSite: {}\nGroup: {}\nSeat: {seat}\nAccount: {id}\nNonce: {}\n\n{details}",
+        req.site.settings.origin,
+        group.address(),
+        random_token()
+    );
+    let kind = SigningKind::GroupAccount {
+        seat,
+        id: id.to_owned(),
+        details,
+    };
+    store(req, group, kind, text, "bank-account").await
+}
+
+async fn store(
+    req: &RequestContext,
+    group: &Group,
+    kind: SigningKind,
+    text: String,
+    page: &str,
+) -> Result<BankDetailsForm, Refusal> {
+    let seat = req.services().member_of(group)?;
     let request = SigningRequest {
-        kind: SigningKind::BankDetails {
-            seat: seat.seat,
-            details,
-        },
+        kind,
         group: group.address().to_owned(),
         message: text_message(text.clone()),
         needed: signatures_needed(&seat.holder),
@@ -43,7 +77,7 @@ pub(crate) async fn prepare(
         signatures: Vec::new(),
         is_private: true,
         submission: Submission {
-            action: paths::below(group.address(), "bank-details"),
+            action: paths::below(group.address(), page),
             values: req.posted.clone(),
         },
         author: req.browser_id(),
@@ -69,6 +103,7 @@ pub(crate) async fn add_signature(
     let request = found.ok_or_else(expired)?;
     let details = match &request.kind {
         SigningKind::BankDetails { seat, details }
+        | SigningKind::GroupAccount { seat, details, .. }
             if *seat == own && request.group == group.address() =>
         {
             details
@@ -84,8 +119,14 @@ pub(crate) async fn add_signature(
     let updated = tokens.update(token, req.clock(), add).await?;
     let updated = updated.ok_or_else(expired)?;
     if updated.missing() == 0 {
-        let proof = (updated.message.text.as_str(), updated.signatures.as_slice());
-        bank_details::save(cx, group.address(), own, details, proof).await?;
+        let text = updated.message.text.as_str();
+        let signatures = updated.signatures.as_slice();
+        match &request.kind {
+            SigningKind::GroupAccount { id, .. } => {
+                bank_account::sign(cx, group, id, text, signatures).await?
+            }
+            _ => bank_details::save(cx, group.address(), own, details, (text, signatures)).await?,
+        }
         tokens.take::<SigningRequest>(token, req.clock()).await?;
     }
     Ok(updated.missing())

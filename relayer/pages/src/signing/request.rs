@@ -63,6 +63,11 @@ pub(super) enum SigningKind {
         seat: SeatId,
         details: String,
     },
+    GroupAccount {
+        seat: SeatId,
+        id: String,
+        details: String,
+    },
     Minutes {
         meeting: i64,
         seat: SeatId,
@@ -103,7 +108,10 @@ impl SigningKind {
                 ballot: ballot.clone(),
             }),
             Self::Order { order, .. } => Some(intake::Submission::Order(order.clone())),
-            Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => None,
+            Self::SignIn { .. }
+            | Self::BankDetails { .. }
+            | Self::GroupAccount { .. }
+            | Self::Minutes { .. } => None,
         }
     }
 
@@ -112,7 +120,10 @@ impl SigningKind {
         let message = match self {
             Self::Ballot { ballot, .. } => json!(ballot.reason),
             Self::Order { order, .. } => json!(order.act),
-            Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => Value::Null,
+            Self::SignIn { .. }
+            | Self::BankDetails { .. }
+            | Self::GroupAccount { .. }
+            | Self::Minutes { .. } => Value::Null,
         };
         Ok(Prepared::of(req.services(), &message).await?)
     }
@@ -122,7 +133,10 @@ impl SigningKind {
         match self {
             Self::Ballot { ballot, .. } => Some(ballot.expires),
             Self::Order { order, .. } => Some(order.expires),
-            Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => None,
+            Self::SignIn { .. }
+            | Self::BankDetails { .. }
+            | Self::GroupAccount { .. }
+            | Self::Minutes { .. } => None,
         }
     }
 }
@@ -131,7 +145,9 @@ impl SigningRequest {
     /// Refuses a visitor who may not see the request. Its link alone isn't enough, because a browser's history keeps that.
     pub(super) fn check_reader(&self, req: &RequestContext) -> Result<(), Refusal> {
         let is_private = match self.kind {
-            SigningKind::BankDetails { .. } | SigningKind::Minutes { .. } => true,
+            SigningKind::BankDetails { .. }
+            | SigningKind::GroupAccount { .. }
+            | SigningKind::Minutes { .. } => true,
             SigningKind::Ballot { .. } | SigningKind::Order { .. } => self.is_private,
             SigningKind::SignIn { .. } => false,
         };

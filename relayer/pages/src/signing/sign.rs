@@ -209,6 +209,9 @@ impl SigningRequest {
                 books::bank_details::save(req, &self.group, *seat, details, (&message, &signatures))
                     .await
             }
+            SigningKind::GroupAccount { id, .. } => {
+                books::bank_account::save(req, &self.group, id, &message, &signatures).await
+            }
             SigningKind::Minutes { meeting, seat, .. } => {
                 let signature = Signature {
                     seat: *seat,

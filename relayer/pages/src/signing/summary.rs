@@ -52,11 +52,11 @@ pub(super) fn summarise<'v>(
                 ..Summary::in_group(req, &request.group, "sign-vote")
             }
         }
-        SigningKind::BankDetails { details, .. } => Summary {
-            subject: Some(req.t("page-bank-details")),
-            facts: req.facts([("bank-details", Text::quote(details))]),
-            note: req.t("bank-details-private"),
-            ..Summary::in_group(req, &request.group, "sign-action")
+        SigningKind::BankDetails { details, .. } => bank_details(req, request, details),
+        SigningKind::GroupAccount { details, .. } => Summary {
+            subject: Some(req.t("page-bank-account")),
+            note: req.t("group-account-signing"),
+            ..bank_details(req, request, details)
         },
         SigningKind::Minutes { text, .. } => Summary {
             subject: Some(req.t("submit-sign-minutes")),
@@ -84,6 +84,19 @@ pub(super) fn summarise<'v>(
     })
 }
 
+fn bank_details<'v>(
+    req: &'v RequestContext,
+    request: &SigningRequest,
+    details: &str,
+) -> Summary<'v> {
+    Summary {
+        subject: Some(req.t("page-bank-details")),
+        facts: req.facts([("bank-details", Text::quote(details))]),
+        note: req.t("bank-details-private"),
+        ..Summary::in_group(req, &request.group, "sign-action")
+    }
+}
+
 /// Leaves out the warnings about money that the preview already gives.
 fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
     let is_in_preview = |warning: &Warning| {
@@ -99,10 +112,10 @@ fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
         .collect()
 }
 
-/// Minutes and requests to the ballot box quote private texts, which a signer who has since left must not see.
+/// Minutes, bank accounts and requests to the ballot box quote private texts, which a signer who has since left must not see.
 fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<(), Refusal> {
     match &request.kind {
-        SigningKind::Minutes { .. } => {
+        SigningKind::Minutes { .. } | SigningKind::GroupAccount { .. } => {
             req.member_of(req.group_at(&request.group)?)?;
         }
         SigningKind::Order { order, .. }

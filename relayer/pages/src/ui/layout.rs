@@ -102,8 +102,8 @@ impl<'a> Layout<'a> {
     fn is_parent(&self, tab: &Link) -> bool {
         let parent = match self.req.section() {
             "seats" | "invitations" | "backup" => "/seats",
-            "books" | "funding" | "own-money" | "payments" | "bank-details" | "ledger" | "dues"
-            | "statement" | "report" => "/treasury",
+            "books" | "funding" | "own-money" | "payments" | "bank-account" | "bank-details"
+            | "ledger" | "dues" | "statement" | "report" => "/treasury",
             "meetings" | "threads" | "documents" => "/talk",
             _ => return false,
         };

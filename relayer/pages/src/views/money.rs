@@ -176,8 +176,10 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
         let href = paths::below(group.address(), "funding/record");
         let record = may_record.then(|| req.link("page-funding-record", href));
         let report = cx.may(group, Operation::ReadBooks) && req.books_denom(group).is_some();
+        let has_account = report && group.budget().is_none();
         return [page("bank-details"), page("dues")]
             .into_iter()
+            .chain(has_account.then(|| page("bank-account")))
             .chain(report.then(|| page("report")))
             .chain(record)
             .collect();

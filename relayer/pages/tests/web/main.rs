@@ -8,6 +8,7 @@ mod api_groups;
 mod api_sign_in;
 mod api_tokens;
 mod assembly;
+mod bank_accounts;
 mod bank_transfers;
 mod books;
 mod books_api;

@@ -97,7 +97,9 @@ async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
 
     country.leave(&country.swimmers, swimmers, "$33.33").await;
     sites.wait(1).await;
-    follow(hana, PAY).await.shows(200, "Ask the payee for them");
+    follow(hana, PAY)
+        .await
+        .shows(200, "no confirmed bank account for “Swimmers”");
     pay(hana, "Pay $33.33 to “Swimmers”").await;
     assert_has_left(&mut swimmers[2], &country.swimmers, &country.venture).await;
     follow(&mut swimmers[0], RECORD)

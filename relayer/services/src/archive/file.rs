@@ -8,6 +8,7 @@ use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
 use super::discussion::{ArchivedDiscussion, PostFilter};
 use super::endorsements::EndorsementRow;
+use crate::books::bank_account;
 use crate::books::transfers::{self, Transfer, TransferKind};
 use crate::context::Context;
 use crate::database::{Database, insert_rows};
@@ -36,6 +37,8 @@ pub struct Archive {
     books_settings: Vec<SettingRow>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     endorsements: Vec<EndorsementRow>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    bank_account: Option<String>,
     pub(super) discussion: ArchivedDiscussion,
 }
 
@@ -152,7 +155,8 @@ impl Archive {
             texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
             payments_made: marks.into_iter().map(PaymentRow::from).collect(),
             transfers,
-            books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1").await?,
+            books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1 AND name != 'account'").await?,
+            bank_account: bank_account::export(cx, group).await?,
             endorsements: EndorsementRow::read(cx.db, group.address()).await?,
             discussion: ArchivedDiscussion::read(cx, group, includes).await?,
         })
@@ -176,6 +180,7 @@ impl Archive {
             return Err(Error::conflict("group-has-data"));
         }
         self.store_register(db).await?;
+        bank_account::import(db, &self.group, self.bank_account.clone(), cx.now()).await?;
         for row in &self.endorsements {
             row.store(db, &self.group).await?;
         }
@@ -238,6 +243,9 @@ impl Archive {
             mark.insert_mark(db).await?;
         }
         for row in &self.books_settings {
+            if row.name == bank_account::SETTING {
+                continue;
+            }
             sqlx::query(insert_rows("books_settings", &["grp", "name", "value"], 1))
                 .bind(&self.group)
                 .bind(&row.name)

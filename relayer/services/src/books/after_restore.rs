@@ -55,6 +55,12 @@ impl<'a> Repeats<'a> {
             all.push(say!(words, "transfer-maybe-repeated"));
         }
         all.extend(obligation.check.warning.clone());
+        all.extend(
+            obligation
+                .pay_to
+                .as_ref()
+                .and_then(|account| account.warning.clone()),
+        );
         (!all.is_empty()).then(|| all.join(" "))
     }
 

@@ -76,6 +76,7 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         is_recorded: transfer.recorded().is_some(),
         step,
         warning: step.and_then(|_| repeats.warning(obligation)),
+        bank_details: obligation.bank_details(),
         progress: progress(cx, obligation),
     })
 }

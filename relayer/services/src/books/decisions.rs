@@ -29,7 +29,7 @@ pub(super) fn proposal_of(title: &str, action: Action) -> ProposalSpec {
     titled((title.to_owned(), vec![action]))
 }
 
-fn titled((title, actions): (String, Vec<Action>)) -> ProposalSpec {
+pub(super) fn titled((title, actions): (String, Vec<Action>)) -> ProposalSpec {
     let title = clean(&title).replace(['\u{2068}', '\u{2069}'], "");
     let mut title = title.replace(char::is_whitespace, " ");
     title.truncate(title.floor_char_boundary(MAX_TITLE));

@@ -16,11 +16,11 @@ use serde_json::json;
 
 use super::access::{require_books, require_statement};
 use super::dues_plan::{DuesRate, Plan, Schedule};
-use super::dues_reference;
-use super::input::{check_amount, check_bank_details, date_of, invalid};
+use super::input::{check_amount, date_of, invalid};
 use super::lines::{Line, Source, in_force, itemise, payer_key};
 use super::names::member_name;
 use super::store::Setting;
+use super::{bank_account, dues_reference};
 use crate::context::Context;
 use crate::dues_cache::{DuesKey, DuesReport};
 use crate::error::Error;
@@ -35,7 +35,7 @@ const MAX_RATES: usize = 100;
 pub struct NewDues {
     /// It replaces the rates that begin on its first day or later.
     pub rate: DuesRate,
-    /// Where members send the money.
+    /// Sets the group's first bank account, or requests a change of it. Empty details leave it alone.
     #[serde(default)]
     pub bank_details: String,
 }
@@ -57,6 +57,9 @@ pub struct DuesTerms {
     /// Oldest first.
     pub rates: Vec<DuesRate>,
     pub bank_details: String,
+    /// Set if the group's bank account is unconfirmed, new or about to change.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank_warning: Option<String>,
     /// The next day on which dues fall due, such as `2027-01-01`.
     pub next_day: Option<String>,
 }
@@ -126,7 +129,6 @@ pub async fn set_dues(cx: Context<'_>, group: &Group, mut new: NewDues) -> Resul
     if new.rate.amount > 0 {
         check_amount(new.rate.amount)?;
     }
-    check_bank_details(cx, &new.bank_details)?;
     let today = date_of(cx, cx.now());
     let years = today.year() - 10..=today.year() + 2;
     let first_day = new.rate.first_day.parse::<Date>().ok();
@@ -165,10 +167,11 @@ pub async fn set_dues(cx: Context<'_>, group: &Group, mut new: NewDues) -> Resul
             limit = MAX_RATES
         )));
     }
+    bank_account::set_with_dues(cx, group, &new.bank_details).await?;
     rates.push(new.rate);
     let plan = Plan {
         rates,
-        bank_details: new.bank_details,
+        bank_details: String::new(),
         counts_from,
         set_by: cx.member_of(group)?.seat,
         set_at: cx.now(),
@@ -234,7 +237,12 @@ impl<'a> DuesAccounts<'a> {
         }
     }
 
-    fn terms(&self, cx: Context<'_>) -> DuesTerms {
+    fn terms(
+        &self,
+        cx: Context<'_>,
+        bank_details: String,
+        bank_warning: Option<String>,
+    ) -> DuesTerms {
         let (words, plan) = (cx.words, &self.plan);
         let today = date_of(cx, cx.now()).to_string();
         let current = plan.rates.iter().rposition(|rate| rate.first_day <= today);
@@ -262,7 +270,8 @@ impl<'a> DuesAccounts<'a> {
         DuesTerms {
             sentences: sentences.chain([set_by]).collect(),
             rates: plan.rates.clone(),
-            bank_details: plan.bank_details.clone(),
+            bank_details,
+            bank_warning,
             next_day: self.schedule.next_day.map(|day| day.to_string()),
         }
     }
@@ -271,10 +280,13 @@ impl<'a> DuesAccounts<'a> {
 pub async fn own_dues(cx: Context<'_>, group: &Group) -> Result<OwnDues, Error> {
     let denom = require_books(cx, group)?;
     let accounts = DuesAccounts::load(cx, group).await?;
+    let (details, warning) = bank_account::for_dues(cx, group).await?;
     let own = accounts.as_ref().zip(cx.member_of(group).ok());
     Ok(OwnDues {
         currency: currency(&denom).unwrap_or_default().to_owned(),
-        terms: accounts.as_ref().map(|accounts| accounts.terms(cx)),
+        terms: accounts
+            .as_ref()
+            .map(|accounts| accounts.terms(cx, details, warning)),
         own: own.map(|(accounts, member)| accounts.account(member)),
     })
 }

@@ -59,7 +59,7 @@ pub struct DuesRate {
 pub(super) struct Plan {
     /// In the order of their first days.
     pub(super) rates: Vec<DuesRate>,
-    /// Where members send the money.
+    /// Where release 0.1.1 told members to pay. It counts only until the group's bank account is first saved.
     pub(super) bank_details: String,
     /// Payments count from this day: the first that is due, or else the day on which the dues were first set.
     pub(super) counts_from: String,

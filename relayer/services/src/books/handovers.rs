@@ -109,6 +109,7 @@ pub(super) fn list(repeats: &Repeats<'_>) -> Vec<AccountHandover> {
             to: named(handover.to_bank),
             may_accept: acts_for(cx, handover.successor) && !obligation.is_incomplete(),
             warning: repeats.warning(obligation),
+            bank_details: obligation.bank_details(),
             progress: progress(cx, obligation),
         })
     });

@@ -7,6 +7,7 @@
 mod access;
 mod after_restore;
 mod announcements;
+pub mod bank_account;
 pub mod bank_details;
 mod cancellations;
 mod cancelling;

@@ -10,6 +10,7 @@ use folkmoot_journal::{Group, Movement};
 
 use super::access::{has_own_account, is_running};
 use super::after_restore;
+use super::bank_account::PayTo;
 use super::cancellations::has_return_entry;
 use super::confirmation::Check;
 use super::custody::{NOW, bank_for, holders, is_same};
@@ -41,6 +42,8 @@ pub(super) struct Obligation<'a> {
     pub(super) is_cancelled: bool,
     /// The account holder's check of what another site reports.
     pub(super) check: Check,
+    /// Set for a caller who is to transfer money to another group.
+    pub(super) pay_to: Option<PayTo>,
     /// The payer's side comes first.
     pub(super) sides: Vec<Side<'a>>,
 }
@@ -72,6 +75,7 @@ impl<'a> Obligation<'a> {
             handover: None,
             is_cancelled: false,
             check: Check::default(),
+            pay_to: None,
             sides: Vec::new(),
         }
     }
@@ -295,6 +299,10 @@ impl<'a> Obligation<'a> {
     /// Returns the amount that the payer's treasurer has yet to transfer.
     pub(super) fn to_pay(&self) -> i64 {
         self.side(Role::Payer).map_or(0, |side| side.owed().max(0))
+    }
+
+    pub(super) fn bank_details(&self) -> Option<String> {
+        self.pay_to.as_ref().map(|account| account.text.clone())
     }
 
     /// Whether it must not be paid until two members have confirmed it.

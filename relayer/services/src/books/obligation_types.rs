@@ -50,6 +50,9 @@ pub struct ObligationView {
     pub warning: Option<String>,
     /// The payer's side comes first. Only a group has a side.
     pub sides: Vec<SideView>,
+    /// The other group's bank account and a reference, for a caller who is to make a transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank_details: Option<String>,
 }
 
 /// One group's own record of an obligation. The other side's rows never change its figures.

@@ -207,6 +207,7 @@ pub(super) async fn view(
         money: (&obligation.amount).into(),
         payer: named(obligation.payer),
         is_open: obligation.is_open(),
+        bank_details: obligation.bank_details(),
         progress: progress(cx, obligation),
         warning: repeats.warning(obligation),
         sides,

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use folkmoot_journal::Group;
 
-use super::confirmation::Checks;
+use super::bank_account;
+use super::confirmation::{Check, Checks};
 use super::custody::{is_same, with_held};
 use super::movements::{all_payments, positions_to};
 use super::obligation::Obligation;
@@ -77,11 +78,12 @@ async fn list<'a>(
     for obligation in &mut found {
         end_sides(cx, obligation).await?;
         obligation.check = match (&obligation.handover, obligation.position) {
-            _ if obligation.to_pay() == 0 => continue,
+            _ if obligation.to_pay() == 0 => Check::default(),
             (Some(handover), _) => checks.handover(handover).await?,
             (None, Some(position)) => checks.payment(obligation.payer, position).await?,
-            (None, None) => continue,
+            (None, None) => Check::default(),
         };
+        obligation.pay_to = bank_account::for_debtor(cx, obligation).await?;
     }
     Ok(found)
 }

@@ -223,9 +223,7 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
             && require_proposer(cx, due.payer).is_ok(),
     };
     let Source::Payment(payment) = line.source else {
-        // The site has no bank details of groups.
-        item.bank_details =
-            (item.may_pay && payee.is_some()).then(|| say!(words, "no-bank-details"));
+        item.bank_details = due.obligation.bank_details();
         return Ok(item);
     };
     item.receipt = payment.receipt_file();

@@ -61,6 +61,24 @@ impl<'g> Endorsements<'g> {
         })
     }
 
+    /// Counts the member who began the step, although they have stored no answer.
+    pub(super) fn count_as_first(&mut self, seat: SeatId) {
+        if self.answer_of(seat).is_none() {
+            let answer = Answer {
+                seat: seat.0,
+                objects: false,
+                at: 0,
+                suffices_at: 0,
+            };
+            self.answers.insert(0, answer);
+        }
+    }
+
+    /// Returns the Unix time of the latest answer.
+    pub(super) fn answered_at(&self) -> Option<u64> {
+        self.answers.last().map(|answer| answer.at)
+    }
+
     /// Returns the Unix time from which the step is agreed. In a group of two, that can be in the future.
     pub(super) fn agreed_at(&self) -> Option<u64> {
         let is_unopposed = self.objectors().is_empty();

@@ -182,6 +182,9 @@ pub struct Debt {
     /// Set if the transfer may have been made already.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
+    /// The other group's bank account and a reference, for a caller who is to make a transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank_details: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -223,6 +226,9 @@ pub struct AccountHandover {
     /// Set if the transfer may have been made already.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
+    /// The other group's bank account and a reference, for a caller who is to make a transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank_details: Option<String>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

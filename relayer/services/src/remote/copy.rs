@@ -58,8 +58,12 @@ pub(super) fn build(
                 own.proposals.push(*summary);
             }
             Item::Books { group, history } => parts.entry(group).or_default().books = history,
-            Item::Group(_) | Item::Text(_) | Item::Post(_) | Item::Paid(_) | Item::Transfers(_) => {
-            }
+            Item::Group(_)
+            | Item::Text(_)
+            | Item::Post(_)
+            | Item::Paid(_)
+            | Item::Account(_)
+            | Item::Transfers(_) => {}
         }
     }
     heads.remove(&proxy.partner().proxy);

@@ -12,7 +12,7 @@ use tokio::sync::{Mutex, watch};
 use super::copies::Copies;
 use super::outbox::Outbox;
 use super::scope::Scope;
-use super::{posts, receive, unread};
+use super::{accounts, posts, receive, unread};
 use crate::database::Database;
 use crate::register::Registers;
 
@@ -143,6 +143,7 @@ impl Exchange {
             counts.extend([posts, length, marks]);
             counts.push(self.edits(group.address()).await?);
         }
+        counts.push(accounts::version(&self.db, scope).await?);
         let profiles = self.registers.profiles();
         counts.push(profiles.values().map(|profile| profile.version).sum());
         Ok(counts)

@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::accounts::SharedAccount;
 use super::transfers::SharedTransfers;
 use crate::discussion::Kind;
 
@@ -33,6 +34,7 @@ pub(super) enum Item {
     Text(SharedText),
     Post(Box<SharedPost>),
     Paid(PaidMark),
+    Account(SharedAccount),
     Transfers(SharedTransfers),
 }
 

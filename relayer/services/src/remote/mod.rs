@@ -4,6 +4,7 @@
 //! partner: summaries of groups and proposals, private texts, and posts. [`Copies`] turns the summaries into read-only
 //! groups in the model, so that pages, mail and the inbox treat them like any other group.
 
+mod accounts;
 mod acts;
 mod addresses;
 mod answers;

@@ -15,7 +15,7 @@ use super::former::{LAST_VERSION, LastSummaries};
 use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
 use super::scope::Scope;
 use super::texts::TextToSend;
-use super::{details, marks, posts, summary, texts, transfers};
+use super::{accounts, details, marks, posts, summary, texts, transfers};
 use crate::database::Database;
 use crate::register::Registers;
 use crate::secret::id_of;
@@ -73,6 +73,9 @@ impl Outbox {
             outbox.add(key, "mark".to_owned(), Source::Json(json));
         }
         for (key, json) in transfers::to_send(db, scope).await? {
+            outbox.add(key, id_of(&json), Source::Json(json));
+        }
+        for (key, json) in accounts::to_send(db, scope).await? {
             outbox.add(key, id_of(&json), Source::Json(json));
         }
         let authors = Authors {

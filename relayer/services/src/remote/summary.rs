@@ -148,7 +148,7 @@ fn relayed(group: &Group) -> Option<Relayed> {
 }
 
 /// Returns the link's own group and the shared groups, with their partners at any depth.
-fn partners<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
+pub(super) fn partners<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
     let mut seen = BTreeSet::new();
     let mut waiting = scope.shared.clone();
     waiting.push(scope.local);

@@ -3,6 +3,7 @@
 //! Most tests of a rule can start with `DefaultSite::with_club`. `Site` alone suits a test that arranges the chain itself.
 #![cfg(test)]
 
+mod bank_account;
 mod books;
 mod default_site;
 mod discussion;

@@ -144,6 +144,7 @@ impl Report for OwnDues {
                 display::line(&terms.bank_details.replace('\n', ", "))
             ));
         }
+        lines.extend(terms.bank_warning.as_deref().map(display::line));
         lines.join("\n")
     }
 }

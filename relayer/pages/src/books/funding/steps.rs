@@ -3,6 +3,7 @@
 use cosmwasm_std::{Coin, Uint128, Uint256};
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::books::bank_account;
 use folkmoot_services::books::funding::{self, StakeStep, WaitingStake};
 use folkmoot_services::books::{self, Decision};
 use folkmoot_services::permissions::Operation;
@@ -79,7 +80,16 @@ async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
         req.t("funding-about-pay-in"),
         req.about_public("funding-about-counting"),
     ];
-    FormScreen::new(form).intro(intro).show_on(&mut page);
+    let account = bank_account::pay_to(req.services(), group).await?;
+    let pay_to = account.is_known.then(|| {
+        let details = req.words.quoted(&account.text.replace('\n', ", "));
+        say!(req.words, "group-account-pay-in", details = details)
+    });
+    FormScreen::new(form)
+        .intro(intro)
+        .intro(pay_to)
+        .intro(account.warning)
+        .show_on(&mut page);
     page.finish()
 }
 

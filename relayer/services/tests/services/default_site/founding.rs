@@ -21,6 +21,11 @@ impl DefaultSite {
     /// Creates an association with empty books in dollars, and returns its address. The first person is its founder.
     /// The others join in order, and are subscribed to its mail.
     pub async fn add_club(&self, name: &str, people: &[&str]) -> String {
+        self.add_club_of_size(name, people, people.len()).await
+    }
+
+    /// Like [`Self::add_club`], but only the first `size` people become members. The others ignore their invitations.
+    pub async fn add_club_of_size(&self, name: &str, people: &[&str], size: usize) -> String {
         let (founder, invited) = people.split_first().unwrap();
         let visit = self.visit(founder).await;
         let cx = visit.context();
@@ -35,7 +40,7 @@ impl DefaultSite {
         self.create(&address, messages.unwrap()).await;
 
         let links = Box::pin(self.issue_links(founder, &address)).await;
-        for name in invited {
+        for name in &people[1..size] {
             let link = links.iter().find(|link| link.name == *name).unwrap();
             Box::pin(self.join(link)).await;
         }

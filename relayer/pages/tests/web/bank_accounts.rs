@@ -1,0 +1,153 @@
+//! Everybody who owes a group or its member is told where to send the money.
+
+use serde_json::{Value, json};
+
+use super::books::{form, upload};
+use super::coop::Coop;
+use super::joint_steps::{PAY_SHARE, follow};
+use super::remote_steps::save_page;
+use super::transfer::{IMPORT, new_host};
+use super::two_sites::TwoSites;
+use super::venture::at;
+use super::{Browser, DAY, ethereum};
+
+const SIGN: &str = "Check and sign the group&#39;s bank account";
+
+/// Has the first member enter an account, and the second sign it.
+async fn set_account(first: &mut Browser, second: &mut Browser, group: &str, details: &str) {
+    first.open(&at(group, "bank-account")).await;
+    first
+        .send("enter-account", &[("bank-details", details)])
+        .await;
+    if first.path.starts_with("/sign/") {
+        first.sign().await;
+    }
+    follow(second, SIGN).await;
+    save_page(second, "bank-account");
+    second
+        .send(&form(second, "sign-account"), &[])
+        .await
+        .shows(200, details);
+    second.sign().await;
+    second.shows(200, "Approved by");
+}
+
+#[tokio::test]
+async fn members_hear_of_a_change_and_one_objection_leads_to_a_vote() {
+    let (mut coop, mut members) = Coop::with_members("members").await;
+    let [ada, bo, _] = &mut members;
+    set_account(&mut coop.eve, ada, &coop.group, "First Bank 111").await;
+    set_account(&mut coop.eve, ada, &coop.group, "Second Bank 222").await;
+    bo.open("/")
+        .await
+        .shows(200, "bank account changes on")
+        .lacks("Second Bank");
+    bo.open(&coop.at("bank-account")).await;
+    bo.send(&form(bo, "object-to-account"), &[])
+        .await
+        .shows(200, "only if the group votes for it");
+    save_page(bo, "bank-account-disputed");
+    let propose = form(bo, "propose-account");
+    coop.act(bo, "bank-account", &propose, &[]).await;
+    coop.passes(&mut members, "").await;
+
+    let ada = members[0].open(&coop.at("bank-account")).await;
+    ada.send(&form(ada, "apply-account"), &[])
+        .await
+        .shows(200, "It takes effect on");
+    ada.open(&coop.at("funding/pay-in"))
+        .await
+        .shows(200, "First Bank 111");
+    coop.wait(7 * DAY).await;
+    ada.open(&coop.at("funding/pay-in"))
+        .await
+        .shows(200, "Second Bank 222");
+    ada.open("/").await.shows(200, "bank account has changed");
+}
+
+#[tokio::test]
+async fn a_signature_over_rest_must_be_the_members_own() {
+    let (coop, [ada, bo, _]) = Coop::with_members("members").await;
+    let route = coop.api("books/bank-account");
+    let mistyped = json!({ "details": "NL91 ABNA 0417 1643 01" });
+    assert_eq!(
+        ada.api_post(&route, &mistyped).await.1["type"],
+        "/problems/wrong-iban"
+    );
+    let (_, accounts) = ada
+        .api_post(&route, &json!({ "details": "First Bank" }))
+        .await;
+    let id = json!({ "id": accounts["current"]["id"] });
+    let (_, message) = bo.api_post(&format!("{route}/form"), &id).await;
+    for (signer, expected) in [("Ada", 403), ("Bo", 200)] {
+        assert_eq!(bo.api_get(&route).await.1["is_confirmed"], false);
+        let signature = bo.sign_as(signer, message["text"].as_str().unwrap());
+        let body = json!({ "request": message["request"], "signature": signature });
+        assert_eq!(
+            bo.api_post(&format!("{route}/sign"), &body).await.0,
+            expected
+        );
+    }
+    assert_eq!(bo.api_get(&route).await.1["is_confirmed"], true);
+    assert_eq!(coop.club.member("Fay").await.api_get(&route).await.0, 403);
+}
+
+#[tokio::test]
+async fn an_archive_brings_the_account_but_cannot_confirm_it() {
+    let (mut coop, [mut ada, ..]) = Coop::with_members("members").await;
+    set_account(&mut coop.eve, &mut ada, &coop.group, "First Bank").await;
+    let download = coop.at("move?download=archive");
+    let mut archive: Value = serde_json::from_str(&coop.eve.open(&download).await.html).unwrap();
+    let forged = json!({ "id": "1", "details": "Eve", "is_vouched_for": true, "entered_at": 1, "changed_at": 1 });
+    let value = json!({ "current": forged }).to_string();
+    archive["books_settings"] = json!([{ "name": "account", "value": value }]);
+
+    let (_host, mut eve) = Box::pin(new_host(&coop, &ethereum("Eve").address())).await;
+    upload(&mut eve, &IMPORT, &archive.to_string()).await;
+    eve.open(&coop.at("bank-account"))
+        .await
+        .shows(200, "First Bank")
+        .shows(200, "Unconfirmed");
+}
+
+#[tokio::test]
+async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
+    let (sites, ([mut hana, mut hugo, _], [mut sam, ..])) =
+        Box::pin(TwoSites::with_venture()).await;
+    let hikers = &sites.town.hikers;
+    follow(&mut sam, PAY_SHARE)
+        .await
+        .shows(200, "no confirmed bank account");
+    set_account(&mut hana, &mut hugo, hikers, "First Bank").await;
+    sites.settles().await;
+    follow(&mut sam, PAY_SHARE)
+        .await
+        .shows(200, "First Bank")
+        .shows(200, "Swimmers / Summer Committee");
+    set_account(&mut hana, &mut hugo, hikers, "Second Bank").await;
+    sites.settles().await;
+    follow(&mut sam, PAY_SHARE)
+        .await
+        .shows(200, "will be replaced on")
+        .lacks("Second Bank");
+    save_page(&sam, "share-with-account");
+    sites.wait(7 * DAY).await;
+    follow(&mut sam, PAY_SHARE)
+        .await
+        .shows(200, "Second Bank")
+        .shows(200, "is new since");
+}
+
+#[tokio::test]
+async fn the_holder_sees_the_account_of_a_partner_that_has_left() {
+    let (sites, ([mut hana, ..], mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+    let TwoSites { town, country } = &sites;
+    Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
+    sites.wait(1).await;
+    let [sam, sue, _] = &mut swimmers;
+    set_account(sam, sue, &country.swimmers, "Lake Bank").await;
+    sites.wait(1).await;
+    hana.open(&at(&town.hikers, "books"))
+        .await
+        .shows(200, "Lake Bank");
+}

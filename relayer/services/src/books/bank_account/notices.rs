@@ -1,0 +1,101 @@
+//! Announces each stage of an account to every member, and asks for the next step. Mail never has the details.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::state::{Change, State};
+use super::view::require_account;
+use super::vote;
+use crate::books::names::member_name;
+use crate::context::Context;
+use crate::error::Error;
+use crate::notices::Notice;
+use crate::paths;
+use crate::permissions::Operation;
+use crate::updates::RECENT;
+
+pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    if require_account(cx, group).is_err() {
+        return Ok(all);
+    }
+    let state = State::load(cx, group).await?;
+    if let Some(account) = &state.current {
+        let (message, at) = match account.changed_at {
+            Some(at) => ("update-account-changed", at),
+            None => ("update-account-set", account.entered_at),
+        };
+        if RECENT.after(at) > cx.now() {
+            let key = format!("{}/current", account.id);
+            all.push(update(cx, group, &key, say!(cx.words, message), at));
+        }
+        if account.changed_at.is_none()
+            && account.signatures(cx.db, group, cx.now()).await?.asks(cx)
+        {
+            all.push(task(cx, group, "need-sign-account", &account.id));
+        }
+    }
+    if let Some(change) = &state.change {
+        let account = &change.account;
+        let signatures = account.signatures(cx.db, group, cx.now()).await?;
+        let signed_at = change.decided_at.or(signatures.answered_at());
+        all.extend(stage(cx, group, change, signed_at.zip(state.changes_at)));
+        if change.objection.is_none() && signatures.asks(cx) {
+            all.push(task(cx, group, "need-sign-account", &account.id));
+        }
+        if change.needs_vote() && cx.may(group, Operation::KeepBooks) {
+            let message = match vote::find(group, account) {
+                Some(motion) => vote::has_passed(motion).then_some("need-apply-account"),
+                None => Some("need-settle-account"),
+            };
+            all.extend(message.map(|message| task(cx, group, message, &account.id)));
+        }
+    }
+    Ok(all)
+}
+
+/// `period` is the start and end of the change's wait, once that has begun. The notice stays for all of it.
+fn stage(
+    cx: Context<'_>,
+    group: &Group,
+    change: &Change,
+    period: Option<(u64, u64)>,
+) -> Option<Notice> {
+    let words = cx.words;
+    let account = &change.account;
+    if let Some((start, end)) = period {
+        let title = say!(words, "update-account-changing", day = words.full_date(end));
+        return Some(update(
+            cx,
+            group,
+            &format!("{}/{end}", account.id),
+            title,
+            start,
+        ));
+    }
+    let (message, seat, at) = match change.objection {
+        Some((seat, at)) => ("update-account-objected", seat, at),
+        None => (
+            "update-account-requested",
+            account.entered_by?,
+            account.entered_at,
+        ),
+    };
+    let title = say!(words, message, name = member_name(words, group, seat));
+    let key = format!("{}/{message}", account.id);
+    (RECENT.after(at) > cx.now()).then(|| update(cx, group, &key, title, at))
+}
+
+fn update(cx: Context<'_>, group: &Group, key: &str, title: String, at: u64) -> Notice {
+    let key = format!("account/{}/{key}", group.address());
+    Notice::update(cx, group, key, title, path(group), at)
+}
+
+fn task(cx: Context<'_>, group: &Group, message: &str, id: &str) -> Notice {
+    let key = format!("account/{}/{id}/{message}", group.address());
+    Notice::task(cx, group, key, say!(cx.words, message), path(group))
+}
+
+fn path(group: &Group) -> String {
+    paths::below(group.address(), "bank-account")
+}

@@ -1,0 +1,109 @@
+//! The confirmed account as those who owe the group see it, on this site and on its partners' sites.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::Seconds;
+use folkmoot_words::say;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::AnyConnection;
+
+use super::state::{State, read_setting, write_setting};
+use crate::books::custody::bank_of;
+use crate::books::names::quoted;
+use crate::context::Context;
+use crate::database::Database;
+use crate::error::Error;
+
+/// The name of a copy's row in `books_settings`.
+const RECEIVED: &str = "received-account";
+/// How long payers are told that an account is new.
+const NEW_FOR: Seconds = Seconds::days(30);
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Published {
+    /// Empty if the group has no confirmed account.
+    pub(crate) details: String,
+    /// When another account replaces it, in Unix seconds.
+    pub(crate) changes_at: Option<u64>,
+    /// When it replaced another, as far as this site has seen.
+    pub(crate) changed_at: Option<u64>,
+}
+
+/// Where to send money that a group is owed.
+#[derive(Debug, PartialEq, Eq)]
+pub struct PayTo {
+    /// The bank details, or a sentence that says whom to ask for them.
+    pub text: String,
+    pub is_known: bool,
+    /// Set shortly before and after a change.
+    pub warning: Option<String>,
+}
+
+pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::Result<Published> {
+    if group.remote().is_some() {
+        let stored = read_setting(db.readers(), group.address(), RECEIVED).await?;
+        return Ok(parse(stored).unwrap_or_default());
+    }
+    let state = State::read(db, group, now).await?;
+    let Some(account) = state.current else {
+        return Ok(Published::default());
+    };
+    if !account.is_confirmed(db, group, now).await? {
+        return Ok(Published::default());
+    }
+    Ok(Published {
+        details: account.details,
+        changes_at: state.changes_at,
+        changed_at: account.changed_at,
+    })
+}
+
+fn parse(stored: Option<String>) -> Option<Published> {
+    serde_json::from_str(&stored?).ok()
+}
+
+/// Stores the account of a group on another site. This site notes a change itself, whether or not it was announced.
+pub(crate) async fn receive(
+    db: &mut AnyConnection,
+    copy: &str,
+    mut account: Published,
+    now: u64,
+) -> sqlx::Result<()> {
+    account.changed_at = match parse(read_setting(&mut *db, copy, RECEIVED).await?) {
+        Some(earlier) if earlier.details == account.details => earlier.changed_at,
+        Some(_) => Some(now),
+        None => None,
+    };
+    let value = json!(account).to_string();
+    write_setting(db, copy, RECEIVED, value).await
+}
+
+/// Returns a group's account, or its holder's for a joint group or a committee. Call it only for somebody who owes it.
+pub async fn pay_to(cx: Context<'_>, payee: &Group) -> Result<PayTo, Error> {
+    let bank = bank_of(cx.chain, payee);
+    let account = published(cx.db, bank, cx.now()).await?;
+    if account.details.is_empty() {
+        return Ok(PayTo {
+            text: say!(cx.words, "group-account-unknown", group = quoted(cx, bank)),
+            is_known: false,
+            warning: None,
+        });
+    }
+    Ok(PayTo {
+        warning: change_warning(cx, account.changed_at, account.changes_at),
+        text: account.details,
+        is_known: true,
+    })
+}
+
+pub(super) fn change_warning(
+    cx: Context<'_>,
+    changed_at: Option<u64>,
+    changes_at: Option<u64>,
+) -> Option<String> {
+    let (key, at) = match changed_at.filter(|at| NEW_FOR.after(*at) > cx.now()) {
+        Some(at) => ("group-account-changed", at),
+        None => ("group-account-changing", changes_at?),
+    };
+    Some(say!(cx.words, key, day = cx.words.full_date(at)))
+}

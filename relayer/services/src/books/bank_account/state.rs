@@ -1,0 +1,247 @@
+//! Stores a group's account and its waiting change, and works out which of them applies.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, Seconds};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::{AnyConnection, AnyExecutor};
+
+use crate::books::dues_plan::Plan;
+use crate::books::second_member::Endorsements;
+use crate::context::Context;
+use crate::database::Database;
+use crate::error::Error;
+use crate::secret::random_token;
+
+/// The name of its row in `books_settings`.
+pub(crate) const SETTING: &str = "account";
+/// The setting in which release 0.1.1 kept the account.
+const DUES: &str = "dues";
+const MIN_NOTICE: Seconds = Seconds::days(7);
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Account {
+    /// Signatures and votes name it, so they never carry over to other details.
+    pub(super) id: String,
+    pub(super) details: String,
+    /// `None` if it came from an archive.
+    pub(super) entered_by: Option<SeatId>,
+    /// Whether that member counts as the first of the two, without a signature.
+    pub(super) is_vouched_for: bool,
+    /// In Unix seconds, or 0 if it needs no announcement.
+    pub(super) entered_at: u64,
+    /// When it took effect as a change, in Unix seconds.
+    pub(super) changed_at: Option<u64>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Change {
+    pub(super) account: Account,
+    /// Fixed by the request, so that later rules can't shorten it.
+    pub(super) notice: Seconds,
+    /// Who objected, and at which Unix time.
+    pub(super) objection: Option<(SeatId, u64)>,
+    /// When a member applied the decision that overrules the objection.
+    pub(super) decided_at: Option<u64>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct State {
+    pub(super) current: Option<Account>,
+    pub(super) change: Option<Change>,
+    /// When the change takes effect if nobody objects, in Unix seconds.
+    #[serde(skip)]
+    pub(super) changes_at: Option<u64>,
+    /// The row as it was read.
+    #[serde(skip)]
+    stored: Option<String>,
+}
+
+impl Account {
+    pub(super) fn new(details: String, entered_by: Option<SeatId>, entered_at: u64) -> Self {
+        Self {
+            id: random_token(),
+            details,
+            entered_by,
+            is_vouched_for: false,
+            entered_at,
+            changed_at: None,
+        }
+    }
+
+    pub(super) fn subject(&self) -> String {
+        format!("account/{}", self.id)
+    }
+
+    pub(super) async fn signatures<'g>(
+        &self,
+        db: &Database,
+        group: &'g Group,
+        now: u64,
+    ) -> sqlx::Result<Endorsements<'g>> {
+        let mut signatures = Endorsements::read(db, group, &self.subject(), now).await?;
+        if let Some(seat) = self.entered_by.filter(|_| self.is_vouched_for) {
+            signatures.count_as_first(seat);
+        }
+        Ok(signatures)
+    }
+
+    pub(super) async fn is_confirmed(
+        &self,
+        db: &Database,
+        group: &Group,
+        now: u64,
+    ) -> sqlx::Result<bool> {
+        Ok(self.changed_at.is_some() || self.signatures(db, group, now).await?.is_agreed())
+    }
+}
+
+pub(super) fn notice_period(group: &Group) -> Seconds {
+    MIN_NOTICE.max(group.state.about.charter.charter.key_notice)
+}
+
+impl Change {
+    pub(super) fn new(group: &Group, account: Account) -> Self {
+        Self {
+            account,
+            notice: notice_period(group),
+            objection: None,
+            decided_at: None,
+        }
+    }
+
+    pub(super) const fn needs_vote(&self) -> bool {
+        self.objection.is_some() && self.decided_at.is_none()
+    }
+}
+
+impl State {
+    pub(super) async fn load(cx: Context<'_>, group: &Group) -> sqlx::Result<Self> {
+        let mut state = Self::read(cx.db, group, cx.now()).await?;
+        if state.stored.is_none() {
+            state.current = from_dues(read_setting(cx.db.readers(), group.address(), DUES).await?);
+        }
+        Ok(state)
+    }
+
+    /// Like [`Self::load`], but without an account of release 0.1.1 that nobody has signed yet.
+    pub(super) async fn read(db: &Database, group: &Group, now: u64) -> sqlx::Result<Self> {
+        let Some(stored) = read_setting(db.readers(), group.address(), SETTING).await? else {
+            return Ok(Self::default());
+        };
+        let mut state: Self =
+            serde_json::from_str(&stored).map_err(|error| sqlx::Error::Decode(error.into()))?;
+        state.stored = Some(stored);
+        if let Some(change) = &state.change {
+            let agreed_at = match change.objection {
+                Some(_) => change.decided_at,
+                None => change.account.signatures(db, group, now).await?.agreed_at(),
+            };
+            state.changes_at = agreed_at.map(|at| change.notice.after(at));
+        }
+        if let Some(at) = state.changes_at.take_if(|at| *at <= now) {
+            state.current = state.change.take().map(|change| Account {
+                changed_at: Some(at),
+                ..change.account
+            });
+        }
+        Ok(state)
+    }
+
+    /// Whether the group has never had an account. One that was objected to still counts.
+    pub(super) const fn is_new(&self) -> bool {
+        self.stored.is_none() && self.current.is_none()
+    }
+
+    /// Fails if somebody else has saved since it was read, so that no objection is overwritten.
+    pub(super) async fn save(self, db: &Database, group: &Group) -> Result<(), Error> {
+        let value = json!(self).to_string();
+        let upsert = sqlx::query(
+            "INSERT INTO books_settings (grp, name, value) VALUES ($1, $2, $3) \
+             ON CONFLICT (grp, name) DO UPDATE SET value = $3 WHERE books_settings.value = $4",
+        );
+        let upsert = upsert.bind(group.address()).bind(SETTING).bind(value);
+        let upsert = upsert.bind(self.stored.unwrap_or_default());
+        match upsert.execute(db.writer()).await?.rows_affected() {
+            0 => Err(Error::missing("not-waiting")),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn from_dues(stored: Option<String>) -> Option<Account> {
+    let plan: Plan = serde_json::from_str(&stored?).ok()?;
+    let details = Some(normalise(&plan.bank_details)).filter(|details| !details.is_empty())?;
+    Some(Account {
+        id: DUES.to_owned(),
+        is_vouched_for: true,
+        ..Account::new(details, Some(plan.set_by), 0)
+    })
+}
+
+/// Keeps a form that is saved again from looking like a change.
+pub(super) fn normalise(details: &str) -> String {
+    details.trim().replace("\r\n", "\n")
+}
+
+pub(super) async fn read_setting(
+    db: impl AnyExecutor<'_>,
+    group: &str,
+    name: &str,
+) -> sqlx::Result<Option<String>> {
+    let query = sqlx::query_scalar("SELECT value FROM books_settings WHERE grp = $1 AND name = $2");
+    query.bind(group).bind(name).fetch_optional(db).await
+}
+
+pub(super) async fn write_setting(
+    db: &mut AnyConnection,
+    group: &str,
+    name: &str,
+    value: String,
+) -> sqlx::Result<()> {
+    let upsert = sqlx::query(
+        "INSERT INTO books_settings (grp, name, value) VALUES ($1, $2, $3) \
+         ON CONFLICT (grp, name) DO UPDATE SET value = $3",
+    );
+    upsert
+        .bind(group)
+        .bind(name)
+        .bind(value)
+        .execute(db)
+        .await
+        .map(drop)
+}
+
+/// Returns the current details for an archive. They are empty if the account was objected to.
+pub(crate) async fn export(cx: Context<'_>, group: &Group) -> sqlx::Result<Option<String>> {
+    let state = State::load(cx, group).await?;
+    if state.is_new() {
+        return Ok(None);
+    }
+    Ok(Some(
+        state
+            .current
+            .map(|account| account.details)
+            .unwrap_or_default(),
+    ))
+}
+
+/// Stores an archive's account as unconfirmed, because the member who carries the file could have changed it. Call this
+/// after storing the archive's dues.
+pub(crate) async fn import(
+    db: &mut AnyConnection,
+    group: &str,
+    details: Option<String>,
+    now: u64,
+) -> sqlx::Result<()> {
+    let with_dues = from_dues(read_setting(&mut *db, group, DUES).await?);
+    let Some(details) = details.or(with_dues.map(|account| account.details)) else {
+        return Ok(());
+    };
+    let state = State {
+        current: (!details.is_empty()).then(|| Account::new(details, None, now)),
+        ..State::default()
+    };
+    let value = json!(state).to_string();
+    write_setting(db, group, SETTING, value).await
+}

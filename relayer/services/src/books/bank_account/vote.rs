@@ -1,0 +1,52 @@
+//! The proposal on a change that a member has objected to. It names the account by a code, because it may be public.
+
+use folkmoot_api::msg::{ProposalSpec, Text};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+use folkmoot_words::{Language, Words, say};
+
+use super::state::Account;
+use crate::books::decisions::titled;
+use crate::secret::id_of;
+
+const CODE_LENGTH: usize = 8;
+
+pub(super) fn code(account: &Account) -> String {
+    id_of(&account.id)[..CODE_LENGTH].to_uppercase()
+}
+
+pub(super) fn motion(words: &Words, account: &Account) -> ProposalSpec {
+    let title = say!(words, "group-account-motion", code = code(account));
+    ProposalSpec {
+        text: Text::Stored(say!(words, "group-account-motion-text")),
+        ..titled((title, Vec::new()))
+    }
+}
+
+pub(super) const fn has_passed(proposal: &Proposal) -> bool {
+    matches!(proposal.view.status, Status::Passed | Status::Executed)
+}
+
+/// Returns the proposal about an account that has passed, or else one that still can.
+pub(super) fn find<'g>(group: &'g Group, account: &Account) -> Option<&'g Proposal> {
+    let titles = Language::ALL.map(|language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        motion(&words, account).title
+    });
+    // An action or a list of parties could select a procedure in which fewer members vote.
+    let is_motion = |proposal: &&Proposal| {
+        titles.contains(&proposal.view.title)
+            && proposal.mirrors().is_none()
+            && proposal.amends().is_none()
+            && proposal.content.actions.is_empty()
+            && proposal.view.parties.is_empty()
+    };
+    let passed = group
+        .proposals()
+        .filter(is_motion)
+        .find(|proposal| has_passed(proposal));
+    passed.or_else(|| group.unfinished().find(is_motion))
+}

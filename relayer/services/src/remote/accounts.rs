@@ -1,0 +1,113 @@
+//! Shares the confirmed bank accounts of a joint group's partners, which can owe each other shares and refunds.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use folkmoot_api::msg::LinkSide;
+use folkmoot_rules::visible;
+use serde::{Deserialize, Serialize};
+use sqlx::AnyConnection;
+
+use super::addresses::local_address;
+use super::items::{Item, to_json};
+use super::scope::Scope;
+use super::summary;
+use crate::books::MAX_DETAILS;
+use crate::books::bank_account::{self, Published};
+use crate::database::Database;
+
+pub(super) const KEY: &str = "account/";
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedAccount {
+    /// The sender's address for the group.
+    group: String,
+    details: String,
+    /// When another account replaces it, in Unix seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    changes_at: Option<u64>,
+}
+
+/// Returns the key and the JSON of each account. Nothing is sent without joint books.
+pub(super) async fn to_send(
+    db: &Database,
+    scope: &Scope<'_>,
+) -> sqlx::Result<Vec<(String, String)>> {
+    let joint = match scope.proxy.side {
+        LinkSide::Above if scope.until != 0 => scope.shared.clone(),
+        LinkSide::Below => scope.written_in(),
+        _ => Vec::new(),
+    };
+    let mut all = Vec::new();
+    if joint.iter().all(|group| group.joint_books().is_none()) {
+        return Ok(all);
+    }
+    for group in summary::partners(scope) {
+        if group.joint_books().is_some() {
+            continue;
+        }
+        let published = bank_account::published(db, group, scope.chain.now.at).await?;
+        if !published.details.is_empty() {
+            let account = SharedAccount {
+                group: group.address().to_owned(),
+                details: published.details,
+                changes_at: published.changes_at,
+            };
+            all.push((
+                format!("{KEY}{}", group.address()),
+                to_json(&Item::Account(account)),
+            ));
+        }
+    }
+    Ok(all)
+}
+
+/// Returns a number that changes whenever the items do, which the passing of time can cause.
+pub(super) async fn version(db: &Database, scope: &Scope<'_>) -> sqlx::Result<i64> {
+    let items = to_send(db, scope).await?;
+    let mut hasher = DefaultHasher::new();
+    items.hash(&mut hasher);
+    Ok(hasher.finish().cast_signed())
+}
+
+/// Returns the copy that a key is about. A partner can say nothing about this site's own group.
+fn copy_for(scope: &Scope<'_>, key: &str) -> Option<String> {
+    let copy = local_address(scope.proxy, key.strip_prefix(KEY)?);
+    (copy != scope.local.address()).then_some(copy)
+}
+
+/// Returns false if the account is refused.
+pub(super) async fn store(
+    db: &mut AnyConnection,
+    scope: &Scope<'_>,
+    key: &str,
+    account: SharedAccount,
+) -> sqlx::Result<bool> {
+    let details = account.details;
+    let is_valid = key.strip_prefix(KEY) == Some(account.group.as_str())
+        && details.len() <= MAX_DETAILS
+        && visible(&details, true) == details.as_str();
+    let Some(copy) = copy_for(scope, key).filter(|_| is_valid) else {
+        return Ok(false);
+    };
+    let published = Published {
+        details,
+        changes_at: account.changes_at,
+        changed_at: None,
+    };
+    bank_account::receive(db, &copy, published, scope.chain.now.at).await?;
+    Ok(true)
+}
+
+/// Stops showing an account that its site no longer has, as after a restore.
+pub(super) async fn remove(
+    db: &mut AnyConnection,
+    scope: &Scope<'_>,
+    key: &str,
+) -> sqlx::Result<()> {
+    match copy_for(scope, key) {
+        Some(copy) => {
+            bank_account::receive(db, &copy, Published::default(), scope.chain.now.at).await
+        }
+        None => Ok(()),
+    }
+}

@@ -66,6 +66,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if books::allowances(req.services(), group).is_empty() {
         crate::signing::warn_unless_proposer(&mut page, group);
     }
+    let is_elsewhere = !own.is_direct() && bank_details::is_paid_elsewhere(req.services(), group);
     if kind == PayeeKind::Me
         && req
             .services()
@@ -75,14 +76,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .current
             .is_none()
     {
-        let link = req.link(
-            "add-bank-details",
-            paths::below(own.home.address(), "bank-details"),
-        );
-        page.notice(Notice::Warning(
-            req.t("bank-details-missing"),
-            Buttons::new([link]),
-        ));
+        ask_for_bank_details(&mut page, own.home, is_elsewhere);
     }
     let round = running_round(req.services(), group).map(|round| {
         let left = req.words.money(&round.pool);
@@ -94,7 +88,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         )
     });
     let mut screen = FormScreen::new(form)
-        .intro([req.t(about(group, &own, kind))])
+        .intro([req.t(about(group, &own, kind, is_elsewhere))])
         .intro(round)
         .intro(req.proposing_note(group));
     for tab in PayeeKind::ALL {
@@ -106,11 +100,26 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
+fn ask_for_bank_details(page: &mut Page<'_>, home: &Group, is_elsewhere: bool) {
+    let req = page.req;
+    let link = req.link(
+        "add-bank-details",
+        paths::below(home.address(), "bank-details"),
+    );
+    let key = match is_elsewhere {
+        true => "bank-details-needed-now",
+        false => "bank-details-missing",
+    };
+    page.notice(Notice::Warning(req.t(key), Buttons::new([link])));
+}
+
 /// Returns the key of the sentence that says who pays, and from which account.
-fn about(group: &Group, own: &Membership<'_>, kind: PayeeKind) -> &'static str {
+fn about(group: &Group, own: &Membership<'_>, kind: PayeeKind, is_elsewhere: bool) -> &'static str {
     match kind {
         _ if group.budget().is_some() => "request-about-committee",
         _ if own.is_direct() => "request-about",
+        PayeeKind::Me if is_elsewhere => "request-about-repay-elsewhere",
+        PayeeKind::Member if is_elsewhere => "request-about-member-elsewhere",
         PayeeKind::Me | PayeeKind::Member => "request-about-joint-member",
         PayeeKind::Supplier | PayeeKind::Group => "request-about-joint",
     }

@@ -151,3 +151,44 @@ async fn the_holder_sees_the_account_of_a_partner_that_has_left() {
         .await
         .shows(200, "Lake Bank");
 }
+
+#[tokio::test]
+async fn a_members_request_takes_his_details_to_the_holders_site_until_he_erases_them() {
+    let (sites, mut members) = Box::pin(TwoSites::with_funded_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let request = at(&country.venture, "payments/new?payee=me");
+    let sam = members.1[0].open(&request).await;
+    sam.shows(200, "Add your bank details before");
+    let details = [("bank-details", "Heron Bank 77")];
+    country
+        .act(
+            sam,
+            &at(&country.swimmers, "bank-details"),
+            "review",
+            &details,
+        )
+        .await;
+    sam.open(&request)
+        .await
+        .shows(200, "saved bank details are sent");
+    let claim = [("form", "review"), ("title", "Charcoal"), ("amount", "20")];
+    upload(sam, &claim, "a till receipt").await;
+    country.club.while_polling(sam.sign()).await;
+    sites.wait(1).await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+
+    let ([hana, ..], [sam, sue, _]) = &mut members;
+    hana.open(&at(&town.hikers, "books"))
+        .await
+        .shows(200, "Heron Bank 77");
+    sue.open(&at(&country.venture, "books"))
+        .await
+        .shows(200, "Charcoal")
+        .lacks("Heron Bank");
+    let erasure = form(sam.open("/my-data").await, "erase-data");
+    sam.send(&erasure, &[]).await.shows(200, "has been erased");
+    sites.settles().await;
+    assert!(!town.club.stores("Heron Bank").await);
+    assert!(!country.club.stores("Heron Bank").await);
+}

@@ -7,10 +7,14 @@ use folkmoot_protocol::site::BankDetails;
 use folkmoot_rules::SeatId;
 use serde_json::json;
 
+use super::custody::bank_of;
 use super::input::{check_bank_details, invalid};
+use super::second_member::require_session;
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::proposer;
 use crate::permissions::Operation;
+use crate::register::PrivateText;
 
 /// Returns the details that a current key of the seat has signed. A recovery therefore clears what a thief has set.
 pub(super) async fn load(
@@ -137,4 +141,29 @@ pub async fn own(cx: Context<'_>, group: &Group) -> Result<BankDetails, Error> {
 /// Cancels an announced change of the caller's details.
 pub async fn cancel_change(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     cancel(cx, group, own_seat(cx, group)?.seat).await
+}
+
+/// Whether a group's payments are made on another site, which can't read the details that members have saved here.
+pub fn is_paid_elsewhere(cx: Context<'_>, payer: &Group) -> bool {
+    bank_of(cx.chain, payer).remote().is_some()
+}
+
+/// Returns the caller's details as a record for their request, if it will be paid on another site.
+pub(super) async fn copy_for_holder(
+    cx: Context<'_>,
+    payer: &Group,
+) -> Result<Option<PrivateText>, Error> {
+    let caller =
+        proposer(cx.model, cx.wallet()?, payer.address()).ok_or_else(Error::members_only)?;
+    // A token may not read the details, and erasure finds them only in the request of a partner's member.
+    let may_copy = require_session(cx).is_ok()
+        && !caller.is_direct()
+        && cx.may(caller.home, Operation::ManageOwnBankDetails);
+    if !may_copy || !is_paid_elsewhere(cx, payer) {
+        return Ok(None);
+    }
+    let saved = own(cx, caller.home).await?.current;
+    Ok(saved
+        .filter(|details| !details.is_empty())
+        .map(|details| PrivateText::record(&details)))
 }

@@ -89,6 +89,7 @@ pub async fn propose_write_off(
         payee: Party::Named(say!(cx.words, "transfer-no-payee")),
         description: title.clone(),
         bank_details: String::new(),
+        member_details: None,
         receipt: None,
         receipt_digest: None,
         is_write_off: true,

@@ -172,6 +172,7 @@ fn repayment(cx: Context<'_>, movement: &Movement) -> Option<Payment> {
         payee: Party::Member(seat),
         description: say!(cx.words, key),
         bank_details: String::new(),
+        member_details: None,
         receipt: None,
         receipt_digest: None,
         is_write_off: false,

@@ -228,11 +228,14 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
     };
     item.receipt = payment.receipt_file();
     item.payee = payment.payee.plain_name(cx, due.payer);
-    let mut details = payment.bank_details;
+    let sent = payment
+        .member_details
+        .and_then(|copy| cx.record::<String>(due.payer.address(), copy));
+    let mut details = sent.unwrap_or(payment.bank_details);
     if let Some((home, member)) = payment.payee.member(cx, due.payer) {
         let (home, member) = bank_details::seat_to_repay(cx, home, member).await?;
         let saved = bank_details::load(cx, home, member).await?;
-        details = saved.current.unwrap_or_default();
+        details = saved.current.unwrap_or(details);
         item.warning = match saved.changes_at {
             _ if home.is_frozen(member.seat, cx.now()) => Some(say!(words, "payee-is-frozen")),
             Some(at) => Some(say!(

@@ -168,10 +168,17 @@ async fn store_request(
         payee,
         description: request.description.clone(),
         bank_details: details,
+        member_details: None,
         receipt: None,
         receipt_digest: None,
         is_write_off: false,
     };
+    if matches!(request.payee, Payee::Me)
+        && let Some(copy) = super::bank_details::copy_for_holder(cx, group).await?
+    {
+        payment.member_details = Some(copy.reference());
+        texts.push(copy);
+    }
     if let Some(receipt) = &request.receipt {
         check_receipt(cx, group, receipt).await?;
         let content = Binary::new(photos::without_location(&receipt.content)?);
@@ -241,7 +248,7 @@ async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> 
     }
 }
 
-/// Deletes the copies of a member's name that joint groups have received since a Unix time, as part of an erasure.
+/// Deletes the copies of a member's name and bank details that joint groups have received since a Unix time.
 pub async fn erase_payee_names(
     db: &mut AnyConnection,
     group: &str,
@@ -251,6 +258,10 @@ pub async fn erase_payee_names(
     for (joint, record) in store::records_naming(db, group, since).await? {
         if let Some(name) = payee_name_of(db, &joint, &record, group, member).await? {
             store::delete_name(db, &joint, name).await?;
+            let payment = serde_json::from_str::<Payment>(&record).ok();
+            if let Some(details) = payment.and_then(|payment| payment.member_details) {
+                store::delete_name(db, &joint, details).await?;
+            }
             // Raises the register's version, so that cached copies are dropped.
             add_texts(db, &joint, &[], 0).await?;
         }

@@ -232,7 +232,10 @@ impl Clock for SiteClock {
     }
 
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {
-        SystemClock.sleep(duration)
+        match &self.sources.wall {
+            Some(wall) => wall.sleep(duration),
+            None => SystemClock.sleep(duration),
+        }
     }
 
     fn uptime(&self) -> Uptime {

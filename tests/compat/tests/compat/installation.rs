@@ -16,6 +16,7 @@ use folkmoot_localnet::Handle;
 use futures::future::BoxFuture;
 use serde_json::json;
 use tempfile::TempDir;
+use tokio::sync::Notify;
 
 use crate::release::Release;
 
@@ -35,6 +36,7 @@ pub struct Installation {
 pub struct RecordedClock {
     start: u64,
     since: Instant,
+    minute_ended: Notify,
 }
 
 impl RecordedClock {
@@ -42,7 +44,13 @@ impl RecordedClock {
         Self {
             start,
             since: Instant::now(),
+            minute_ended: Notify::new(),
         }
+    }
+
+    /// Ends every running sleep of one minute, which is the interval between rounds of mail.
+    pub fn end_minute(&self) {
+        self.minute_ended.notify_waiters();
     }
 }
 
@@ -52,7 +60,13 @@ impl Clock for RecordedClock {
     }
 
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {
-        SystemClock.sleep(duration)
+        let sleep = SystemClock.sleep(duration);
+        Box::pin(async move {
+            tokio::select! {
+                () = sleep => {}
+                () = self.minute_ended.notified(), if duration == Duration::from_secs(60) => {}
+            }
+        })
     }
 }
 

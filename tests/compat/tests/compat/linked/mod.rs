@@ -74,8 +74,10 @@ fn pay(site: &Hosted, club: &str, treasurer: &str, cents: &[&str]) {
     assert_eq!(status["to_pay"], json!([]));
 }
 
-/// Waits for each site's first round of mail, a minute after its start.
+/// Has each site send a round of mail, and checks all mail since the upgrade.
 fn assert_subscribers_hear_of(pair: &Pair, title: &str) {
+    pair.town.clock.end_minute();
+    pair.lake.clock.end_minute();
     let mut received = Vec::new();
     for address in ["rosa@", "sue.news@"] {
         eventually(|| {

@@ -23,7 +23,7 @@ const PATIENCE: Duration = Duration::from_secs(120);
 pub struct Hosted {
     pub release: Release,
     facts: Value,
-    clock: Arc<RecordedClock>,
+    pub clock: Arc<RecordedClock>,
     server: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
     folder: TempDir,
 }

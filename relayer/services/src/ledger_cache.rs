@@ -7,6 +7,7 @@ use cosmwasm_std::Uint256;
 use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
+use crate::books::key::PaymentPosition;
 use crate::books::transfers::Transfers;
 use crate::dues_cache::DuesCache;
 
@@ -14,18 +15,10 @@ use crate::dues_cache::DuesCache;
 pub struct LedgerCache {
     pub(crate) transfers: MovementCache<Mutex<Option<Arc<Transfers>>>>,
     /// The payments from the books, sorted by payee and then by age.
-    pub by_payee: MovementCache<Vec<PaymentPosition>>,
+    pub(crate) by_payee: MovementCache<Vec<PaymentPosition>>,
     /// By denomination.
     pub balances: MovementCache<HashMap<String, BalanceHistory>>,
     pub dues: DuesCache,
-}
-
-#[derive(Clone, Copy)]
-pub struct PaymentPosition {
-    /// The index in the group's movements.
-    pub index: usize,
-    /// The number of identical payments before it in the same block and proposal.
-    pub repeat: usize,
 }
 
 #[derive(Default)]

@@ -1,6 +1,5 @@
 //! Warns of transfers that may have been made already, above all in the period that a restore lost.
 
-use cosmwasm_std::Coin;
 use folkmoot_api::books::Entry;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::Status;
@@ -9,7 +8,7 @@ use folkmoot_words::say;
 use super::custody::is_same;
 use super::holder_evidence::own_entries;
 use super::key::Key;
-use super::movements::{ENTRY, GroupPayment, find_payment};
+use super::movements::{GroupPayment, lost_entries};
 use super::obligation::Obligation;
 use super::obligation_types::ObligationKind;
 use crate::context::Context;
@@ -18,8 +17,6 @@ use crate::restores::{self, Restore};
 
 /// How many of a group's newest proposals are searched for an earlier attempt at a payment.
 const MAX_SEARCHED: usize = 100;
-/// How long a transfer that the books have lost casts doubt on similar ones, in seconds.
-pub(super) const REPEAT_WINDOW: u64 = 90 * 86_400;
 /// How long after a restore a joint group's partners may still repeat a lost proposal, in seconds.
 const JOINT_DELAY: u64 = 28 * 86_400;
 
@@ -106,39 +103,6 @@ impl<'a> Repeats<'a> {
                 amount == obligation.amount || obligation.kind == ObligationKind::Refund
             })
     }
-}
-
-/// Whether the payee's books already have this payment, under the reference that it had before a restore.
-pub(super) fn has_earlier_entry(between: &GroupPayment<'_>) -> bool {
-    lost_entries(between).contains(&between.entry.amount)
-}
-
-/// Returns the amounts of the payee's recent entries for payments that the payer's books no longer have.
-fn lost_entries(between: &GroupPayment<'_>) -> Vec<Coin> {
-    let GroupPayment {
-        payer,
-        payee,
-        payment,
-        ..
-    } = *between;
-    if payer.remote().or(payee.remote()).is_none() {
-        return Vec::new();
-    }
-    let newest = payee.history.movements.iter().rev();
-    let confirmed = newest
-        .take_while(|movement| movement.at.saturating_add(REPEAT_WINDOW) > payment.at)
-        .filter(|movement| movement.is_incoming && movement.cause == ENTRY)
-        .map(|movement| (&movement.other, &movement.coin));
-    let waiting = payee
-        .history
-        .pending_entries()
-        .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
-    let lost = confirmed.chain(waiting).filter(|(reference, coin)| {
-        Key::of_entry(reference, payee.address(), coin.amount).is_some_and(|(named, key)| {
-            named == payer.address() && find_payment(payer, &key.to_string()).is_none()
-        })
-    });
-    lost.map(|(_, coin)| coin.clone()).collect()
 }
 
 /// Whether this site has already recorded a share for the same decision, which the other site doesn't list.

@@ -8,12 +8,11 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
-use super::key::key;
+use super::key::{PaymentPosition, key};
 use super::lines;
 use super::movements::{find_payment, is_cancellable};
 use super::records::{EntryKind, Income};
 use crate::context::Context;
-use crate::ledger_cache::PaymentPosition;
 
 /// Returns the action's content that cancels a payment.
 pub(super) fn of(payer: &Group, position: PaymentPosition) -> Cancellation {

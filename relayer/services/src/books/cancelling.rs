@@ -10,21 +10,22 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use super::access::{belongs_to, has_own_account, is_running, recorder, require_books};
+use super::amounts::units;
 use super::custody::{NOW, holders, is_same, with_held};
 use super::decisions::{proposal_of, propose};
-use super::expected::units;
 use super::input::date_of;
+use super::key::PaymentPosition;
 use super::movements::{is_cancellable, is_cancelled};
 use super::obligation::{Obligation, payment_id};
 use super::obligation_types::Role;
 use super::payments::{self, Due};
 use super::records::{EntryKind, Income, IncomeItem};
-use super::transfers::{self, TransferKind, Transfers};
+use super::transfer_cache::transfers_of;
+use super::transfers::{self, TransferKind};
 use super::types::{DraftEntry, Order, PaymentToReturn};
 use super::{cancellations, income, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
-use crate::ledger_cache::PaymentPosition;
 use crate::preflight::require_proposer;
 
 /// Cancels a payment to the caller. From then on it can't be marked as paid.
@@ -146,7 +147,7 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
         let Some(books) = books.and_then(|books| cx.model.group(books.address())) else {
             continue;
         };
-        let transfers = Transfers::of(cx, payer).await?;
+        let transfers = transfers_of(cx, payer).await?;
         let cancelled = transfers.unfinished.iter().filter_map(|position| {
             let obligation = Obligation::of_payment(cx, payer, *position, &transfers);
             let is_returnable = obligation.is_cancelled
@@ -251,7 +252,7 @@ pub async fn cancellation_notices(
     if own.is_empty() && targets.is_empty() {
         return Ok(notices);
     }
-    let transfers = Transfers::of(cx, group).await?;
+    let transfers = transfers_of(cx, group).await?;
     for (key, position) in own {
         if transfers.is_cancelled_by_payee(&key) || is_cancelled(cx, group, position) {
             let amount = cx

@@ -5,8 +5,8 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 
 use super::access::is_running;
+use super::amounts::units;
 use super::custody::{bank_of, is_same};
-use super::expected::units;
 use super::key::{CLAIM, Key};
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};

@@ -9,23 +9,53 @@ use cosmwasm_std::{Coin, Uint256};
 use folkmoot_journal::{Group, Movement, home_number};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
-use super::access::require_books;
 use super::custody::{bank_for, is_same};
 use super::handovers::Handover;
 use super::holder_evidence::{self, Consent};
-use super::key::{Key, key};
+use super::key::{Key, PaymentPosition, key};
+use super::lines;
 use super::movements::{GroupPayment, all_payments};
 use super::names::{member_names, named, quoted};
 use super::records::Payment;
 use super::second_member::{Endorsements, require_voter};
-use super::to_check::{self, PaymentToCheck};
-use super::transfers::Transfers;
-use super::{lines, obligations};
+use super::transfer_cache::transfers_of;
+use super::types::{Money, NamedGroup};
 use crate::context::Context;
 use crate::error::Error;
-use crate::ledger_cache::PaymentPosition;
+use crate::secret::id_of;
 use crate::trust::approvals::Cause;
+
+pub(super) const SUBJECT: &str = "payment/";
+
+/// A payment that a joint group's site reports. It can be made once two members of the account holder have confirmed it.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct PaymentToCheck {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    pub payer: NamedGroup,
+    pub account_holder: NamedGroup,
+    pub proposal: Option<ProposalId>,
+    /// Why it needs checking, how much the holder has recorded, and who has answered.
+    pub details: Vec<String>,
+    pub warning: Option<String>,
+    pub may_confirm: bool,
+    pub may_object: bool,
+}
+
+/// A confirmation covers one payee and amount. Its ID is also enough to announce it after the payment has been made.
+fn id(payer: &Group, key: &str, coin: &Coin) -> String {
+    let hash = id_of(&format!("{key} {coin}"));
+    format!("{}-{}-{hash}", payer.address(), coin.amount)
+}
+
+pub(super) fn subject(id: &str) -> String {
+    format!("{SUBJECT}{id}")
+}
 
 #[derive(Default)]
 pub(super) struct Check {
@@ -170,7 +200,7 @@ async fn paid(
     payer: &Group,
 ) -> Result<HashMap<String, Uint256>, Error> {
     let mut all = HashMap::new();
-    let transfers = Transfers::of(cx, payer).await?;
+    let transfers = transfers_of(cx, payer).await?;
     for key in transfers.keys() {
         if let Ok(amount @ 1..) = u64::try_from(transfers.paid(key)) {
             all.insert(key.to_owned(), Uint256::from(amount));
@@ -232,7 +262,7 @@ impl Evidence {
         others.remove(&key(payment, position));
         let mut used = 0;
         for other in others {
-            let subject = to_check::subject(&to_check::id(payer, &other, &payment.coin));
+            let subject = subject(&id(payer, &other, &payment.coin));
             if !Endorsements::load(cx, holder, &subject).await?.is_agreed() {
                 used += 1;
             }
@@ -277,8 +307,8 @@ impl Evidence {
             .model
             .group(reported.holder.address())
             .unwrap_or(reported.holder);
-        let id = to_check::id(reported.payer, &reported.key, reported.amount);
-        let answers = Endorsements::load(cx, holder, &to_check::subject(&id)).await?;
+        let id = id(reported.payer, &reported.key, reported.amount);
+        let answers = Endorsements::load(cx, holder, &subject(&id)).await?;
         if answers.is_agreed() {
             return Ok(check);
         }
@@ -320,15 +350,4 @@ impl Evidence {
         });
         Ok(check)
     }
-}
-
-/// Returns the payments in a group's books that wait for two members.
-pub(super) async fn waiting(cx: Context<'_>, group: &Group) -> Result<Vec<PaymentToCheck>, Error> {
-    require_books(cx, group)?;
-    let readable = &cx.readable.including_former();
-    let cx = Context { readable, ..cx };
-    let open = obligations::open(cx, group).await?.into_iter();
-    Ok(open
-        .filter_map(|obligation| obligation.check.to_check)
-        .collect())
 }

@@ -15,7 +15,7 @@ use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::obligation_views::progress;
 use super::types::{Debt, DebtStep, Order};
-use super::{obligations, payments};
+use super::{obligations, transfer_steps};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -113,7 +113,7 @@ pub async fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<O
         return Err(Error::conflict("transfers-incomplete"));
     }
     if transfer.is_from_partner() {
-        payments::require_payable(obligation)?;
+        transfer_steps::require_payable(obligation)?;
     }
     let (_, recorder) = step(cx, group, obligation).ok_or_else(|| not_the_treasurer(cx, group))?;
     Ok(record_order(

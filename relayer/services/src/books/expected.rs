@@ -3,13 +3,14 @@
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
-use cosmwasm_std::{Coin, Uint128};
+use cosmwasm_std::Coin;
 use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
+use super::amounts::units;
 use super::custody::{bank_for, bank_of, is_same, with_held};
 use super::input::date_of;
 use super::key::Key;
@@ -121,13 +122,6 @@ impl Expected {
     pub(super) fn is_imported(&self) -> bool {
         self.item.as_ref().is_some_and(|item| item.is_imported)
     }
-}
-
-pub(super) fn units(coin: &Coin) -> i64 {
-    let units = Uint128::try_from(coin.amount).ok();
-    units
-        .and_then(|units| units.u128().try_into().ok())
-        .unwrap_or(i64::MAX)
 }
 
 /// Returns the confirmed transactions first, because a debt that may not have been paid yet mustn't take the row of one

@@ -5,11 +5,18 @@ use folkmoot_api::joint_books::payment_reference;
 use folkmoot_journal::Movement;
 use folkmoot_rules::ProposalId;
 
-use super::expected::units;
-use crate::ledger_cache::PaymentPosition;
+use super::amounts::units;
 
 pub(crate) const HANDOVER: &str = "handover";
 pub(super) const CLAIM: &str = "claim";
+
+#[derive(Clone, Copy)]
+pub(crate) struct PaymentPosition {
+    /// The index in the group's movements.
+    pub(crate) index: usize,
+    /// The number of identical payments before it in the same block and proposal.
+    pub(crate) repeat: usize,
+}
 
 /// Written as `PAYEE-HEIGHT-PROPOSAL-AMOUNT[-SUFFIX]`.
 pub(crate) struct Key<'a> {

@@ -10,6 +10,7 @@ use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::position::LinePosition;
 use super::records::{EntryKind, Party};
+use super::transfer_cache::transfers_of;
 use super::transfers::Transfers;
 use super::types::{LedgerKind, LedgerRow};
 use crate::context::Context;
@@ -18,7 +19,7 @@ use crate::paging::{PageQuery, PageRequest, Paged};
 
 pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
-    let transfers = Transfers::of(cx, group).await?;
+    let transfers = transfers_of(cx, group).await?;
     let lines = itemise(cx, group).into_iter();
     let booked = lines.filter(|line| line.movement.coin.denom == denom);
     Ok(booked
@@ -33,7 +34,7 @@ pub async fn ledger_page(
 ) -> Result<Paged<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
     let page = PageRequest::<LinePosition>::new(query)?;
-    let transfers = Transfers::of(cx, group).await?;
+    let transfers = transfers_of(cx, group).await?;
     let start = page.after.map_or(0, |after| after.movement);
     let rest = lines_from(cx, group, start)
         .filter(|line| line.movement.coin.denom == denom)

@@ -12,11 +12,11 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::custody::share_budget;
+use super::key::PaymentPosition;
 use super::movements::{find_payment, is_payment, positioned};
 use super::names::quoted;
 use super::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
 use crate::context::Context;
-use crate::ledger_cache::PaymentPosition;
 use crate::register::Reference;
 
 pub struct Line<'a> {

@@ -4,9 +4,9 @@ use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 
 use super::access::denom;
-use super::after_restore::REPEAT_WINDOW;
 use super::custody::{bank_of, is_same, with_held};
 use super::key::Key;
+use super::movements::REPEAT_WINDOW;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
 use super::side::Side;

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::{Entry, is_booked};
 use folkmoot_api::joint_books::VentureStage;
@@ -10,15 +11,15 @@ use folkmoot_journal::{Group, Movement, RecordedEntry};
 use folkmoot_rules::Status;
 
 use super::access::denom;
+use super::amounts::{total, units};
 use super::custody::{bank_for, bank_of, is_same, share_budget};
-use super::expected::units;
-use super::key::{Key, key};
-use super::transfers::total;
+use super::key::{Key, PaymentPosition, key};
 use crate::context::Context;
-use crate::ledger_cache::PaymentPosition;
 
 /// The cause of a movement that an entry made.
 pub(crate) const ENTRY: &str = "entry_confirmed";
+/// How long a transfer that the books have lost casts doubt on similar ones, in seconds.
+pub(super) const REPEAT_WINDOW: u64 = 90 * 86_400;
 
 pub(super) fn is_payment(movement: &Movement) -> bool {
     !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY
@@ -238,4 +239,37 @@ pub(super) fn paid_to(payer: &Group, payee: &str) -> i64 {
         payment.other == payee && !payer.history.is_cancelled(&key(payment, *position))
     });
     total(own.map(|(payment, _)| units(&payment.coin)))
+}
+
+/// Whether the payee's books already have this payment, under the reference that it had before a restore.
+pub(super) fn has_earlier_entry(between: &GroupPayment<'_>) -> bool {
+    lost_entries(between).contains(&between.entry.amount)
+}
+
+/// Returns the amounts of the payee's recent entries for payments that the payer's books no longer have.
+pub(super) fn lost_entries(between: &GroupPayment<'_>) -> Vec<Coin> {
+    let GroupPayment {
+        payer,
+        payee,
+        payment,
+        ..
+    } = *between;
+    if payer.remote().or(payee.remote()).is_none() {
+        return Vec::new();
+    }
+    let newest = payee.history.movements.iter().rev();
+    let confirmed = newest
+        .take_while(|movement| movement.at.saturating_add(REPEAT_WINDOW) > payment.at)
+        .filter(|movement| movement.is_incoming && movement.cause == ENTRY)
+        .map(|movement| (&movement.other, &movement.coin));
+    let waiting = payee
+        .history
+        .pending_entries()
+        .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
+    let lost = confirmed.chain(waiting).filter(|(reference, coin)| {
+        Key::of_entry(reference, payee.address(), coin.amount).is_some_and(|(named, key)| {
+            named == payer.address() && find_payment(payer, &key.to_string()).is_none()
+        })
+    });
+    lost.map(|(_, coin)| coin.clone()).collect()
 }

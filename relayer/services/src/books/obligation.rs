@@ -9,21 +9,19 @@ use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
 
 use super::access::{has_own_account, is_running};
-use super::after_restore;
+use super::amounts::units;
 use super::bank_account::PayTo;
 use super::cancellations::has_return_entry;
 use super::confirmation::Check;
 use super::custody::{NOW, bank_for, holders, is_same};
-use super::expected::units;
 use super::handovers::Handover;
-use super::key::{Key, key};
-use super::movements::{GroupPayment, is_cancelled};
+use super::key::{Key, PaymentPosition, key};
+use super::movements::{GroupPayment, has_earlier_entry, is_cancelled};
 use super::obligation_types::{ObligationKind, Role};
 use super::records::Payment;
 use super::side::Side;
 use super::transfers::{TransferKind, Transfers};
 use crate::context::Context;
-use crate::ledger_cache::PaymentPosition;
 use crate::secret::id_of;
 
 pub(super) struct Obligation<'a> {
@@ -189,10 +187,10 @@ impl<'a> Obligation<'a> {
 
     /// Whether the payee's books expect an entry for a payment that they lack.
     fn is_claimed(&self, between: &GroupPayment<'_>) -> bool {
-        !self.is_cancelled
-            && is_running(between.payee)
-            && !between.is_dropped_share()
-            && !(self.kind == ObligationKind::Refund && after_restore::has_earlier_entry(between))
+        if self.is_cancelled || !is_running(between.payee) || between.is_dropped_share() {
+            return false;
+        }
+        self.kind != ObligationKind::Refund || !has_earlier_entry(between)
     }
 
     pub(super) fn of_handover(

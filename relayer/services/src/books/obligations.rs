@@ -11,6 +11,7 @@ use super::movements::{all_payments, positions_to};
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
 use super::second_member::Endorsements;
+use super::transfer_cache::transfers_of;
 use super::transfers::{self, Transfer, TransferKind, Transfers};
 use super::{claims, handovers, lost};
 use crate::context::Context;
@@ -57,11 +58,11 @@ async fn list<'a>(
     let mut found = Vec::new();
     for payer in &held {
         let payer = cx.model.group(payer.address()).unwrap_or(payer);
-        let transfers = Transfers::of(cx, payer).await?;
+        let transfers = transfers_of(cx, payer).await?;
         found.extend(owed_by(cx, payer, &transfers, includes_paid));
     }
     for payer in other_payers(cx, &held).await? {
-        let transfers = Transfers::of(cx, payer).await?;
+        let transfers = transfers_of(cx, payer).await?;
         let mut own = Vec::from_iter(claims::of_leaver(cx, payer, &transfers));
         for payee in &held {
             for position in positions_to(cx, payer, payee.address()) {

@@ -16,7 +16,7 @@ use folkmoot_words::say;
 use super::access::{belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books};
 use super::after_restore::Repeats;
 use super::input::{check_line, iban_fault};
-use super::key::key;
+use super::key::{PaymentPosition, key};
 use super::lines::{self, Source};
 use super::movements::{is_cancellable, is_payment, positioned};
 use super::names::named;
@@ -25,13 +25,12 @@ use super::obligation_types::{ObligationKind, Role};
 use super::obligation_views::progress;
 use super::records::Payment;
 use super::repeats::Receipts;
+use super::transfer_cache::transfers_of;
 use super::transfer_steps::Target;
-use super::transfers::Transfers;
 use super::types::PaymentToMake;
 use super::{bank_details, cancellations, obligations, store};
 use crate::context::Context;
 use crate::error::Error;
-use crate::ledger_cache::PaymentPosition;
 use crate::permissions::Operation;
 use crate::preflight::require_proposer;
 use crate::register::Reference;
@@ -160,7 +159,7 @@ pub(super) async fn list(
         let mut item = describe(cx, &payment).await?;
         let payer = payment.payer;
         if item.receipt.is_some() && !receipts.contains_key(payer.address()) {
-            let transfers = Transfers::of(cx, payer).await?;
+            let transfers = transfers_of(cx, payer).await?;
             let cancelled = transfers
                 .keys()
                 .filter(|key| transfers.is_cancelled_by_payee(key));
@@ -277,17 +276,6 @@ pub async fn require_payer(cx: Context<'_>, group: &Group, id: &str) -> Result<(
     find_own(cx, group, &list, id).map(drop)
 }
 
-/// Refuses a payment that waits for two members, or for a vote on cancelling it.
-pub(super) fn require_payable(obligation: &Obligation<'_>) -> Result<(), Error> {
-    match obligation.position {
-        _ if obligation.is_withheld() => Err(Error::conflict("transfer-withheld")),
-        Some(position) if cancellations::is_on_hold(obligation.payer, position) => {
-            Err(Error::conflict("payment-on-hold"))
-        }
-        _ => Ok(()),
-    }
-}
-
 /// Records a transfer of all that is left to pay. `group` is the payer or its account holder, and `reference` is the
 /// bank's.
 pub async fn mark_paid(
@@ -335,7 +323,7 @@ pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> R
     if keys.is_empty() || !belongs_to(cx, group) {
         return Ok(false);
     }
-    let transfers = Transfers::of(cx, group).await?;
+    let transfers = transfers_of(cx, group).await?;
     for (_, position) in keys {
         let mut obligation = Obligation::of_payment(cx, group, position, &transfers);
         obligations::end_sides(cx, &mut obligation).await?;

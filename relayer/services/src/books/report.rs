@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::access::require_books;
-use super::expected::units;
+use super::amounts::units;
 use super::input::{date_of, invalid};
 use super::lines::{Line, Source, itemise, without_reversed};
 use super::movements::ENTRY;

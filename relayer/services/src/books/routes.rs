@@ -12,9 +12,8 @@ use super::funding::{FundingSummary, OwnMoney, StakeStep};
 use super::obligation_types::{ObligationSide, ObligationView, TransferUpdate};
 use super::report::{ReportQuery, YearReport};
 use super::statement_types::{Correction, RowSelection, RowUpdate, StatementView};
-use super::types::{
-    Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome, Status,
-};
+use super::status::Status;
+use super::types::{Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome};
 use crate::paging::{PageQuery, Paged};
 use crate::preflight::routes::PreparedAct;
 

@@ -5,11 +5,12 @@
 use folkmoot_journal::Group;
 
 use super::access::is_running;
-use super::custody::is_same;
+use super::amounts::total;
+use super::custody::{bank_of, is_same};
 use super::movements::paid_to;
 use super::obligation_types::Role;
 use super::records::Income;
-use super::transfers::{Transfer, TransferKind, standing, total};
+use super::transfers::{Transfer, TransferKind, standing};
 use crate::context::Context;
 use crate::register::Reference;
 
@@ -177,7 +178,7 @@ impl<'a> Side<'a> {
     /// Returns the books that take a difference. Those of a committee, or of a venture that the account holder can no
     /// longer write in, leave it to the group that has the bank account.
     pub(super) fn books(&self, cx: Context<'a>) -> &'a Group {
-        let is_held = is_same(super::custody::bank_of(cx.chain, self.group), self.bank);
+        let is_held = is_same(bank_of(cx.chain, self.group), self.bank);
         let books = match is_held && is_running(self.group) && self.group.budget().is_none() {
             true => self.group,
             false => self.bank,

@@ -1,26 +1,64 @@
 //! Reports the outstanding work in a group's books.
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::currency;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
 use folkmoot_words::{Words, say};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use super::access::{recorder, require_books};
 use super::after_restore::Repeats;
+use super::amounts::{total, units};
+use super::confirmation::PaymentToCheck;
 use super::custody::{bank_of, is_same, with_held};
-use super::expected::units;
 use super::names::named;
 use super::obligation::Obligation;
+use super::obligation_types::ObligationView;
 use super::payments::Due;
-use super::transfers::total;
-use super::types::{HeldBalance, Status};
+use super::types::{
+    AccountHandover, Debt, EntryToConfirm, HeldBalance, JointSummary, PaymentToMake,
+    PaymentToReturn, Reconciliation, RequestToPayIn,
+};
 use super::{
-    cancelling, debts, entries, handovers, obligation_views, obligations, payments, reconcile,
+    cancelling, debts, entries, handover_steps, obligation_views, obligations, payments, reconcile,
     shares,
 };
 use crate::context::Context;
 use crate::error::Error;
+
+/// The outstanding work in a group's books.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct Status {
+    pub currency: String,
+    pub balance: Uint256,
+    /// Whether the caller may record income.
+    pub may_record: bool,
+    pub to_confirm: Vec<EntryToConfirm>,
+    /// Includes the payments of the joint groups and committees whose money this group holds.
+    pub to_pay: Vec<PaymentToMake>,
+    /// The payments that another site reports, and that wait for two members. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub to_check: Vec<PaymentToCheck>,
+    /// The heading of each payment in `to_check`. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unconfirmed: Vec<String>,
+    /// The cancelled payments whose money has yet to return to the books.
+    pub to_return: Vec<PaymentToReturn>,
+    pub debts: Vec<Debt>,
+    /// The obligations outside `to_pay` whose transfers are short, too large, disputed or lost. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub differences: Vec<ObligationView>,
+    pub share_requests: Vec<RequestToPayIn>,
+    pub handovers: Vec<AccountHandover>,
+    /// The joint groups and committees whose money is in this group's bank account.
+    pub held: Vec<HeldBalance>,
+    /// Set once a bank statement has been imported.
+    pub bank: Option<Reconciliation>,
+    /// Set for a joint group.
+    pub joint: Option<JointSummary>,
+}
 
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let denom = require_books(cx, group)?;
@@ -57,7 +95,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         to_return: cancelling::to_return(cx, group).await?,
         debts: debts::list(&repeats, group),
         share_requests: shares::requests(cx, group),
-        handovers: handovers::list(&repeats),
+        handovers: handover_steps::list(&repeats),
         bank: reconcile::report(cx, group, &denom).await?,
         joint: shares::joint_summary(cx, group),
     })

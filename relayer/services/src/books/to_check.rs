@@ -3,27 +3,22 @@
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::{Done, Route};
-use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
-use super::access::{denom, keeper};
-use super::confirmation;
+use super::access::{denom, keeper, require_books};
+pub use super::confirmation::PaymentToCheck;
+use super::confirmation::{SUBJECT, subject};
 use super::custody::with_held;
 use super::names::{member_names, quoted};
+use super::obligations;
 use super::routes::BooksItemId;
 use super::second_member::{self, Endorsements};
-use super::types::{Money, NamedGroup};
 use crate::context::Context;
 use crate::error::Error;
 use crate::notices::Notice;
 use crate::paths;
 use crate::permissions::Operation;
-use crate::secret::id_of;
 use crate::updates::RECENT;
-
-const SUBJECT: &str = "payment/";
 
 pub const CONFIRM_PAYMENT: Route<BooksItemId, Done> = Route::post(
     "/api/v1/groups/{group}/books/to-check/confirm",
@@ -39,33 +34,6 @@ pub const OBJECT_TO_PAYMENT: Route<BooksItemId, Done> = Route::post(
 )
 .session_only();
 
-/// A payment that a joint group's site reports. It can be made once two members of the account holder have confirmed it.
-#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-pub struct PaymentToCheck {
-    pub id: String,
-    pub heading: String,
-    #[serde(flatten)]
-    pub money: Money,
-    pub payer: NamedGroup,
-    pub account_holder: NamedGroup,
-    pub proposal: Option<ProposalId>,
-    /// Why it needs checking, how much the holder has recorded, and who has answered.
-    pub details: Vec<String>,
-    pub warning: Option<String>,
-    pub may_confirm: bool,
-    pub may_object: bool,
-}
-
-/// A confirmation covers one payee and amount. Its ID is also enough to announce it after the payment has been made.
-pub(super) fn id(payer: &Group, key: &str, coin: &Coin) -> String {
-    let hash = id_of(&format!("{key} {coin}"));
-    format!("{}-{}-{hash}", payer.address(), coin.amount)
-}
-
-pub(super) fn subject(id: &str) -> String {
-    format!("{SUBJECT}{id}")
-}
-
 fn parse_subject<'a>(cx: Context<'a>, subject: &str) -> Option<(&'a Group, Coin)> {
     let mut parts = subject.strip_prefix(SUBJECT)?.split('-');
     let payer = cx.chain.group(parts.next()?)?;
@@ -73,9 +41,20 @@ fn parse_subject<'a>(cx: Context<'a>, subject: &str) -> Option<(&'a Group, Coin)
     Some((payer, Coin::new(amount, denom(cx, payer)?)))
 }
 
+/// Returns the payments in a group's books that wait for two members.
+async fn waiting(cx: Context<'_>, group: &Group) -> Result<Vec<PaymentToCheck>, Error> {
+    require_books(cx, group)?;
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let open = obligations::open(cx, group).await?.into_iter();
+    Ok(open
+        .filter_map(|obligation| obligation.check.to_check)
+        .collect())
+}
+
 /// Returns the account holder of a payment that is waiting in a group's books.
 async fn holder_of<'a>(cx: Context<'a>, group: &Group, id: &str) -> Result<&'a Group, Error> {
-    let waiting = confirmation::waiting(cx, group).await?;
+    let waiting = waiting(cx, group).await?;
     let payment = waiting.iter().find(|payment| payment.id == id);
     let payment = payment.ok_or_else(|| Error::missing("not-waiting"))?;
     cx.group(&payment.account_holder.address)
@@ -105,7 +84,7 @@ pub(crate) async fn notices(cx: Context<'_>, holder: &Group) -> Result<Vec<Notic
     }
     let path = paths::below(holder.address(), "books");
     let mut all = Vec::new();
-    for payment in confirmation::waiting(cx, holder).await? {
+    for payment in waiting(cx, holder).await? {
         let answers = Endorsements::load(cx, holder, &subject(&payment.id)).await?;
         let is_asked = match answers.is_empty() {
             true => payment.may_object && keeper(cx, holder, Operation::MarkPaid).is_some(),

@@ -11,7 +11,7 @@ use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role, TransferStep, TransferUpdate};
 use super::side::Side;
 use super::transfers::{self, MAX_ROWS, Transfer, TransferKind};
-use super::{obligations, payments, second_member};
+use super::{cancellations, obligations, second_member};
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
@@ -180,7 +180,7 @@ impl<'a> Target<'a> {
             )));
         }
         if amount > 0 && self.side.role == Role::Payer && self.side.owed() > 0 {
-            payments::require_payable(self.obligation)?;
+            require_payable(self.obligation)?;
         }
         let date = checked_date(cx, date)?;
         let at = match date == date_of(cx, cx.now()) {
@@ -257,6 +257,17 @@ impl<'a> Target<'a> {
             .ok_or_else(|| Error::missing("not-waiting"))?;
         second_member::endorse(self.cx, self.side.bank, &row.subject()).await?;
         Ok(())
+    }
+}
+
+/// Refuses a payment that waits for two members, or for a vote on cancelling it.
+pub(super) fn require_payable(obligation: &Obligation<'_>) -> Result<(), Error> {
+    match obligation.position {
+        _ if obligation.is_withheld() => Err(Error::conflict("transfer-withheld")),
+        Some(position) if cancellations::is_on_hold(obligation.payer, position) => {
+            Err(Error::conflict("payment-on-hold"))
+        }
+        _ => Ok(()),
     }
 }
 

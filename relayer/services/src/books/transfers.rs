@@ -1,18 +1,14 @@
 //! The table of bank transfers. A row is complete without the chain, and only a later row corrects it.
 
 use std::collections::{HashMap, HashSet};
-use std::sync::Arc;
 
 use folkmoot_database::internal::from_row;
-use folkmoot_journal::Group;
 use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
-use super::key::{HANDOVER, Key, key};
-use super::movements::all_payments;
-use crate::context::Context;
+use super::amounts::total;
+use super::key::{HANDOVER, Key, PaymentPosition};
 use crate::database::Database;
-use crate::ledger_cache::PaymentPosition;
 
 /// The most rows that one side can add to one obligation.
 pub(crate) const MAX_ROWS: u32 = 500;
@@ -177,10 +173,6 @@ impl Transfer {
     }
 }
 
-pub(crate) fn total(amounts: impl IntoIterator<Item = i64>) -> i64 {
-    amounts.into_iter().fold(0, i64::saturating_add)
-}
-
 /// Returns those of one side's rows that haven't been taken back.
 pub(crate) fn standing(rows: &[Transfer]) -> Vec<Transfer> {
     let corrections = rows
@@ -227,8 +219,8 @@ pub(super) async fn has_settlements(db: &Database, bank: &str) -> sqlx::Result<b
 /// Both sides' rows for everything that one group pays.
 #[derive(Default)]
 pub(crate) struct Transfers {
-    revision: i64,
-    by_key: HashMap<String, Vec<Transfer>>,
+    pub(super) revision: i64,
+    pub(super) by_key: HashMap<String, Vec<Transfer>>,
     /// All payments except those that were made in one transfer of the right amount.
     pub(super) unfinished: Vec<PaymentPosition>,
     /// The keys that have rows, and belong to no payment in the books.
@@ -236,59 +228,6 @@ pub(crate) struct Transfers {
 }
 
 impl Transfers {
-    /// Reads the rows again only after this or another process has changed one, or the books have changed.
-    pub(super) async fn of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Self>> {
-        let query = sqlx::query_scalar(
-            "SELECT coalesce(max(revision), 0) FROM payments_made WHERE grp = $1",
-        );
-        let revision: i64 = query
-            .bind(payer.address())
-            .fetch_one(cx.db.readers())
-            .await?;
-        let cache = cx
-            .ledgers
-            .transfers
-            .get(payer, |_| tokio::sync::Mutex::default());
-        let mut cached = cache.lock().await;
-        if let Some(known) = cached.as_ref().filter(|known| known.revision == revision) {
-            return Ok(Arc::clone(known));
-        }
-        let query = sqlx::query_as(
-            "SELECT * FROM payments_made WHERE grp = $1 ORDER BY payment, receiver, number",
-        );
-        let rows = query
-            .bind(payer.address())
-            .fetch_all(cx.db.readers())
-            .await?;
-        Ok(Arc::clone(
-            cached.insert(Arc::new(Self::new(payer, revision, rows))),
-        ))
-    }
-
-    fn new(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Self {
-        let mut all = Self {
-            revision,
-            ..Self::default()
-        };
-        for row in rows {
-            all.by_key.entry(row.key.clone()).or_default().push(row);
-        }
-        let mut unmatched: HashSet<String> = all.by_key.keys().cloned().collect();
-        for (payment, position) in all_payments(&payer.history.movements) {
-            let key = key(payment, position);
-            let amount = super::expected::units(&payment.coin);
-            let is_paid =
-                matches!(all.rows(&key), [row] if row.receiver.is_empty() && row.moved() == amount);
-            if !is_paid || payer.history.is_cancelled(&key) {
-                all.unfinished.push(position);
-            }
-            unmatched.remove(&key);
-        }
-        all.unmatched = Vec::from_iter(unmatched);
-        all.unmatched.sort();
-        all
-    }
-
     /// Returns both sides' rows, sorted by receiver and then by number.
     pub(super) fn rows(&self, key: &str) -> &[Transfer] {
         self.by_key.get(key).map(Vec::as_slice).unwrap_or_default()

@@ -11,9 +11,6 @@ use folkmoot_rules::{ProposalId, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::obligation_types::ObligationView;
-use super::to_check::PaymentToCheck;
-
 /// A message for the caller to sign. Its texts have yet to be sealed.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct Order {
@@ -49,38 +46,6 @@ impl From<&Coin> for Money {
 pub struct NamedGroup {
     pub address: String,
     pub name: String,
-}
-
-/// The outstanding work in a group's books.
-#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-pub struct Status {
-    pub currency: String,
-    pub balance: Uint256,
-    /// Whether the caller may record income.
-    pub may_record: bool,
-    pub to_confirm: Vec<EntryToConfirm>,
-    /// Includes the payments of the joint groups and committees whose money this group holds.
-    pub to_pay: Vec<PaymentToMake>,
-    /// The payments that another site reports, and that wait for two members. Omitted if empty.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub to_check: Vec<PaymentToCheck>,
-    /// The heading of each payment in `to_check`. Omitted if empty.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub unconfirmed: Vec<String>,
-    /// The cancelled payments whose money has yet to return to the books.
-    pub to_return: Vec<PaymentToReturn>,
-    pub debts: Vec<Debt>,
-    /// The obligations outside `to_pay` whose transfers are short, too large, disputed or lost. Omitted if empty.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub differences: Vec<ObligationView>,
-    pub share_requests: Vec<RequestToPayIn>,
-    pub handovers: Vec<AccountHandover>,
-    /// The joint groups and committees whose money is in this group's bank account.
-    pub held: Vec<HeldBalance>,
-    /// Set once a bank statement has been imported.
-    pub bank: Option<Reconciliation>,
-    /// Set for a joint group.
-    pub joint: Option<JointSummary>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

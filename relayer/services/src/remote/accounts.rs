@@ -4,11 +4,10 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use folkmoot_api::msg::LinkSide;
 use folkmoot_rules::visible;
-use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
 use super::addresses::local_address;
-use super::items::{Item, to_json};
+use super::items::{Item, SharedAccount, to_json};
 use super::scope::Scope;
 use super::summary;
 use crate::books::MAX_DETAILS;
@@ -16,16 +15,6 @@ use crate::books::bank_account::{self, Published};
 use crate::database::Database;
 
 pub(super) const KEY: &str = "account/";
-
-#[derive(Serialize, Deserialize)]
-pub(super) struct SharedAccount {
-    /// The sender's address for the group.
-    group: String,
-    details: String,
-    /// When another account replaces it, in Unix seconds.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    changes_at: Option<u64>,
-}
 
 /// Returns the key and the JSON of each account. Nothing is sent without joint books.
 pub(super) async fn to_send(

@@ -13,8 +13,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::accounts::SharedAccount;
-use super::transfers::SharedTransfers;
+use crate::books::transfers::TransferKind;
 use crate::discussion::Kind;
 
 /// The largest item, in bytes of JSON. The largest file fits.
@@ -146,6 +145,38 @@ pub(super) struct PaidMark {
     /// Whether the payee cancelled the payment instead.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) cancelled: bool,
+}
+
+/// All the rows of one side of an obligation. They replace those that the receiver has.
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedTransfers {
+    pub(super) payer: Place,
+    /// The obligation's key on the sender's site.
+    pub(super) key: String,
+    /// Replaces the payee in the key, if that is a group.
+    pub(super) payee: Option<Place>,
+    /// For the payee's side, the sender's address for the group that has the bank account.
+    pub(super) receiver: Option<String>,
+    pub(super) rows: Vec<SharedRow>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedRow {
+    pub(super) number: u32,
+    pub(super) kind: TransferKind,
+    pub(super) amount: i64,
+    pub(super) at: u64,
+    pub(super) reference: String,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedAccount {
+    /// The sender's address for the group.
+    pub(super) group: String,
+    pub(super) details: String,
+    /// When another account replaces it, in Unix seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) changes_at: Option<u64>,
 }
 
 /// One attachment. Its variant is the attachment's kind.

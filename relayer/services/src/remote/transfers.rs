@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
-use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
 use super::addresses::local_address;
-use super::items::{Item, Place, to_json};
+use super::items::{Item, Place, SharedRow, SharedTransfers, to_json};
 use super::marks::{MAX_KEY, groups, has_held};
 use super::scope::Scope;
 use crate::books::key::{HANDOVER, Key};
@@ -18,28 +17,6 @@ use crate::database::Database;
 use crate::secret::id_of;
 
 pub(super) const TRANSFERS_KEY: &str = "transfers/";
-
-/// All the rows of one side of an obligation. They replace those that the receiver has.
-#[derive(Serialize, Deserialize)]
-pub(super) struct SharedTransfers {
-    payer: Place,
-    /// The obligation's key on the sender's site.
-    key: String,
-    /// Replaces the payee in the key, if that is a group.
-    payee: Option<Place>,
-    /// For the payee's side, the sender's address for the group that has the bank account.
-    receiver: Option<String>,
-    rows: Vec<SharedRow>,
-}
-
-#[derive(Serialize, Deserialize)]
-struct SharedRow {
-    number: u32,
-    kind: TransferKind,
-    amount: i64,
-    at: u64,
-    reference: String,
-}
 
 /// Returns the key and the JSON of each side.
 pub(super) async fn to_send(

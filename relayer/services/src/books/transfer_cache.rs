@@ -1,0 +1,64 @@
+//! Keeps each payer's transfers in memory, so that a page doesn't read those of every earlier payment.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use folkmoot_journal::Group;
+
+use super::amounts::units;
+use super::key::key;
+use super::movements::all_payments;
+use super::transfers::{Transfer, Transfers};
+use crate::context::Context;
+
+/// Reads the rows again only after this or another process has changed one, or the books have changed.
+pub(super) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Transfers>> {
+    let query =
+        sqlx::query_scalar("SELECT coalesce(max(revision), 0) FROM payments_made WHERE grp = $1");
+    let revision: i64 = query
+        .bind(payer.address())
+        .fetch_one(cx.db.readers())
+        .await?;
+    let cache = cx
+        .ledgers
+        .transfers
+        .get(payer, |_| tokio::sync::Mutex::default());
+    let mut cached = cache.lock().await;
+    if let Some(known) = cached.as_ref().filter(|known| known.revision == revision) {
+        return Ok(Arc::clone(known));
+    }
+    let query = sqlx::query_as(
+        "SELECT * FROM payments_made WHERE grp = $1 ORDER BY payment, receiver, number",
+    );
+    let rows = query
+        .bind(payer.address())
+        .fetch_all(cx.db.readers())
+        .await?;
+    Ok(Arc::clone(
+        cached.insert(Arc::new(indexed(payer, revision, rows))),
+    ))
+}
+
+fn indexed(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Transfers {
+    let mut all = Transfers {
+        revision,
+        ..Transfers::default()
+    };
+    for row in rows {
+        all.by_key.entry(row.key.clone()).or_default().push(row);
+    }
+    let mut unmatched: HashSet<String> = all.by_key.keys().cloned().collect();
+    for (payment, position) in all_payments(&payer.history.movements) {
+        let key = key(payment, position);
+        let amount = units(&payment.coin);
+        let is_paid =
+            matches!(all.rows(&key), [row] if row.receiver.is_empty() && row.moved() == amount);
+        if !is_paid || payer.history.is_cancelled(&key) {
+            all.unfinished.push(position);
+        }
+        unmatched.remove(&key);
+    }
+    all.unmatched = Vec::from_iter(unmatched);
+    all.unmatched.sort();
+    all
+}

@@ -36,14 +36,18 @@ async fn funded_with(more_terms: &[(&str, &str)]) -> (TwoSites, Members) {
     let (mut sites, mut members) = TwoSites::with_clubs().await;
     let terms = [&TERMS[..], &[("holder", "1")], more_terms].concat();
     Box::pin(sites.form_venture(&mut members, &terms)).await;
-    let TwoSites { town, country } = &sites;
-    let ([hana, ..], [sam, ..]) = &mut members;
+    Box::pin(pay_shares(&sites, &mut members)).await;
+    (sites, members)
+}
+
+pub(super) async fn pay_shares(sites: &TwoSites, members: &mut Members) {
+    let TwoSites { town, country } = sites;
+    let ([hana, ..], [sam, ..]) = members;
     for (task, form) in [(PAY_SHARE, "pay-share"), (CONFIRM, "confirm-entry")] {
         country.complete(sam, task, form).await;
         town.complete(hana, task, form).await;
         sites.settles().await;
     }
-    (sites, members)
 }
 
 pub(super) async fn request_payment(

@@ -4,10 +4,12 @@ use serde_json::json;
 
 use super::books::form;
 use super::joint_steps::{CONFIRM, PAY, follow, pay, today};
-use super::partner_checks::{UNCONFIRMED, funded, funded_with_votes_by_members, request_payment};
-use super::remote_steps::save_page;
+use super::partner_checks::{
+    UNCONFIRMED, funded, funded_with_votes_by_members, pay_shares, request_payment,
+};
+use super::remote_steps::{Backup, save_page};
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
+use super::venture::{TERMS, Venture, at};
 use super::{Browser, DAY};
 
 const CHECK: &str = "Check a joint payment";
@@ -128,4 +130,49 @@ async fn a_refund_that_the_last_release_approved_needs_no_confirmation() {
         insert.execute(&db.unwrap()).await.unwrap();
     }
     pay(&mut sam, "Pay $400 to “Hikers”").await;
+}
+
+#[tokio::test]
+async fn shares_that_the_holder_lost_in_a_restore_cause_only_a_warning() {
+    let (mut sites, mut members) = Box::pin(TwoSites::with_clubs()).await;
+    let terms = [&TERMS[..], &[("holder", "1")]].concat();
+    Box::pin(sites.form_venture(&mut members, &terms)).await;
+    let mut backup = Backup::default();
+    sites.country = Box::pin(sites.country.backed_up(&mut backup)).await;
+    Box::pin(pay_shares(&sites, &mut members)).await;
+    let sites = Box::pin(restore_holder(sites, &backup)).await;
+
+    request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "50").await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    let sam = follow(&mut members.1[0], PAY).await;
+    sam.shows(200, ABOVE).lacks(UNCONFIRMED);
+    pay(sam, "Pay $50 to “Lakeside”").await;
+}
+
+#[tokio::test]
+async fn a_vote_that_the_holder_lost_in_a_restore_and_cast_again_counts() {
+    let (mut sites, mut members) = Box::pin(funded()).await;
+    request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "50").await;
+    sites.wait(1).await;
+    let mut backup = Backup::default();
+    sites.country = Box::pin(sites.country.backed_up(&mut backup)).await;
+    sites
+        .country
+        .decide(&sites.country.swimmers, &mut members.1, "yes")
+        .await;
+    sites.wait(1).await;
+    let sites = Box::pin(restore_holder(sites, &backup)).await;
+
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    pay(&mut members.1[0], "Pay $50 to “Lakeside”").await;
+}
+
+async fn restore_holder(mut sites: TwoSites, backup: &Backup) -> TwoSites {
+    sites.town.set_connected(false).await;
+    sites.country = Box::pin(sites.country.restored(backup)).await;
+    sites.town.set_connected(true).await;
+    sites.wait(1).await;
+    sites
 }

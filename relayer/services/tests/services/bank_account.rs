@@ -3,7 +3,7 @@
 use folkmoot_rules::Choice;
 use folkmoot_services::books::bank_account::{self, BankAccounts};
 use folkmoot_services::books::{self, DuesTerms};
-use folkmoot_services::{Caller, Context, Error};
+use folkmoot_services::{Caller, Context, Error, restores};
 use folkmoot_wallets::normalize_text_signature;
 use harness::keys::Passkey;
 use serde_json::{Value, json};
@@ -190,6 +190,7 @@ async fn only_a_vote_overrules_an_objection() {
     let club = Club::with_account().await;
     let id = club.agree_on_change().await;
     club.object("Hedy", &id).await.unwrap();
+    assert!(club.withdraw("Hedy", &id).await.is_err());
     assert!(club.vote(&id, Choice::No).await.is_err());
     assert_eq!(club.shown_after(30).await, "First");
     club.vote(&id, Choice::Yes).await.unwrap();
@@ -258,4 +259,17 @@ async fn the_account_that_the_last_release_kept_with_the_dues_stays_unconfirmed(
     assert_eq!(club.shown_after(30).await, "");
     club.sign("Hugo", &id).await.unwrap();
     assert_eq!(club.shown_after(0).await, "Old");
+}
+
+#[tokio::test]
+async fn a_restore_gives_members_the_whole_wait_to_object_again() {
+    let club = Club::with_account().await;
+    club.agree_on_change().await;
+    club.site.wait(8 * DAY).await;
+    let visit = club.site.visit("Hana").await;
+    let cx = visit.context();
+    let lost = cx.now() - 5 * DAY..cx.now();
+    restores::record(cx.db, lost, true).await.unwrap();
+    assert_eq!(club.shown_after(6).await, "First");
+    assert_eq!(club.shown_after(1).await, "Second");
 }

@@ -11,6 +11,7 @@ use crate::books::second_member::Endorsements;
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
+use crate::restores;
 use crate::secret::random_token;
 
 /// The name of its row in `books_settings`.
@@ -110,6 +111,17 @@ impl Change {
         }
     }
 
+    /// A restore can lose an objection, so a wait that was running at the backup starts again.
+    async fn end_of_wait(&self, db: &Database, start: u64) -> sqlx::Result<u64> {
+        let mut end = self.notice.after(start);
+        for restore in restores::all(db).await?.iter().rev() {
+            if restore.backup_at < end {
+                end = end.max(self.notice.after(restore.restored_at));
+            }
+        }
+        Ok(end)
+    }
+
     pub(super) const fn needs_vote(&self) -> bool {
         self.objection.is_some() && self.decided_at.is_none()
     }
@@ -137,7 +149,9 @@ impl State {
                 Some(_) => change.decided_at,
                 None => change.account.signatures(db, group, now).await?.agreed_at(),
             };
-            state.changes_at = agreed_at.map(|at| change.notice.after(at));
+            if let Some(start) = agreed_at {
+                state.changes_at = Some(change.end_of_wait(db, start).await?);
+            }
         }
         if let Some(at) = state.changes_at.take_if(|at| *at <= now) {
             state.current = state.change.take().map(|change| Account {

@@ -197,9 +197,10 @@ fn describe_change(
             None => Some(AccountStep::Propose),
         });
     }
+    let is_objector = change.objection.is_some_and(|(seat, _)| seat == own);
     // Without a treasurer every voter keeps the books, and one of them must not undo the others' signatures or vote.
     let has_support = match change.needs_vote() {
-        true => motion.is_some(),
+        true => motion.is_some() || (is_objector && signatures.is_agreed()),
         false => change.decided_at.is_some() || signatures.is_agreed(),
     };
     if change.account.entered_by == Some(own)

@@ -207,3 +207,37 @@ async fn a_row_of_the_statement_chooses_its_books_or_its_obligation() {
         .await
         .shows(200, "The books agree with the bank");
 }
+
+#[tokio::test]
+async fn a_share_that_bounced_returns_to_a_leavers_books() {
+    let (sites, ([mut hana, ..], mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    country
+        .complete(&mut swimmers[0], PAY_SHARE, "pay-share")
+        .await;
+    sites.settles().await;
+    let entry = form(follow(&mut hana, CONFIRM).await, "confirm-entry");
+    hana.send(&entry, &[("button", "discard-entry")]).await;
+    town.club.while_polling(hana.sign()).await;
+    sites.wait(1).await;
+    country.leave(&country.swimmers, &mut swimmers, "$0").await;
+    sites.wait(1).await;
+    hana.open("/").await.lacks(RECORD);
+
+    let [sam, sue, _] = &mut swimmers;
+    follow(sam, PAY)
+        .await
+        .shows(200, "that entry was discarded");
+    open_in(sam, &country.swimmers, "to-pay").await;
+    sam.send(
+        &form(sam, "transfer-settle"),
+        &[("transfer-reason", "It bounced, and we left")],
+    )
+    .await;
+    follow(sue, "Confirm that a debt was settled outside the site").await;
+    sue.send(&form(sue, "transfer-agree"), &[]).await;
+    country.complete(sam, DIFFERENCE, "transfer-enter").await;
+    country.complete(sue, CONFIRM, "confirm-entry").await;
+    assert_balance(sam, &country.swimmers, "$1,000").await;
+    sam.open("/").await.lacks(PAY).lacks(DIFFERENCE);
+}

@@ -255,3 +255,37 @@ async fn a_higher_invoice_takes_one_joint_vote_and_tickets_go_to_the_venture() {
     assert!(bank.agrees, "{bank:?}");
     assert_eq!(bank.expected_balance, 96_000);
 }
+
+#[tokio::test]
+async fn a_handover_can_be_accepted_only_once_all_its_parts_have_arrived() {
+    let Venture {
+        site,
+        hikers,
+        swimmers,
+        address,
+    } = Box::pin(Venture::funded()).await;
+    let visit = site.visit("Hana").await;
+    let (cx, club) = visit.in_group(&hikers);
+    let leave = books::decision(cx, club, books::Decision::Leave { venture: address }).unwrap();
+    sign(&site, "Hana", books::propose(cx, club, leave).unwrap()).await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    site.wait(3 * harness::builders::DAY).await;
+    let id = site.books("Sam", &swimmers).await.handovers.remove(0).id;
+    let former = Party::hikers(&site, &hikers, &id, Role::Payer);
+    let successor = former.swimmers(&swimmers, Role::Payee);
+    for (amount, rest) in [(12_000, 8_000), (8_000, 0)] {
+        for party in [former, successor] {
+            party.take(moved(amount)).await.unwrap();
+            assert_eq!(party.side().await.owed, rest);
+        }
+        let visit = site.visit("Sam").await;
+        let (cx, club) = visit.in_group(&swimmers);
+        let order = books::accept_handover(cx, club, &id).await;
+        match rest {
+            0 => sign(&site, "Sam", order.unwrap()).await,
+            _ => assert_eq!(order.unwrap_err().code, "transfers-incomplete"),
+        }
+    }
+    assert!(!former.view().await.is_open);
+    assert!(site.tasks("Sam", &swimmers).await.is_empty());
+}

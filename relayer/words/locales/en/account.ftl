@@ -20,7 +20,7 @@ wallet-no-challenge = We couldn't start signing you in. Check your connection, a
 problem-challenge-expired = That sign-in has expired or was already used. Try again.
 problem-other-origin = Your passkey was used at a different address from this site's. Sign in at this address:
 problem-unsent = You are not signed in, so nothing was sent. We have kept what you typed for an hour. Sign in to continue.
-unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet.
+unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet. If you chose a file, choose it again.
 session-ended = You've been signed out. Sign in to see your groups, and any votes that are waiting for you.
 
 ## Voting cards

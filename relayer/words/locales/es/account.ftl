@@ -20,7 +20,7 @@ wallet-no-challenge = No hemos podido empezar el inicio de sesión. Comprueba tu
 problem-challenge-expired = Ese inicio de sesión ha caducado o ya se ha usado. Vuelve a intentarlo.
 problem-other-origin = Tu llave de acceso se ha usado en una dirección distinta de la de este sitio. Inicia sesión en esta dirección:
 problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guardamos lo que escribiste durante una hora. Inicia sesión para continuar.
-unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado.
+unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado. Si elegiste un archivo, vuelve a elegirlo.
 session-ended = Tu sesión ha terminado. Inicia sesión para ver tus grupos y las votaciones que tengas pendientes.
 
 ## Voting cards

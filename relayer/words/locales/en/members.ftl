@@ -207,6 +207,7 @@ invitation-is-personal = This link is for you alone, so don't pass it on. It wor
 mail-invitation-unknown = If you don't want to join, ignore this mail.
 join-as = You will join as { $name }.
 join-with-passkey = Join with a passkey
+join-second-group = Are you in another group on this site? Then use the passkey that you already have, so that you see all your groups together.
 use-existing-passkey = I already have a passkey here
 crypto-wallet-appears = If this browser has a wallet, such as MetaMask or Keplr, its button appears here.
 join-name-private = Only members see your name. How your member number votes is public.

@@ -207,6 +207,7 @@ invitation-is-personal = Este enlace es solo para ti, así que no lo compartas. 
 mail-invitation-unknown = Si no quieres unirte, ignora este correo.
 join-as = Te unirás como { $name }.
 join-with-passkey = Unirme con una llave de acceso
+join-second-group = ¿Estás en otro grupo de este sitio? Entonces usa la llave de acceso que ya tienes, para ver todos tus grupos juntos.
 use-existing-passkey = Ya tengo una llave de acceso aquí
 crypto-wallet-appears = Si este navegador tiene una cartera, como MetaMask o Keplr, su botón aparece aquí.
 join-name-private = Solo los miembros ven tu nombre. Lo que vota tu número de miembro es público.

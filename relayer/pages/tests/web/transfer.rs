@@ -69,6 +69,25 @@ async fn exported() -> (Coop, String) {
     (coop, archive)
 }
 
+/// Records that part of the payment bounced, and asks a second member to agree that it was settled in cash.
+async fn settle_a_difference(treasurer: &Browser, books: &str) {
+    let steps = [
+        json!({ "record": { "amount": -100, "reference": "TX-18" } }),
+        json!({ "settle": { "reason": "Paid in cash" } }),
+    ];
+    for step in steps {
+        let (_, list) = treasurer.api_get(&format!("{books}/obligations")).await;
+        let payment = &list["items"][0];
+        let version = &payment["sides"][0]["version"];
+        let body =
+            json!({ "id": payment["id"], "role": "payer", "version": version, "step": step });
+        let (status, answer) = treasurer
+            .api_post(&format!("{books}/transfers"), &body)
+            .await;
+        assert_eq!(status, 200, "{answer}");
+    }
+}
+
 /// Starts a second host, on which another group has the first post. Returns it with Eve on the page for importing.
 pub(super) async fn new_host(coop: &Coop, founder: &str) -> (Relay, Browser) {
     let club = &coop.club;
@@ -162,6 +181,7 @@ async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
         .await
         .attach("scan.txt", &scan)
         .await;
+    settle_a_difference(&eve, &route("books")).await;
     let (_, archive) = eve.api_get(&route("archive")).await;
     assert!(archive.to_string().len() > 3_000_000);
 

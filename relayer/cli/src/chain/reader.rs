@@ -6,11 +6,12 @@ use async_trait::async_trait;
 use cosmwasm_std::Coin;
 use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
 use folkmoot_api::msg::{
-    GroupView, KeysView, Origin, ProposalId, ProposalView, SeatId, SeatView, TreasuryView,
+    GroupView, KeysView, Origin, ProposalId, ProposalView, QueryMsg, SeatId, SeatView, TreasuryView,
 };
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_journal::{Treasury, freezes_seat};
 use folkmoot_protocol::reader::{BoxReader, GroupReader, QueryError};
+use serde::Deserialize;
 
 use super::errors;
 use crate::CliError;
@@ -72,6 +73,20 @@ impl<'a> Reader<'a> {
     /// Returns the group without rejecting a contract that is too old, as [`GroupReader::group`] would.
     pub async fn group(&self) -> Result<GroupView, CliError> {
         self.group_view().await
+    }
+
+    /// Returns the group's name. Unlike [`Self::group`], this also works for the proxy of a group on another site.
+    pub async fn name(&self) -> Result<String, CliError> {
+        #[derive(Deserialize)]
+        struct Named {
+            name: String,
+        }
+
+        let query = QueryMsg::Group {};
+        match self.client().smart(self.address(), &query).await {
+            Ok(Named { name }) => Ok(name),
+            Err(error) => Err(CliError::from_failed_query(error, self.with_error()).await),
+        }
     }
 
     /// Like [`GroupReader::seat_of`], but fails if there is no seat.

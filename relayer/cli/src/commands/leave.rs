@@ -41,7 +41,7 @@ struct Left {
 pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     if let Some(parent) = args.parent {
-        let name = Reader::new(&session.client, &parent).group().await?.name;
+        let name = Reader::new(&session.client, &parent).name().await?;
         let (title, leave) = (format!("Leave {name}"), Action::Leave { group: parent });
         let opened = propose::open_with_action(&session, &args.group, title, leave).await?;
         return output.print(&opened);

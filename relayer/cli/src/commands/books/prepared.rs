@@ -78,7 +78,7 @@ pub async fn send(session: &Session, own: &str, act: ExecuteMsg) -> Result<Outco
     let group = proposal_in(own, &act)
         .map_or(own, |(group, _)| group)
         .to_owned();
-    let group_name = Reader::new(&session.client, &group).group().await?.name;
+    let group_name = Reader::new(&session.client, &group).name().await?;
     let sent = session.act_sealed(own, act).await?;
     let number = events::attribute(sent.events(), &group, "proposal_opened", "proposal");
     Ok(Outcome {

@@ -76,8 +76,8 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     swimmers.agree();
     pay(&swimmers, "2000", "hana");
     wait_for_text(&hikers, &format!("books export {venture}"), "TX-2000");
-    hikers.json(&format!(
-        "books request {venture} 300 USD Band --supplier 'The Reeds'"
+    swimmers.json(&format!(
+        "books request {copy} 300 USD Band --supplier 'The Reeds'"
     ));
     hikers.agree();
     hikers.json(&format!("comment add {venture} 2 Waltzes"));

@@ -217,7 +217,7 @@ async fn a_partner_can_return_a_payment_whether_or_not_the_holder_voted_for_it()
 }
 
 /// Returns a group's summary in a page of attachments.
-fn summary<'a>(page: &'a mut Value, group: &str) -> &'a mut Value {
+pub(super) fn summary<'a>(page: &'a mut Value, group: &str) -> &'a mut Value {
     let mut items = page["items"].as_array_mut().unwrap().iter_mut();
     let found = items.find(|item| item["body"]["key"] == format!("group/{group}"));
     &mut found.unwrap()["body"]["item"]["group"]

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::books::form;
 use super::joint_steps::{CONFIRM, PAY, follow, pay, today};
 use super::partner_checks::{
-    UNCONFIRMED, funded, funded_with_votes_by_members, pay_shares, request_payment,
+    UNCONFIRMED, funded, funded_with_votes_by_members, pay_shares, request_payment, summary,
 };
 use super::remote_steps::{Backup, save_page};
 use super::two_sites::TwoSites;
@@ -167,6 +167,33 @@ async fn a_vote_that_the_holder_lost_in_a_restore_and_cast_again_counts() {
     Box::pin(sites.both_agree(&mut members)).await;
     sites.wait(3 * DAY).await;
     pay(&mut members.1[0], "Pay $50 to “Lakeside”").await;
+}
+
+#[tokio::test]
+async fn the_holders_own_share_goes_to_another_holder_only_if_two_members_confirm_it() {
+    let (mut sites, mut members) = Box::pin(TwoSites::with_clubs()).await;
+    let terms = [&TERMS[..], &[("holder", "1")]].concat();
+    Box::pin(sites.form_venture(&mut members, &terms)).await;
+    let TwoSites { town, country } = &sites;
+    let mut lying = json!(town.shared_page().await);
+    summary(&mut lying, &town.venture)["joint_books"]["account_holder"] = json!(town.hikers);
+    country.set_connected(false).await;
+    country.accept_json(&lying.to_string()).await;
+
+    let books = at(&country.swimmers, "books");
+    let [sam, sue, _] = &mut members.1;
+    for member in [&mut *sam, sue] {
+        member
+            .open(&books)
+            .await
+            .shows(200, "now names another holder")
+            .lacks("form-pay-share");
+        member.send(&form(member, "confirm-payment"), &[]).await;
+    }
+    sam.open(&books)
+        .await
+        .shows(200, "form-pay-share")
+        .lacks(UNCONFIRMED);
 }
 
 async fn restore_holder(mut sites: TwoSites, backup: &Backup) -> TwoSites {

@@ -27,6 +27,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::secret::id_of;
 use crate::trust::approvals::Cause;
+use crate::ventures::agreed;
 
 pub(super) const SUBJECT: &str = "payment/";
 
@@ -108,7 +109,7 @@ impl<'a> Checks<'a> {
     ) -> Result<Check, Error> {
         let cx = self.cx;
         if payer.remote().is_none() {
-            return Ok(Check::default());
+            return self.own_share(payer, position).await;
         }
         let holder = bank_for(cx.chain, payer, position.index);
         let movement = &payer.history.movements[position.index];
@@ -144,6 +145,37 @@ impl<'a> Checks<'a> {
             proposal: movement.proposal,
             doubt,
         };
+        evidence.check(cx, &reported).await
+    }
+
+    /// The agreed account holder keeps its own share, whomever the other site now names.
+    async fn own_share(
+        &mut self,
+        payer: &Group,
+        position: PaymentPosition,
+    ) -> Result<Check, Error> {
+        let cx = self.cx;
+        let Some(share) = GroupPayment::of(cx, payer, position) else {
+            return Ok(Check::default());
+        };
+        let is_redirected = share.payee.remote().is_some()
+            && share.from_bank.remote().is_none()
+            && !share.is_internal()
+            && agreed::is_holder(cx.db, payer.address(), share.payee.address()).await?;
+        if !is_redirected {
+            return Ok(Check::default());
+        }
+        let reported = Reported {
+            holder: share.from_bank,
+            payer: share.payee,
+            key: key(share.payment, position),
+            payee: quoted(cx, share.to_bank),
+            amount: &share.payment.coin,
+            own_part: Uint256::zero(),
+            proposal: None,
+            doubt: Some("check-why-own-share"),
+        };
+        let evidence = self.evidence(share.from_bank, share.payee).await?;
         evidence.check(cx, &reported).await
     }
 

@@ -6,6 +6,7 @@ check-heading = { $venture } asks us to pay { $amount } to { $payee }
 check-why-refund = This is a refund to a former partner, so our group hasn't voted on the amount.
 check-why-handover = This hands the joint money to the next account holder, so our group hasn't voted on the amount.
 check-why-no-vote = This site has no Yes from our group for this payment. We may have been outvoted, or not have voted in time.
+check-why-own-share = The terms made our group the account holder, so our share would stay in our bank account. The other site now names another holder. Check that the partners have agreed to that.
 check-why-repeat = Our group's vote has already been used for the same payee and amount. Look at the bank account, so that we don't pay twice.
 check-why-not-holder = This site has no record that our group became the account holder.
 check-why-disguised = The other site describes this payee both as a group and as somebody else. The bank details may be false.

@@ -6,6 +6,7 @@ check-heading = { $venture } nos pide pagar { $amount } a { $payee }
 check-why-refund = Es una devolución a un antiguo socio, así que nuestro grupo no ha votado el importe.
 check-why-handover = Es el traspaso del dinero común al siguiente titular de la cuenta, así que nuestro grupo no ha votado el importe.
 check-why-no-vote = En este sitio no consta un Sí de nuestro grupo a este pago. Puede que quedáramos en minoría o que no votáramos a tiempo.
+check-why-own-share = Según las condiciones, nuestro grupo es el titular de la cuenta, así que nuestra aportación se quedaría en nuestra cuenta bancaria. El otro sitio indica ahora otro titular. Comprueba que los socios lo han acordado.
 check-why-repeat = El voto de nuestro grupo ya se ha usado para el mismo beneficiario e importe. Revisa la cuenta bancaria para no pagar dos veces.
 check-why-not-holder = En este sitio no consta que nuestro grupo sea el titular de la cuenta.
 check-why-disguised = El otro sitio describe a este beneficiario como un grupo y también como otra persona. Los datos bancarios pueden ser falsos.

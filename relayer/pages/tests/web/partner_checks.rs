@@ -216,6 +216,20 @@ async fn a_partner_can_return_a_payment_whether_or_not_the_holder_voted_for_it()
     Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Hikers)).await;
 }
 
+#[tokio::test]
+async fn a_cancelled_payment_that_comes_back_needs_checking() {
+    let (sites, mut members) = Box::pin(with_approved_payment()).await;
+    let TwoSites { town, country } = &sites;
+    let mut again = json!(town.shared_page().await);
+    movements(&mut again, &town.venture).last_mut().unwrap()["height"] = json!(9_999);
+    Box::pin(cancel_and_return(&sites, &mut members, Recorder::Swimmers)).await;
+
+    country.set_connected(false).await;
+    country.accept_json(&again.to_string()).await;
+    let sam = members.1[0].open(&at(&country.swimmers, "books")).await;
+    sam.shows(200, UNCONFIRMED).lacks("form-mark-paid");
+}
+
 /// Returns a group's summary in a page of attachments.
 pub(super) fn summary<'a>(page: &'a mut Value, group: &str) -> &'a mut Value {
     let mut items = page["items"].as_array_mut().unwrap().iter_mut();

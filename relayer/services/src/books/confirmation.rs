@@ -12,6 +12,7 @@ use folkmoot_words::say;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::cancellations::key_in;
 use super::custody::{bank_for, is_same};
 use super::handovers::Handover;
 use super::holder_evidence::{self, Consent};
@@ -19,9 +20,10 @@ use super::key::{Key, PaymentPosition, key};
 use super::lines;
 use super::movements::{GroupPayment, all_payments};
 use super::names::{member_names, named, quoted};
-use super::records::Payment;
+use super::records::{EntryKind, Income, Payment};
 use super::second_member::{Endorsements, require_voter};
 use super::transfer_cache::transfers_of;
+use super::transfers::{TransferKind, standing};
 use super::types::{Money, NamedGroup};
 use crate::context::Context;
 use crate::error::Error;
@@ -246,6 +248,26 @@ async fn paid(
     Ok(all)
 }
 
+/// Returns the keys of payments that were cancelled or settled outside the site, which the other site may no longer list.
+async fn ended_unpaid(cx: Context<'_>, payer: &Group) -> Result<Vec<String>, Error> {
+    let mut all = Vec::new();
+    let transfers = transfers_of(cx, payer).await?;
+    for key in &transfers.unmatched {
+        let rows = standing(&transfers.side(key, ""));
+        let mut kinds = rows.iter().map(|row| row.kind);
+        if kinds.any(|kind| matches!(kind, TransferKind::Cancelled | TransferKind::Settled)) {
+            all.push(key.clone());
+        }
+    }
+    for (_, entry) in holder_evidence::own_entries(cx, payer) {
+        let record = Income::find(cx, payer, &entry.reference, &entry.amount);
+        if let Some(EntryKind::Return(id)) = record.map(|record| record.kind) {
+            all.extend(key_in(&id).map(str::to_owned));
+        }
+    }
+    Ok(all)
+}
+
 fn payee_and_amount(key: &str) -> Option<(&str, Uint256)> {
     Key::parse(key).map(|key| (key.payee, key.amount))
 }
@@ -267,7 +289,7 @@ impl Evidence {
         cause.is_some_and(|cause| self.causes(payment).contains(&cause))
     }
 
-    /// Whether other payments have taken every consent for this payee and amount. A payment that was made still counts
+    /// Whether other payments have taken every consent for this payee and amount. A payment that has ended still counts
     /// after the other site has dropped or renumbered it.
     async fn is_used_up(
         &self,
@@ -286,9 +308,10 @@ impl Evidence {
                 others.insert(key(earlier, place));
             }
         }
-        for paid in self.paid.keys() {
-            if payee_and_amount(paid) == Some((payment.other.as_str(), payment.coin.amount)) {
-                others.insert(paid.clone());
+        let ended = ended_unpaid(cx, payer).await?;
+        for other in self.paid.keys().chain(&ended) {
+            if payee_and_amount(other) == Some((payment.other.as_str(), payment.coin.amount)) {
+                others.insert(other.clone());
             }
         }
         others.remove(&key(payment, position));

@@ -139,8 +139,9 @@ async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
 }
 
 #[tokio::test]
-async fn the_holder_sees_the_account_of_a_partner_that_has_left() {
-    let (sites, ([mut hana, ..], mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+async fn after_a_departure_only_the_debtor_gets_the_others_account() {
+    let (sites, ([mut hana, mut hugo, _], mut swimmers)) =
+        Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
     Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
     sites.wait(1).await;
@@ -150,6 +151,9 @@ async fn the_holder_sees_the_account_of_a_partner_that_has_left() {
     hana.open(&at(&town.hikers, "books"))
         .await
         .shows(200, "Lake Bank");
+    set_account(&mut hana, &mut hugo, &town.hikers, "Hill Bank").await;
+    sites.wait(1).await;
+    assert!(!country.club.stores("Hill Bank").await);
 }
 
 #[tokio::test]
@@ -183,6 +187,10 @@ async fn a_members_request_takes_his_details_to_the_holders_site_until_he_erases
         .await
         .shows(200, "Heron Bank 77");
     sue.open(&at(&country.venture, "books"))
+        .await
+        .shows(200, "Charcoal")
+        .lacks("Heron Bank");
+    hana.open(&at(&town.venture, "move?download=archive"))
         .await
         .shows(200, "Charcoal")
         .lacks("Heron Bank");

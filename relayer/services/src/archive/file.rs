@@ -1,5 +1,7 @@
 //! The file that holds one group's off-chain data, and how it is read from and written to the database.
 
+use std::collections::HashSet;
+
 use folkmoot_database::internal::from_row;
 use folkmoot_journal::Group;
 use serde::{Deserialize, Serialize};
@@ -8,8 +10,8 @@ use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
 use super::discussion::{ArchivedDiscussion, PostFilter};
 use super::endorsements::EndorsementRow;
-use crate::books::bank_account;
 use crate::books::transfers::{self, Transfer, TransferKind};
+use crate::books::{Payment, bank_account};
 use crate::context::Context;
 use crate::database::{Database, insert_rows};
 use crate::error::Error;
@@ -132,6 +134,17 @@ where
     rows.fetch_all(db.readers()).await
 }
 
+/// Removes the bank details that members have sent with their requests to a joint group.
+fn without_members_details(mut texts: Vec<TextRow>) -> Vec<TextRow> {
+    let details: HashSet<String> = texts
+        .iter()
+        .filter_map(|text| serde_json::from_str::<Payment>(&text.body).ok())
+        .filter_map(|payment| Some(payment.member_details?.hex()))
+        .collect();
+    texts.retain(|text| !details.contains(&text.hash));
+    texts
+}
+
 impl Archive {
     pub(super) async fn read(
         cx: Context<'_>,
@@ -152,7 +165,7 @@ impl Archive {
             purpose: profile.purpose,
             // Invitees are read before the texts, which then include the list of each.
             invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
-            texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
+            texts: without_members_details(rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?),
             payments_made: marks.into_iter().map(PaymentRow::from).collect(),
             transfers,
             books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1 AND name != 'account'").await?,

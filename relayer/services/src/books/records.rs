@@ -127,7 +127,7 @@ pub struct Payment {
     pub(super) bank_details: String,
     /// A member's bank details, for an account holder on another site. A record of its own, so that it can be erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) member_details: Option<Reference>,
+    pub(crate) member_details: Option<Reference>,
     /// The receipt's file name, and its content.
     pub receipt: Option<(String, Reference)>,
     /// The start of the receipt's unsalted hash, by which a repeated receipt is recognised.

@@ -1,5 +1,6 @@
 //! Shares the confirmed bank accounts of a joint group's partners, which can owe each other shares and refunds.
 
+use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use folkmoot_api::msg::LinkSide;
@@ -8,11 +9,13 @@ use sqlx::AnyConnection;
 
 use super::addresses::local_address;
 use super::items::{Item, SharedAccount, to_json};
+use super::marks::has_held;
 use super::scope::Scope;
 use super::summary;
 use crate::books::MAX_DETAILS;
 use crate::books::bank_account::{self, Published};
 use crate::database::Database;
+use crate::membership::{group_in_seat, has_joined};
 
 pub(super) const KEY: &str = "account/";
 
@@ -22,7 +25,7 @@ pub(super) async fn to_send(
     scope: &Scope<'_>,
 ) -> sqlx::Result<Vec<(String, String)>> {
     let joint = match scope.proxy.side {
-        LinkSide::Above if scope.until != 0 => scope.shared.clone(),
+        LinkSide::Above if can_owe(scope) => scope.shared.clone(),
         LinkSide::Below => scope.written_in(),
         _ => Vec::new(),
     };
@@ -30,8 +33,9 @@ pub(super) async fn to_send(
     if joint.iter().all(|group| group.joint_books().is_none()) {
         return Ok(all);
     }
+    let joined = joined(scope);
     for group in summary::partners(scope) {
-        if group.joint_books().is_some() {
+        if group.joint_books().is_some() || !joined.contains(group.address()) {
             continue;
         }
         let published = bank_account::published(db, group, scope.chain.now.at).await?;
@@ -48,6 +52,39 @@ pub(super) async fn to_send(
         }
     }
     Ok(all)
+}
+
+/// Whether a partner can have to transfer money. After leaving, that is an unpaid share, or money that it held.
+fn can_owe(scope: &Scope<'_>) -> bool {
+    if scope.until == 0 {
+        return false;
+    }
+    let books = scope.local.joint_books();
+    let owes_share = books.is_some_and(|books| {
+        books
+            .due
+            .iter()
+            .any(|due| due.group == scope.proxy.address())
+    });
+    !scope.is_former() || owes_share || has_held(scope, scope.local)
+}
+
+/// Returns the shared groups, and their present and former partners. A group that was only invited isn't among them.
+fn joined<'m>(scope: &Scope<'m>) -> BTreeSet<&'m str> {
+    let mut found = BTreeSet::new();
+    let mut waiting = scope.shared.clone();
+    waiting.push(scope.local);
+    while let Some(group) = waiting.pop() {
+        if found.insert(group.address()) {
+            let seats = group
+                .state
+                .seats
+                .of_groups()
+                .filter(|seat| has_joined(seat));
+            waiting.extend(seats.filter_map(|seat| group_in_seat(scope.chain, seat)));
+        }
+    }
+    found
 }
 
 /// Returns a number that changes whenever the items do, which the passing of time can cause.

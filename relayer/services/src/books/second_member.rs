@@ -120,7 +120,7 @@ impl<'g> Endorsements<'g> {
             return false;
         };
         let matters = self.answer_of(seat).is_none_or(|own| {
-            let alone = suffices_at(self.group, self.now);
+            let alone = suffices_at(self.group, seat, self.now);
             own.objects || alone.is_some_and(|at| at == self.now || own.suffices_at == 0)
         });
         matters && !self.is_agreed()
@@ -139,10 +139,14 @@ impl<'g> Endorsements<'g> {
     }
 }
 
-/// Returns when an endorsement that is given now would suffice alone.
-fn suffices_at(group: &Group, now: u64) -> Option<u64> {
-    let members = group.state.seats.held();
-    let voters = members.filter(|seat| seat.standing.is_core() && !seat.holder.is_group());
+/// Returns when an endorsement that is given now would suffice alone. The endorser counts even without a vote.
+fn suffices_at(group: &Group, endorser: SeatId, now: u64) -> Option<u64> {
+    let people = group
+        .state
+        .seats
+        .held()
+        .filter(|seat| !seat.holder.is_group());
+    let voters = people.filter(|seat| seat.standing.is_core() || seat.seat == endorser);
     match voters.take(3).count() {
         1 => Some(now),
         2 => Some(SILENCE.after(now)),
@@ -184,11 +188,12 @@ pub(super) async fn endorse_with_proof(
     subject: &str,
     proof: &str,
 ) -> Result<(), Error> {
+    let seat = require_voter(cx, group)?;
     let answer = Answer {
-        seat: require_voter(cx, group)?.0,
+        seat: seat.0,
         objects: false,
         at: cx.now(),
-        suffices_at: suffices_at(group, cx.now()).unwrap_or(0),
+        suffices_at: suffices_at(group, seat, cx.now()).unwrap_or(0),
     };
     let earlier = Endorsements::load(cx, group, subject).await?;
     if earlier.may_endorse(cx) {

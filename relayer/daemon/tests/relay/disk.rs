@@ -13,7 +13,7 @@ use harness::builders::{account, charter, member, signer};
 use harness::world::{DAY, World};
 use serde_json::Value;
 
-use super::polling::pause;
+use super::polling::{eventually, pause};
 use super::venture::Venture;
 
 /// Longer than the scheduler's delay between retries.
@@ -92,8 +92,13 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
     }
 
     disk.free().unwrap();
-    world.clock.advance(RETRY_DELAY);
-    relay.settle().await.unwrap();
+    // Moving the clock times out any read that is under way, and its retry then waits for the clock to move again.
+    eventually("the relayer has caught up", async || {
+        world.clock.advance(RETRY_DELAY);
+        let settled = tokio::time::timeout(Duration::from_secs(2), relay.settle()).await;
+        settled.map(Result::unwrap).is_ok()
+    })
+    .await;
     assert_eq!(ready().await.0, 200);
     let second = venture.mirror(&venture.south, id).await.proposal;
     for name in ["Sam", "Sue", "Sid"] {

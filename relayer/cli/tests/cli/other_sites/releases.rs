@@ -76,8 +76,10 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     swimmers.agree();
     pay(&swimmers, "2000", "hana");
     wait_for_text(&hikers, &format!("books export {venture}"), "TX-2000");
-    swimmers.json(&format!(
-        "books request {copy} 300 USD Band --supplier 'The Reeds'"
+    // The released command line can't send a request to a venture on another site.
+    let (requester, books) = [(&hikers, &venture), (&swimmers, &copy)][1 - old];
+    requester.json(&format!(
+        "books request {books} 300 USD Band --supplier 'The Reeds'"
     ));
     hikers.agree();
     hikers.json(&format!("comment add {venture} 2 Waltzes"));

@@ -19,16 +19,27 @@ macro_rules! released {
     }};
 }
 
-/// Returns the group contract and the ballot box of each earlier release, oldest first. Internal to Folkmoot.
+/// Returns the contracts of each earlier release, oldest first. Internal to Folkmoot.
 #[doc(hidden)]
 #[must_use]
 pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
-    vec![vec![
-        released!("folkmoot-group", "0.4.0", "0.4.0/folkmoot_group.wasm"),
-        released!(
-            "folkmoot-ballot-box",
-            "0.1.0",
-            "0.4.0/folkmoot_ballot_box.wasm"
-        ),
-    ]]
+    vec![
+        vec![
+            released!("folkmoot-group", "0.4.0", "0.4.0/folkmoot_group.wasm"),
+            released!(
+                "folkmoot-ballot-box",
+                "0.1.0",
+                "0.4.0/folkmoot_ballot_box.wasm"
+            ),
+        ],
+        vec![
+            released!("folkmoot-group", "0.4.1", "0.4.1/folkmoot_group.wasm"),
+            released!(
+                "folkmoot-ballot-box",
+                "0.1.1",
+                "0.4.1/folkmoot_ballot_box.wasm"
+            ),
+            released!("folkmoot-proxy", "0.1.1", "0.4.1/folkmoot_proxy.wasm"),
+        ],
+    ]
 }

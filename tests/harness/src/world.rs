@@ -113,11 +113,9 @@ impl World {
         Self::with_codes(names, block, vec![group_code()]).await
     }
 
-    /// Like `with`, but as on a network that the last release set up: codes 1 and 2 run that release's wasm.
+    /// Like `with`, but as on a network that release 0.1.0 set up: codes 1 and 2 run that release's wasm.
     pub async fn of_earlier_release(names: &[&str]) -> Self {
-        let mut codes = earlier_releases().pop().unwrap();
-        // The chain selects a contract by version, and the current ballot box may have the same one.
-        codes[1].version = "0.0.0".to_owned();
+        let codes = earlier_releases().remove(0);
         Self::with_codes(names, BlockMode::PerTransaction, codes).await
     }
 

@@ -409,11 +409,10 @@ fn first_field(message: &[u8]) -> Option<&[u8]> {
     None
 }
 
-/// Answers a query. See [`QueryMsg`].
+/// Answers a [`QueryMsg`]. To run the contract on a test chain, use [`crate::entry::query`], which knows every query.
 ///
 /// # Errors
 /// The requested item doesn't exist.
-#[cfg_attr(not(feature = "library"), entry_point)]
 pub fn query(deps: Deps, env: Env, Json(msg): Json<QueryMsg>) -> StdResult<Binary> {
     query::answer(deps, &env, msg).map_err(|error| StdError::msg(error.to_string()))
 }

@@ -11,6 +11,7 @@ pub mod charter;
 mod checks;
 pub mod contract;
 mod documents;
+pub mod entry;
 mod joint;
 pub mod migrations;
 mod orders;

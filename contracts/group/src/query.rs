@@ -4,14 +4,29 @@
 //! (30 by default, 100 at most), and only the last page is shorter. A filtered list therefore keeps reading until its
 //! page is full (see [`walk`](crate::storage::walk)). The only entries that any list skips are seats and ballots.
 
-use cosmwasm_std::{Binary, Deps, Env};
+use cosmwasm_std::{Binary, Deps, Env, StdError};
 
 use crate::error::ContractError;
 use crate::json::binary;
-use crate::msg::QueryMsg;
 use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
+use crate::msg::{GroupQuery, QueryMsg};
 use crate::{ballots, bylaws, cells, documents, joint, proposals, reviews, roles, seats, treasury};
+
+/// Like [`answer`], for the queries that were added later.
+pub(crate) fn answer_added(
+    deps: Deps,
+    _env: &Env,
+    msg: GroupQuery,
+) -> Result<Binary, ContractError> {
+    Ok(match msg {
+        GroupQuery::Paid { denom } => {
+            let amount = treasury::ledger::sums_of(deps.storage, &denom)?.paid;
+            binary(&cosmwasm_std::Coin { denom, amount })
+        }
+        _ => return Err(StdError::msg("unknown query").into()),
+    })
+}
 
 /// Routes a query to its handler and serialises the answer.
 pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractError> {

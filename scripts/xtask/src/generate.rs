@@ -8,7 +8,9 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use folkmoot_api::ballot_box::{BoxBallot, BoxQuery, CeremonyView, ElectionResult, VoteView};
 use folkmoot_api::events;
-use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
+use folkmoot_api::msg::{
+    BallotResult, ExecuteMsg, GroupQuery, InstantiateMsg, MigrateMsg, QueryMsg,
+};
 use protox::prost::Message as _;
 use schemars::schema_for;
 use serde_json::{Value, json, to_value};
@@ -65,10 +67,10 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     };
     let instantiate = to_value(schema_for!(InstantiateMsg))?;
     let execute = to_value(schema_for!(ExecuteMsg))?;
-    let query = to_value(schema_for!(QueryMsg))?;
+    let query = to_value(query_schema())?;
     let migrate = to_value(schema_for!(MigrateMsg))?;
     let mut answers: BTreeMap<&str, Value> = BTreeMap::new();
-    for (query, answer) in QueryMsg::answers() {
+    for (query, answer) in [QueryMsg::answers(), GroupQuery::answers()].concat() {
         answers.insert(query, to_value(answer)?);
     }
     // The format that cosmwasm-schema writes and ts-codegen reads.
@@ -112,6 +114,17 @@ fn group_version(root: &Path) -> Result<String> {
         .find_map(|line| line.strip_prefix("version = "));
     let version = version.context("contracts/group/Cargo.toml names no version")?;
     Ok(version.trim_matches('"').to_owned())
+}
+
+/// Returns one schema for all queries, because their JSON doesn't show which Rust type they belong to.
+fn query_schema() -> schemars::schema::RootSchema {
+    let mut all = schema_for!(QueryMsg);
+    let mut added = schema_for!(GroupQuery);
+    let variants = added.schema.subschemas().one_of.take().unwrap_or_default();
+    let known = all.schema.subschemas().one_of.get_or_insert_default();
+    known.extend(variants);
+    all.definitions.extend(added.definitions);
+    all
 }
 
 /// Who may send each message.

@@ -10,6 +10,7 @@ mod consent;
 pub mod cw3;
 pub mod cw4;
 mod execute;
+mod group_query;
 mod houses;
 mod neighbours;
 mod orders;
@@ -40,6 +41,9 @@ pub use consent::{
     ConsentView, ObjectionRef, ObjectionState, ObjectionView, Resolution, VersionView,
 };
 pub use execute::ExecuteMsg;
+#[doc(hidden)]
+pub use group_query::AnyQuery;
+pub use group_query::GroupQuery;
 pub use houses::{ConcernView, HouseView, NoticeView};
 pub use neighbours::{
     Handshake, HandshakeAnswer, HouseSays, LinkSide, MirrorSpec, NoticeAnswer, NoticeSpec,

@@ -313,10 +313,14 @@ pub fn call<M: Serialize>(contract: &Addr, msg: &M) -> CosmosMsg {
 /// Wraps the group code, with a checksum computed from these bytes.
 fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
     Box::new(
-        ContractWrapper::new(contract::execute, contract::instantiate, contract::query)
-            .with_reply(contract::reply)
-            .with_migrate(|deps, env, msg, _| contract::migrate(deps, env, msg))
-            .with_checksum(Checksum::generate(checksum_of)),
+        ContractWrapper::new(
+            contract::execute,
+            contract::instantiate,
+            folkmoot_group::entry::query,
+        )
+        .with_reply(contract::reply)
+        .with_migrate(|deps, env, msg, _| contract::migrate(deps, env, msg))
+        .with_checksum(Checksum::generate(checksum_of)),
     )
 }
 

@@ -35,10 +35,14 @@ impl Chain {
     }
 
     pub fn store_group_code(&mut self, checksum: Checksum) -> u64 {
-        let code = ContractWrapper::new(group::execute, group::instantiate, group::query)
-            .with_reply(group::reply)
-            .with_migrate(|deps, env, msg, _| group::migrate(deps, env, msg))
-            .with_checksum(checksum);
+        let code = ContractWrapper::new(
+            group::execute,
+            group::instantiate,
+            folkmoot_group::entry::query,
+        )
+        .with_reply(group::reply)
+        .with_migrate(|deps, env, msg, _| group::migrate(deps, env, msg))
+        .with_checksum(checksum);
         self.0.store_code(Box::new(code))
     }
 

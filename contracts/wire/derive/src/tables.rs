@@ -84,6 +84,10 @@ pub(crate) fn answers(input: &DeriveInput) -> Result<TokenStream> {
     Ok(quote! {
         #[automatically_derived]
         impl #ident {
+            /// Internal. The name of each query.
+            #[doc(hidden)]
+            pub const NAMES: ::folkmoot_wire::Names = &[#(#names),*];
+
             /// Returns the name of each query, with the schema of its response.
             #[must_use]
             pub fn answers() -> Vec<(&'static str, ::schemars::schema::RootSchema)> {

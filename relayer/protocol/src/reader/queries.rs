@@ -29,14 +29,14 @@ type PageQuery<'a, T> = &'a (dyn Fn(Option<&T>, u32) -> QueryMsg + Sync);
 
 /// Defines a method for each query with a single answer. Its parameters are the query's fields.
 macro_rules! queries {
-    ($($(#[$doc:meta])+ fn $name:ident($($field:ident: $kind:ty),*) -> $answer:ty = $query:ident;)+) => {
+    ($message:ident: $($(#[$doc:meta])+ fn $name:ident($($field:ident: $kind:ty),*) -> $answer:ty = $query:ident;)+) => {
         impl<E: QueryError> GroupReader<'_, E> {$(
             $(#[$doc])+
             pub async fn $name(&self, $($field: $kind),*) -> Result<$answer, E> {
-                fn send<'a>(reader: GroupReader<'a>, query: &'a QueryMsg) -> Answer<'a, $answer> {
+                fn send<'a>(reader: GroupReader<'a>, query: &'a $message) -> Answer<'a, $answer> {
                     Box::pin(reader.client.smart(reader.address, query))
                 }
-                let query = QueryMsg::$query { $($field: $field.to_owned()),* };
+                let query = $message::$query { $($field: $field.to_owned()),* };
                 self.map_error(send(self.with_error(), &query).await).await
             }
         )+}
@@ -64,6 +64,7 @@ macro_rules! lists {
 }
 
 queries! {
+    QueryMsg:
     /// Returns the group's name and totals. Unlike [`GroupReader::group`], it doesn't check the contract's version.
     fn group_view() -> GroupView = Group;
     /// Returns a version of the charter, by default the current one.

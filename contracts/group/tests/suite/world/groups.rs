@@ -286,12 +286,12 @@ pub struct Group {
 impl Group {
     /// Queries the contract.
     #[track_caller]
-    pub fn ask<T: DeserializeOwned>(&self, query: &QueryMsg) -> T {
+    pub fn ask<T: DeserializeOwned>(&self, query: &impl serde::Serialize) -> T {
         self.try_ask(query).unwrap()
     }
 
     /// Sends a query that may fail.
-    pub fn try_ask<T: DeserializeOwned>(&self, query: &QueryMsg) -> Result<T, String> {
+    pub fn try_ask<T: DeserializeOwned>(&self, query: &impl serde::Serialize) -> Result<T, String> {
         let answer = self
             .world
             .app(|app| app.wrap().query_wasm_smart(&self.address, query));

@@ -1,0 +1,39 @@
+//! The queries that were added after [`QueryMsg`], which is exhaustive and so can't grow.
+
+use folkmoot_wire::{Answers, Decode, Encode, Source};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::QueryMsg;
+
+/// A query that needs contract 0.4.2 or later. Send it to a group just like a [`QueryMsg`].
+#[derive(
+    Serialize, Encode, Deserialize, Decode, JsonSchema, Answers, Clone, Debug, PartialEq, Eq,
+)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub enum GroupQuery {
+    /// Returns how much the group has paid out: `Coin`.
+    #[answer(cosmwasm_std::Coin)]
+    Paid {
+        /// The denomination of the books.
+        denom: String,
+    },
+}
+
+/// Internal. What the contract's entry point reads. The JSON has no tag for these variants.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AnyQuery {
+    Base(QueryMsg),
+    Added(GroupQuery),
+}
+
+impl Decode for AnyQuery {
+    fn decode(source: &mut Source<'_>) -> Self {
+        match source.has_key_among(GroupQuery::NAMES) {
+            true => Self::Added(GroupQuery::decode(source)),
+            false => Self::Base(QueryMsg::decode(source)),
+        }
+    }
+}

@@ -1,6 +1,5 @@
 //! Shares the confirmed bank accounts of a joint group's partners, which can owe each other shares and refunds.
 
-use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use folkmoot_api::msg::LinkSide;
@@ -15,7 +14,7 @@ use super::summary;
 use crate::books::MAX_DETAILS;
 use crate::books::bank_account::{self, Published};
 use crate::database::Database;
-use crate::membership::{group_in_seat, has_joined};
+use crate::membership::has_joined;
 
 pub(super) const KEY: &str = "account/";
 
@@ -33,9 +32,9 @@ pub(super) async fn to_send(
     if joint.iter().all(|group| group.joint_books().is_none()) {
         return Ok(all);
     }
-    let joined = joined(scope);
-    for group in summary::partners(scope) {
-        if group.joint_books().is_some() || !joined.contains(group.address()) {
+    // A group that was only invited can't be owed anything.
+    for group in summary::partners(scope, has_joined) {
+        if group.joint_books().is_some() {
             continue;
         }
         let published = bank_account::published(db, group, scope.chain.now.at).await?;
@@ -67,24 +66,6 @@ fn can_owe(scope: &Scope<'_>) -> bool {
             .any(|due| due.group == scope.proxy.address())
     });
     !scope.is_former() || owes_share || has_held(scope, scope.local)
-}
-
-/// Returns the shared groups, and their present and former partners. A group that was only invited isn't among them.
-fn joined<'m>(scope: &Scope<'m>) -> BTreeSet<&'m str> {
-    let mut found = BTreeSet::new();
-    let mut waiting = scope.shared.clone();
-    waiting.push(scope.local);
-    while let Some(group) = waiting.pop() {
-        if found.insert(group.address()) {
-            let seats = group
-                .state
-                .seats
-                .of_groups()
-                .filter(|seat| has_joined(seat));
-            waiting.extend(seats.filter_map(|seat| group_in_seat(scope.chain, seat)));
-        }
-    }
-    found
 }
 
 /// Returns a number that changes whenever the items do, which the passing of time can cause.

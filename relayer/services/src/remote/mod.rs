@@ -37,7 +37,7 @@ pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
 pub(crate) use former::movements_for;
 pub(crate) use releases::require_room;
-pub use releases::{Gap, gap_notices, partner_release, runs_old_release};
+pub use releases::{Gap, gap_notices, runs_old_release};
 pub use status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
     is_overseen_copy, is_relayed, is_unreachable, last_heard, news, require_content, sendings,

@@ -19,11 +19,6 @@ fn link_of(cx: Context<'_>, copy: &Group) -> Option<LinkStatus> {
     cx.links?.status(&copy.remote()?.proxy)
 }
 
-/// Returns the release of the site through which a copy comes, if that site has announced one.
-pub fn partner_release(cx: Context<'_>, group: &Group) -> Option<String> {
-    link_of(cx, group)?.partner_release
-}
-
 /// Whether a copy comes through a site of release 0.1.1, which skips newer kinds of item and doesn't report that.
 pub fn runs_old_release(cx: Context<'_>, group: &Group) -> bool {
     link_of(cx, group).is_some_and(|link| link.has_old_partner())

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::limits::MAX_DEPTH;
-use folkmoot_api::msg::{ContentView, LinkSide, Origin};
+use folkmoot_api::msg::{ContentView, LinkSide, Origin, SeatView};
 use folkmoot_journal::{About, BooksHistory, Group, Movement, Proposal, Step};
 use folkmoot_rules::Electorate;
 
@@ -56,7 +56,7 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
             all.push(books_summary(group, amounts(group, scope.until), false));
         }
     }
-    let partners = partners(scope);
+    let partners = partners(scope, |_| true);
     for group in partners
         .iter()
         .filter(|group| !scope.shares(group.address()))
@@ -147,8 +147,8 @@ fn relayed(group: &Group) -> Option<Relayed> {
     })
 }
 
-/// Returns the link's own group and the shared groups, with their partners at any depth.
-pub(super) fn partners<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
+/// Returns the link's own group and the shared groups, with the partners at any depth whose seat is wanted.
+pub(super) fn partners<'m>(scope: &Scope<'m>, is_wanted: fn(&SeatView) -> bool) -> Vec<&'m Group> {
     let mut seen = BTreeSet::new();
     let mut waiting = scope.shared.clone();
     waiting.push(scope.local);
@@ -157,7 +157,7 @@ pub(super) fn partners<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
         if scope.is_received(group) || !seen.insert(group.address()) {
             continue;
         }
-        let seats = group.state.seats.of_groups();
+        let seats = group.state.seats.of_groups().filter(|seat| is_wanted(seat));
         let earlier = seats.filter(|seat| scope.until == 0 || seat.since < scope.until);
         waiting.extend(earlier.filter_map(|seat| group_in_seat(scope.chain, seat)));
         found.push(group);

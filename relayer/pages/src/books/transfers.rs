@@ -189,7 +189,7 @@ async fn carry_out(
         }
         Posted::WriteOff => {
             let order = books::propose_write_off(cx, group, &wanted).await;
-            sign(req, order, "page-propose", Vec::new()).await
+            sign(req, order, "transfer-enter-claim", Vec::new()).await
         }
         Posted::Difference => {
             let draft = books::enter_difference(cx, group, &wanted, &req.csrf).await?;

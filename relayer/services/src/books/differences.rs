@@ -4,12 +4,13 @@ use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::access::require_books;
+use super::access::{record_order, require_books, require_recorder};
 use super::decisions::{proposal_of, propose};
 use super::input::date_of;
 use super::obligation_types::{ObligationSide, Role};
 use super::obligation_views::{heading, parties};
 use super::records::{EntryKind, Income, IncomeItem, Party, Payment};
+use super::shares::unspent;
 use super::transfer_steps::Target;
 use super::transfers::TransferKind;
 use super::types::{DraftEntry, Order};
@@ -18,6 +19,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::preflight::require_proposer;
 use crate::register::PrivateText;
+use crate::secret::random_token;
 
 impl Target<'_> {
     /// Only a creditor writes off: a payee that is short, or a payer that has paid too much.
@@ -49,6 +51,8 @@ impl Target<'_> {
 
 /// Proposes to give up what the caller's side is owed. The books count that as spending, so the proposal is a payment,
 /// with a payment's threshold and review. Nobody transfers it.
+///
+/// If the books have too little for that, the order first enters the claim itself. Call this again once that is confirmed.
 pub async fn propose_write_off(
     cx: Context<'_>,
     group: &Group,
@@ -74,6 +78,9 @@ pub async fn propose_write_off(
     let books = side.books(cx);
     require_proposer(cx, books)?;
     let amount = obligation.coin(side.owed());
+    if side.lacks() > 0 && unspent(books, &amount.denom) < amount.amount {
+        return enter_claim(target).await;
+    }
     let title = match side.role {
         Role::Payer => "transfer-title-excess",
         Role::Payee => "transfer-title-write-off",
@@ -107,6 +114,26 @@ pub async fn propose_write_off(
     propose(cx, books, proposal_of(&title, action))
 }
 
+async fn enter_claim(target: Target<'_>) -> Result<Order, Error> {
+    let Target {
+        cx,
+        obligation,
+        side,
+    } = target;
+    let Some(between) = &obligation.between else {
+        return Ok(enter(target, side.lacks(), &random_token()).await?.order);
+    };
+    if between.recorded().is_some() {
+        return Err(Error::conflict("claim-awaits-entry"));
+    }
+    let recorder = require_recorder(cx, between.payee)?;
+    let entry = between.entry.clone();
+    target
+        .add(TransferKind::WrittenOff, side.owed(), &entry.reference)
+        .await?;
+    Ok(record_order(cx, between.payee, recorder, entry))
+}
+
 /// Records the income or the charge that is left after a side has ended. A second member confirms it as usual.
 pub async fn enter_difference(
     cx: Context<'_>,
@@ -121,18 +148,24 @@ pub async fn enter_difference(
         obligations::find(&list, group, &wanted.id)?,
         wanted.role,
     )?;
-    let Target {
-        obligation, side, ..
-    } = target;
     target.require_treasurer()?;
-    let kind = match side.signed(side.to_enter()) {
+    enter(target, target.side.to_enter(), key).await
+}
+
+async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry, Error> {
+    let Target {
+        cx,
+        obligation,
+        side,
+    } = target;
+    let kind = match side.signed(amount) {
         0 => return Err(Error::missing("not-waiting")),
         1.. => EntryKind::Income,
         _ => EntryKind::Charge,
     };
     let item = IncomeItem {
         date: date_of(cx, cx.now()).to_string(),
-        amount: side.to_enter().unsigned_abs(),
+        amount: amount.unsigned_abs(),
         payer: None,
         description: say!(cx.words, "transfer-difference", subject = target.subject()),
         is_imported: false,
@@ -142,11 +175,7 @@ pub async fn enter_difference(
     let mut draft = income::draft(cx, side.books(cx), &Income::of(kind, vec![item]), &key).await?;
     if !side.drafts.contains(&draft.entry.reference) {
         target
-            .add(
-                TransferKind::Entered,
-                side.to_enter(),
-                &draft.entry.reference,
-            )
+            .add(TransferKind::Entered, amount, &draft.entry.reference)
             .await?;
     }
     draft.details.push(heading(cx, obligation));

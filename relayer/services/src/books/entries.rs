@@ -104,7 +104,11 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
 /// Whether an entry is for a payment between groups that hasn't arrived in full.
 pub(super) fn is_premature(open: &[Obligation<'_>], recorded: &RecordedEntry) -> bool {
     open.iter().any(|obligation| {
-        obligation.awaited_entry() == Some(&recorded.entry) && obligation.is_incomplete()
+        let mut sides = obligation.sides.iter();
+        let prepares_write_off = sides.any(|side| side.drafts.contains(&recorded.entry.reference));
+        obligation.awaited_entry() == Some(&recorded.entry)
+            && obligation.is_incomplete()
+            && !prepares_write_off
     })
 }
 

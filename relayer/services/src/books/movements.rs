@@ -137,12 +137,13 @@ impl<'a> GroupPayment<'a> {
 
     /// Whether it was a share or a payment that has been cancelled.
     pub(super) fn is_returned(&self) -> bool {
+        self.confirmation.is_none() && (self.is_cancelled || self.is_returned_share())
+    }
+
+    pub(super) fn is_returned_share(&self) -> bool {
         let source = format!("{}/{}", self.payee.address(), self.entry.reference);
-        let is_returned_share = || {
-            self.payee.joint_books().is_some()
-                && find_incoming(self.payer, self.payment, self.payment.height, &source).is_some()
-        };
-        self.confirmation.is_none() && (self.is_cancelled || is_returned_share())
+        self.payee.joint_books().is_some()
+            && find_incoming(self.payer, self.payment, self.payment.height, &source).is_some()
     }
 
     /// Whether a partner is paying its joint group. It then records the entry, instead of marking the payment.

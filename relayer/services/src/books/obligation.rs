@@ -173,6 +173,8 @@ impl<'a> Obligation<'a> {
         if between.confirmation.is_none() {
             side.booked = 0;
         }
+        // An entry that only prepares a write-off doesn't say that the money has arrived.
+        side.is_stated |= side.drafts.contains(&between.entry.reference);
         let confirmed_at = between
             .confirmation
             .map(|index| between.payee.history.movements[index].at);
@@ -185,9 +187,9 @@ impl<'a> Obligation<'a> {
         side
     }
 
-    /// Whether the payee's books expect an entry for a payment that they lack.
+    /// Whether the payee's books expect an entry for a payment that they lack. The payer's cancellation doesn't change that.
     fn is_claimed(&self, between: &GroupPayment<'_>) -> bool {
-        if self.is_cancelled || !is_running(between.payee) || between.is_dropped_share() {
+        if between.is_returned_share() || !is_running(between.payee) || between.is_dropped_share() {
             return false;
         }
         self.kind != ObligationKind::Refund || !has_earlier_entry(between)
@@ -322,7 +324,7 @@ impl<'a> Obligation<'a> {
         match self.sides.as_slice() {
             [_, received] if received.due == 0 => false,
             [_, received] if received.is_stated => received.is_ended || received.owed() > 0,
-            [sent, _] => sent.is_stated && sent.paid() != sent.due,
+            [sent, _] => self.is_cancelled || (sent.is_stated && sent.paid() != sent.due),
             _ => false,
         }
     }

@@ -69,6 +69,9 @@ pub(super) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<Stri
     let note = match obligation.kind {
         ObligationKind::Lost => Some("transfer-is-lost"),
         ObligationKind::Claim => Some("transfer-is-claim"),
+        _ if obligation.is_cancelled && obligation.awaited_entry().is_some() => {
+            Some("transfer-cancelled-by-payer")
+        }
         _ => obligation.is_cancelled.then_some("payment-cancelled"),
     };
     let mut all = Vec::from_iter(note.map(|key| say!(words, key)));

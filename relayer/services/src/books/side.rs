@@ -152,11 +152,18 @@ impl<'a> Side<'a> {
         self.credited().saturating_sub(booked)
     }
 
+    /// Returns how much of the amount due isn't in the books.
+    pub(super) fn lacks(&self) -> i64 {
+        let booked = self.booked.saturating_add(self.sum(TransferKind::Entered));
+        self.due.saturating_sub(booked)
+    }
+
     /// Returns the difference that needs an entry, because no transfer will remove it.
     pub(super) fn to_enter(&self) -> i64 {
         match self.is_ended {
             _ if self.bank.remote().is_some() => 0,
             true => self.unbooked(),
+            false if self.lacks() == 0 => 0,
             false => self.sum(TransferKind::Entered).saturating_neg(),
         }
     }

@@ -289,3 +289,21 @@ async fn a_handover_can_be_accepted_only_once_all_its_parts_have_arrived() {
     assert!(!former.view().await.is_open);
     assert!(site.tasks("Sam", &swimmers).await.is_empty());
 }
+
+#[tokio::test]
+async fn a_group_without_money_can_write_off_a_claim() {
+    let (site, hikers) = DefaultSite::with_club().await;
+    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
+    site.fund(&hikers, &HIKERS).await;
+    let id = approve(&site, &hikers, json!({ "group": swimmers }), 20_000).await;
+    let creditor = Party::hikers(&site, &hikers, &id, Role::Payer).swimmers(&swimmers, Role::Payee);
+    let visit = site.visit("Sam").await;
+    let (cx, club) = visit.in_group(&swimmers);
+    let entry = books::propose_write_off(cx, club, &creditor.wanted()).await;
+    sign(&site, "Sam", entry.unwrap()).await;
+    site.confirm("Sue", &swimmers).await;
+    assert_eq!(creditor.side().await.owed, 20_000);
+    creditor.write_off(Choice::Yes).await.unwrap();
+    assert_eq!(site.balance("Sam", &swimmers).await, 0);
+    assert!(site.tasks("Sam", &swimmers).await.is_empty());
+}

@@ -92,3 +92,6 @@ submit-row-transfer = Record the transfer
 statement-names-venture = It names { $group }, so it may be that group's money
 need-record-share = Record your group's paid share in the joint books
 problem-transfer-withheld = Two members must first confirm this payment, under To check.
+transfer-cancelled-by-payer = The payer has cancelled this payment. The other group keeps its claim until it marks it as settled, or writes it off.
+transfer-enter-claim = Enter the claim in the books, so that it can be written off
+problem-claim-awaits-entry = Your books have less than this amount. First have the entry for the claim confirmed, and then propose writing it off.

@@ -92,3 +92,6 @@ submit-row-transfer = Registrar la transferencia
 statement-names-venture = Menciona a { $group }, así que puede ser dinero de ese grupo
 need-record-share = Registra en las cuentas conjuntas la aportación ya pagada
 problem-transfer-withheld = Antes, dos miembros deben confirmar este pago.
+transfer-cancelled-by-payer = El pagador ha cancelado este pago. El otro grupo conserva su derecho hasta que lo dé por saldado o por perdido.
+transfer-enter-claim = Anotar lo adeudado en las cuentas, para poder darlo por perdido
+problem-claim-awaits-entry = Vuestras cuentas tienen menos que este importe. Primero hay que confirmar el apunte de lo adeudado, y después proponer darlo por perdido.

@@ -179,7 +179,16 @@ async fn live(seed: u64) {
         assert_eq!(payer.view().await.warning, None, "{case}");
         let both = [payer, payer.swimmers(&swimmers, Role::Payee)];
         let parties = &both[..sides];
-        let owed = Box::pin(history.suffer(parties, mishap, amount)).await;
+        let mut owed = Box::pin(history.suffer(parties, mishap, amount)).await;
+        if let ([_, payee], Mishap::Cancelled | Mishap::PaidAfterCancelling) = (parties, mishap) {
+            // The payee keeps its claim, and so may also keep money that it has received.
+            assert_eq!(payee.side().await.owed, amount + owed, "{case}");
+            match owed {
+                0 => payee.settle().await,
+                _ => payer.write_off(Choice::Yes).await.unwrap(),
+            }
+            owed = 0;
+        }
         for party in parties {
             assert_eq!(party.side().await.owed, owed, "{case}");
             let tasks = site.tasks(party.members[0], party.club).await;

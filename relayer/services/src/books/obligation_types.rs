@@ -53,6 +53,9 @@ pub struct ObligationView {
     /// The other group's bank account and a reference, for a caller who is to make a transfer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bank_details: Option<String>,
+    /// The reference that a transfer between two groups should quote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
 }
 
 /// One group's own record of an obligation. The other side's rows never change its figures.

@@ -16,7 +16,7 @@ use super::second_member::Endorsements;
 use super::side::Side;
 use super::transfer_steps::Target;
 use super::transfers::{Transfer, TransferKind};
-use super::{lines, obligations};
+use super::{bank_account, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -211,6 +211,7 @@ pub(super) async fn view(
         payer: named(obligation.payer),
         is_open: obligation.is_open(),
         bank_details: obligation.bank_details(),
+        reference: bank_account::reference(obligation),
         progress: progress(cx, obligation),
         warning: repeats.warning(obligation),
         sides,

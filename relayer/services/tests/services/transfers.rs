@@ -307,3 +307,31 @@ async fn a_group_without_money_can_write_off_a_claim() {
     assert_eq!(site.balance("Sam", &swimmers).await, 0);
     assert!(site.tasks("Sam", &swimmers).await.is_empty());
 }
+
+#[tokio::test]
+async fn equal_payments_between_two_groups_have_different_references() {
+    let (site, hikers) = DefaultSite::with_club().await;
+    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
+    site.fund(&hikers, &HIKERS).await;
+    let mut references = Vec::new();
+    for _ in 0..2 {
+        let id = approve(&site, &hikers, json!({ "group": swimmers }), 2_000).await;
+        let debtor = Party::hikers(&site, &hikers, &id, Role::Payer);
+        let reference = debtor
+            .swimmers(&swimmers, Role::Payee)
+            .view()
+            .await
+            .reference
+            .unwrap();
+        assert!(
+            debtor
+                .view()
+                .await
+                .bank_details
+                .unwrap()
+                .ends_with(&reference)
+        );
+        references.push(reference);
+    }
+    assert_ne!(references[0], references[1]);
+}

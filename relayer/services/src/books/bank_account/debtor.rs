@@ -1,17 +1,20 @@
 //! Tells the treasurer of a group that owes money where to send it.
 
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, home_number};
 use folkmoot_words::say;
 
 use super::published::{PayTo, pay_to};
 use crate::books::access::keeper;
+use crate::books::key::Key;
 use crate::books::obligation::Obligation;
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
+use crate::secret::id_of;
 
-/// In characters. Two names then fit the 35 that many banks allow for a reference.
-const MAX_NAME: usize = 16;
+/// In characters. Two names and the code then fit the 35 that many banks allow for a reference.
+const MAX_NAME: usize = 12;
+const CODE_LENGTH: usize = 6;
 
 /// Returns the creditor's account and a reference, if the caller is to pay another group or to return an excess.
 pub(in crate::books) async fn for_debtor(
@@ -27,15 +30,30 @@ pub(in crate::books) async fn for_debtor(
         return Ok(None);
     }
     let mut account = pay_to(cx, creditor.bank).await?;
-    // Names are the same on every site and after a restore, unlike addresses and IDs.
-    let reference = format!(
-        "{} / {}",
-        short_name(debtor.group),
-        short_name(creditor.group)
-    );
+    let reference = reference(obligation).unwrap_or_default();
     let label = say!(cx.words, "col-dues-reference");
     account.text = format!("{}\n{label}: {reference}", account.text);
     Ok(Some(account))
+}
+
+/// Returns the reference for a transfer between two groups. It uses no address, so it is the same on every site.
+pub(in crate::books) fn reference(obligation: &Obligation<'_>) -> Option<String> {
+    let [payer, payee] = obligation.sides.as_slice() else {
+        return None;
+    };
+    let key = Key::parse(&obligation.key)?;
+    let portable = Key {
+        payee: payee.group.name(),
+        proposal: key.proposal.map(home_number),
+        ..key
+    };
+    let mut code = id_of(&format!("{} {portable}", payer.group.name())).to_uppercase();
+    code.truncate(CODE_LENGTH);
+    Some(format!(
+        "{} / {} {code}",
+        short_name(payer.group),
+        short_name(payee.group)
+    ))
 }
 
 fn short_name(group: &Group) -> String {

@@ -5,7 +5,7 @@ use folkmoot_services::books::former::{self, FormerLine};
 use folkmoot_services::books::funding::{self, FundingSummary, OwnMoney};
 use folkmoot_services::books::routes::{
     self, BankDetailsForm, BankDetailsSignature, BooksItemId, BooksProposal, BooksStep,
-    FileContent, MissingSignatures, NewBankDetails, OwnBankDetails, PaymentMade,
+    EntryToDiscard, FileContent, MissingSignatures, NewBankDetails, OwnBankDetails, PaymentMade,
     StakeStepToPrepare,
 };
 use folkmoot_services::books::{
@@ -122,8 +122,15 @@ async fn confirm(req: &RequestContext, step: BooksStep) -> Prepared {
     prepare(req, order, mode(step.dry_run)).await
 }
 
-async fn discard(req: &RequestContext, step: BooksStep) -> Prepared {
-    let order = books::discard_entry(req.services(), req.group()?, &step.id)?;
+async fn discard(req: &RequestContext, step: EntryToDiscard) -> Prepared {
+    let order = books::discard_with_reason(
+        req.services(),
+        req.group()?,
+        &step.id,
+        &step.reason,
+        mode(step.dry_run),
+    )
+    .await?;
     prepare(req, order, mode(step.dry_run)).await
 }
 

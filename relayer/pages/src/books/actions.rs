@@ -4,6 +4,7 @@
 
 use folkmoot_journal::Group;
 use folkmoot_services::books::{self, DebtStep, DraftEntry, RowSelection, Status};
+use folkmoot_services::preflight::Mode;
 
 use super::forms;
 use super::orders::{entry_summary, sign};
@@ -124,8 +125,9 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
                 "submit-confirm-entry",
             )
         } else if confirms || forms::discard(req, entry).is_sent() {
+            let reason = forms::confirm(req, entry).text(forms::DISCARD_REASON);
             (
-                books::discard_entry(cx, group, &entry.id),
+                books::discard_with_reason(cx, group, &entry.id, &reason, Mode::Store).await,
                 "submit-discard-entry",
             )
         } else {

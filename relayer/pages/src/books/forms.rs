@@ -21,6 +21,7 @@ pub(super) const IMPORT_STATEMENT: &str = "import-statement";
 /// The payment's ID follows this in the form's ID.
 pub(super) const MARK_PAID: &str = "mark-paid";
 pub(super) const DISCARD_ENTRY: &str = "discard-entry";
+pub(super) const DISCARD_REASON: &str = "discard-reason";
 
 pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, Option<NewIncome>) {
     let mut form = Form::new(req, RECORD_INCOME);
@@ -111,6 +112,7 @@ fn entry_id(entry: &EntryToConfirm) -> String {
 /// Has a second button that discards the entry.
 pub(super) fn confirm<'a>(req: &'a RequestContext, entry: &EntryToConfirm) -> Form<'a> {
     let mut form = Form::about(req, "confirm-entry", entry_id(entry));
+    form.optional(|form| form.line(DISCARD_REASON, MAX_TITLE));
     form.button(DISCARD_ENTRY);
     if entry.needs_decision {
         form.relabel(req.t("books-put-to-vote"));

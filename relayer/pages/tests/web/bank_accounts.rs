@@ -131,6 +131,10 @@ async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
         .shows(200, "will be replaced on")
         .lacks("Second Bank");
     save_page(&sam, "share-with-account");
+    sam.open("/")
+        .await
+        .shows(200, "Check the bank account of")
+        .shows(200, "so that its partners know where to pay");
     sites.wait(7 * DAY).await;
     follow(&mut sam, PAY_SHARE)
         .await

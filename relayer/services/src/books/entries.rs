@@ -170,19 +170,26 @@ pub(super) fn is_asked(cx: Context<'_>, group: &Group, recorded: &RecordedEntry)
     }
 }
 
-fn find<'g>(cx: Context<'_>, group: &'g Group, id: &str) -> Result<&'g RecordedEntry, Error> {
+/// Returns a waiting entry, and the group whose books have it.
+pub(super) fn find<'g>(
+    cx: Context<'g>,
+    group: &'g Group,
+    id: &str,
+) -> Result<(&'g Group, &'g RecordedEntry), Error> {
     require_books(cx, group)?;
     if group.joint_books().is_none() {
         cx.require(group, Operation::ConfirmEntry)?;
     }
     let mut waiting = group.history.pending_entries();
     let found = waiting.find(|recorded| recorded.entry.reference == id);
-    found.ok_or_else(|| Error::missing("not-waiting"))
+    found
+        .map(|recorded| (group, recorded))
+        .ok_or_else(|| Error::missing("not-waiting"))
 }
 
 /// For a sole partner's own entry, the order is a proposal.
 pub async fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
-    let recorded = find(cx, group, id)?;
+    let (group, recorded) = find(cx, group, id)?;
     if is_premature(&obligations::open(cx, group).await?, recorded) {
         return Err(Error::conflict("transfers-incomplete"));
     }
@@ -207,5 +214,6 @@ pub async fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<O
 }
 
 pub fn discard_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
-    discard_order(cx, group, find(cx, group, id)?).ok_or_else(|| not_the_treasurer(cx, group))
+    let (books, recorded) = find(cx, group, id)?;
+    discard_order(cx, books, recorded).ok_or_else(|| not_the_treasurer(cx, group))
 }

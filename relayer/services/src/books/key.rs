@@ -8,6 +8,7 @@ use folkmoot_rules::ProposalId;
 use super::amounts::units;
 
 pub(crate) const HANDOVER: &str = "handover";
+pub(super) const DISCARD: &str = "discard";
 pub(super) const CLAIM: &str = "claim";
 
 #[derive(Clone, Copy)]

@@ -5,7 +5,7 @@ use folkmoot_journal::Group;
 
 use super::access::denom;
 use super::custody::{bank_of, is_same, with_held};
-use super::key::Key;
+use super::key::{DISCARD, Key};
 use super::movements::REPEAT_WINDOW;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
@@ -49,7 +49,7 @@ fn of_side<'a>(
     has_vanished: bool,
 ) -> Option<Obligation<'a>> {
     let first = rows.first()?;
-    let key = Key::parse(&first.key)?;
+    let key = Key::parse(&first.key).filter(|key| key.suffix != Some(DISCARD))?;
     let local = rows.iter().find(|row| row.is_local());
     let side = if first.receiver.is_empty() {
         // The journal may lack a group's early history.

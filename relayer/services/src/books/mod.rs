@@ -18,6 +18,7 @@ mod custody;
 mod debts;
 mod decisions;
 mod differences;
+mod discards;
 mod doubts;
 mod dues;
 mod dues_plan;
@@ -69,6 +70,7 @@ mod transfer_cache;
 mod transfer_steps;
 pub(crate) mod transfers;
 mod types;
+mod updates;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
 pub use announcements::announcements;
@@ -76,6 +78,7 @@ pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, ret
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
 pub use differences::{enter_difference, propose_write_off};
+pub use discards::discard_with_reason;
 pub(crate) use dues::has_dues;
 pub use dues::{
     DuesAccount, DuesAccounts, DuesTerms, NewDues, OwnDues, arrears_page, dues, own_dues, set_dues,
@@ -108,3 +111,4 @@ pub use status::{Status, held_balances, released_status, status};
 pub use tasks::tasks;
 pub use transfer_steps::update_transfers;
 pub use types::*;
+pub use updates::updates;

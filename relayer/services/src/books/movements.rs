@@ -25,6 +25,19 @@ pub(super) fn is_payment(movement: &Movement) -> bool {
     !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY
 }
 
+/// False for an entry that is waiting, or was discarded.
+pub(super) fn was_confirmed(group: &Group, recorded: &RecordedEntry) -> bool {
+    let Some((_, height)) = recorded.ended else {
+        return false;
+    };
+    let all = &group.history.movements;
+    let start = all.partition_point(|movement| movement.height < height);
+    let mut block = all[start..]
+        .iter()
+        .take_while(|movement| movement.height == height);
+    block.any(|movement| movement.cause == ENTRY && movement.other == recorded.entry.reference)
+}
+
 /// Finds a payment by its [`key`], which contains its height.
 pub(super) fn find_payment(group: &Group, wanted: &str) -> Option<PaymentPosition> {
     let height = Key::parse(wanted)?.height;

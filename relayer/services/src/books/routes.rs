@@ -59,7 +59,7 @@ pub const CONFIRM: Route<BooksStep, PreparedAct> = Route::post(
     "Prepare the confirmation of an entry",
 );
 
-pub const DISCARD: Route<BooksStep, PreparedAct> = Route::post(
+pub const DISCARD: Route<EntryToDiscard, PreparedAct> = Route::post(
     "/api/v1/groups/{group}/books/discard",
     "discardEntry",
     "Prepare the removal of an unconfirmed entry",
@@ -311,6 +311,19 @@ pub struct BooksItemId {
 pub struct BooksStep {
     /// The ID of an item in the books' status.
     pub id: String,
+    /// Only check it. The result must not be signed.
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct EntryToDiscard {
+    /// The ID of an item in the books' status.
+    pub id: String,
+    /// Shown to the entry's recorder.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub reason: String,
     /// Only check it. The result must not be signed.
     #[serde(default)]
     pub dry_run: bool,

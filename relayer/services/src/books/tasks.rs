@@ -12,7 +12,10 @@ use super::obligation_views::{may_confirm_settlement, obligation_path};
 use super::payments::Due;
 use super::records::payer_of;
 use super::types::DebtStep;
-use super::{bank_details, cancelling, debts, dues, entries, obligations, shares, transfers};
+use super::{
+    bank_account, bank_details, cancelling, debts, dues, entries, obligations, shares, to_check,
+    transfers,
+};
 use crate::context::Context;
 use crate::error::Error;
 use crate::notices::Notice;
@@ -106,11 +109,15 @@ impl Tasks<'_> {
             .history
             .pending_entries()
             .any(|recorded| payer_of(cx, &recorded.entry.reference).is_some());
-        let open = match has_debts || transfers::has_settlements(cx.db, home.address()).await? {
+        let open = match has_debts
+            || to_check::holds_for_other_site(cx, home)
+            || transfers::has_settlements(cx.db, home.address()).await?
+        {
             true => obligations::open(cx, home).await?,
             false => Vec::new(),
         };
         self.confirm_entries(home, &open);
+        self.all.extend(to_check::notices(cx, home, &open).await?);
         self.confirm_settlements(&open).await
     }
 
@@ -118,6 +125,8 @@ impl Tasks<'_> {
         let Self { cx, home, .. } = *self;
         let open = obligations::open(cx, home).await?;
         self.in_books(home, &open);
+        self.all.extend(to_check::notices(cx, home, &open).await?);
+        self.all.extend(bank_account::of_creditors(cx, home, &open));
         for joint in Vec::from_iter(joint_groups(cx.model)) {
             // Somebody who keeps the books of two partners gets the joint group's tasks once.
             let first = own_partners(cx, joint).first().copied();

@@ -10,6 +10,7 @@ pub use super::confirmation::PaymentToCheck;
 use super::confirmation::{SUBJECT, subject};
 use super::custody::with_held;
 use super::names::{member_names, quoted};
+use super::obligation::Obligation;
 use super::obligations;
 use super::routes::BooksItemId;
 use super::second_member::{self, Endorsements};
@@ -73,18 +74,29 @@ pub async fn object(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Erro
     second_member::object(cx, holder, &subject(id)).await
 }
 
-/// Asks the treasurer and then a second member to check each payment, and tells every member once they have.
-pub(crate) async fn notices(cx: Context<'_>, holder: &Group) -> Result<Vec<Notice>, Error> {
-    let words = cx.words;
-    let is_all_here = with_held(cx.chain, holder)
+/// Whether another site can report payments that this group must make.
+pub(super) fn holds_for_other_site(cx: Context<'_>, holder: &Group) -> bool {
+    with_held(cx.chain, holder)
         .iter()
-        .all(|payer| payer.remote().is_none());
-    if is_all_here || denom(cx, holder).is_none() || !cx.may(holder, Operation::ReadBooks) {
+        .any(|payer| payer.remote().is_some())
+}
+
+/// Asks the treasurer and then a second member to check each payment, and tells every member once they have.
+pub(super) async fn notices(
+    cx: Context<'_>,
+    holder: &Group,
+    open: &[Obligation<'_>],
+) -> Result<Vec<Notice>, Error> {
+    let words = cx.words;
+    if !holds_for_other_site(cx, holder) || !cx.may(holder, Operation::ReadBooks) {
         return Ok(Vec::new());
     }
     let path = paths::below(holder.address(), "books");
     let mut all = Vec::new();
-    for payment in waiting(cx, holder).await? {
+    for obligation in open {
+        let Some(payment) = &obligation.check.to_check else {
+            continue;
+        };
         let answers = Endorsements::load(cx, holder, &subject(&payment.id)).await?;
         let is_asked = match answers.is_empty() {
             true => payment.may_object && keeper(cx, holder, Operation::MarkPaid).is_some(),

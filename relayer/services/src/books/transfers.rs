@@ -30,6 +30,8 @@ pub(crate) enum TransferKind {
     WrittenOff,
     /// Counts while the books have the entry in the reference.
     Entered,
+    /// Belongs to a discarded entry, and to no obligation. The reference is the reason.
+    Discarded,
     /// Takes back the row whose number is the amount.
     TakenBack,
     /// Has no effect. Another site has withdrawn the row, or a later release wrote it.

@@ -76,7 +76,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(committees::notices(cx, group, seat));
     all.extend(crate::books::tasks(cx, group).await?);
-    all.extend(crate::books::to_check::notices(cx, group).await?);
+    all.extend(crate::books::updates(cx, group).await?);
     all.extend(crate::books::bank_account::notices(cx, group).await?);
     Ok(all)
 }

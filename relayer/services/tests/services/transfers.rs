@@ -8,6 +8,7 @@ use folkmoot_services::Error;
 use folkmoot_services::books::{
     self, ObligationSide, ObligationView, Order, Role, SideView, TransferStep, TransferUpdate,
 };
+use folkmoot_services::preflight::Mode;
 use folkmoot_services::secret::random_token;
 use serde_json::json;
 
@@ -334,4 +335,45 @@ async fn equal_payments_between_two_groups_have_different_references() {
         references.push(reference);
     }
     assert_ne!(references[0], references[1]);
+}
+
+async fn updates(site: &DefaultSite, name: &str, club: &str) -> String {
+    let visit = site.visit(name).await;
+    let (cx, club) = visit.in_group(club);
+    format!("{:?}", books::updates(cx, club).await.unwrap())
+}
+
+#[tokio::test]
+async fn a_member_is_notified_of_the_amount_that_she_is_still_owed() {
+    let (site, hikers) = DefaultSite::with_club().await;
+    site.fund(&hikers, &HIKERS).await;
+    let id = approve(&site, &hikers, json!("me"), 4_200).await;
+    assert_eq!(updates(&site, "Hugo", &hikers).await, "[]");
+    let payer = Party::hikers(&site, &hikers, &id, Role::Payer);
+    for (owed, amount) in [("$42", 2_400), ("$18", 1_800)] {
+        assert!(updates(&site, "Hedy", &hikers).await.contains(owed));
+        payer.take(moved(amount)).await.unwrap();
+    }
+    assert_eq!(updates(&site, "Hedy", &hikers).await, "[]");
+}
+
+#[tokio::test]
+async fn a_recorder_reads_why_her_entry_was_discarded() {
+    let Venture {
+        site,
+        hikers,
+        swimmers,
+        address,
+    } = Box::pin(Venture::funded()).await;
+    for (name, club, ledger) in [("Sam", &swimmers, &address), ("Hugo", &hikers, &hikers)] {
+        site.record_income(name, ledger, 500, None).await;
+        let id = site.books("Hana", ledger).await.to_confirm.remove(0).id;
+        let visit = site.visit("Hana").await;
+        let (cx, group) = visit.in_group(ledger);
+        let order = books::discard_with_reason(cx, group, &id, "Never arrived", Mode::Store).await;
+        assert_eq!(updates(&site, name, club).await, "[]");
+        sign(&site, "Hana", order.unwrap()).await;
+        assert!(updates(&site, name, club).await.contains("Never arrived"));
+    }
+    assert_eq!(updates(&site, "Hedy", &hikers).await, "[]");
 }

@@ -5,7 +5,7 @@ use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_chain::ChainError;
 use folkmoot_services::books::ReversibleIncome;
-use folkmoot_services::books::routes::{self, BooksItemId, BooksStep};
+use folkmoot_services::books::routes::{self, BooksItemId, BooksStep, EntryToDiscard};
 
 use super::prepared::{self, Outcome, entry_for, unexpected};
 use crate::args::ActingArgs;
@@ -57,15 +57,21 @@ pub async fn settle_jointly(
     step: EntryStep,
     entry: &Entry,
 ) -> Result<Outcome, CliError> {
-    let route = match step {
-        EntryStep::Confirm => routes::CONFIRM,
-        _ => routes::DISCARD,
+    let work = async |app: &WebApp| {
+        let id = entry.reference.clone();
+        let dry_run = session.dry_run;
+        if step == EntryStep::Confirm {
+            return app
+                .call(&routes::CONFIRM, &[group], &BooksStep { id, dry_run })
+                .await;
+        }
+        let input = EntryToDiscard {
+            id,
+            reason: String::new(),
+            dry_run,
+        };
+        app.call(&routes::DISCARD, &[group], &input).await
     };
-    let input = BooksStep {
-        id: entry.reference.clone(),
-        dry_run: session.dry_run,
-    };
-    let work = async |app: &WebApp| app.call(&route, &[group], &input).await;
     let prepared = WebApp::with(&sign.into(), work).await?;
     if entry_for(&prepared, group, step) != Some(entry) {
         return Err(unexpected());

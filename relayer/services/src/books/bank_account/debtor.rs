@@ -5,10 +5,14 @@ use folkmoot_words::say;
 
 use super::published::{PayTo, pay_to};
 use crate::books::access::keeper;
+use crate::books::custody::is_same;
 use crate::books::key::Key;
+use crate::books::names::quoted;
 use crate::books::obligation::Obligation;
 use crate::context::Context;
 use crate::error::Error;
+use crate::notices::Notice;
+use crate::paths;
 use crate::permissions::Operation;
 use crate::secret::id_of;
 
@@ -34,6 +38,39 @@ pub(in crate::books) async fn for_debtor(
     let label = say!(cx.words, "col-dues-reference");
     account.text = format!("{}\n{label}: {reference}", account.text);
     Ok(Some(account))
+}
+
+/// Notifies a treasurer that a group that she must pay is changing its account. Her bank may have the old one saved.
+pub(in crate::books) fn of_creditors(
+    cx: Context<'_>,
+    home: &Group,
+    open: &[Obligation<'_>],
+) -> Vec<Notice> {
+    let all = open.iter().filter_map(|obligation| {
+        let account = obligation.pay_to.as_ref()?;
+        let warning = account.warning.clone()?;
+        let at = account.change_at?;
+        let creditor = obligation
+            .sides
+            .iter()
+            .find(|side| !is_same(side.bank, home))?
+            .bank;
+        let key = format!(
+            "account/creditor/{}/{}/{at}",
+            home.address(),
+            creditor.address()
+        );
+        let title = say!(
+            cx.words,
+            "update-creditor-account",
+            group = quoted(cx, creditor)
+        );
+        let path = paths::below(home.address(), "books");
+        let mut notice = Notice::update(cx, home, key, title, path, at.min(cx.now()));
+        notice.details.push(warning);
+        Some(notice)
+    });
+    all.collect()
 }
 
 /// Returns the reference for a transfer between two groups. It uses no address, so it is the same on every site.

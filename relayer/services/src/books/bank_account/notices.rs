@@ -1,6 +1,7 @@
 //! Announces each stage of an account to every member, and asks for the next step. Mail never has the details.
 
 use folkmoot_journal::Group;
+use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::state::{Change, State};
@@ -9,10 +10,14 @@ use super::vote;
 use crate::books::names::member_name;
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::joint_groups_of;
 use crate::notices::Notice;
 use crate::paths;
 use crate::permissions::Operation;
 use crate::updates::RECENT;
+
+/// A partner's seat dates from its invitation, and its vote to join can take weeks.
+const JOINING_TIME: Seconds = Seconds::days(60);
 
 pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();
@@ -20,6 +25,9 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         return Ok(all);
     }
     let state = State::load(cx, group).await?;
+    if state.current.is_none() && state.change.is_none() && cx.may(group, Operation::KeepBooks) {
+        all.extend(after_joining(cx, group));
+    }
     if let Some(account) = &state.current {
         let (message, at) = match account.changed_at {
             Some(at) => ("update-account-changed", at),
@@ -52,6 +60,18 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         }
     }
     Ok(all)
+}
+
+/// Asks a new partner for its account, to which shares or refunds will be paid.
+fn after_joining(cx: Context<'_>, group: &Group) -> Option<Notice> {
+    let ventures = joint_groups_of(cx.chain, group).filter(|joint| joint.joint_books().is_some());
+    let seats = ventures.filter_map(|joint| joint.state.seats.of(group.address()));
+    let at = seats
+        .map(|seat| seat.since)
+        .max()
+        .filter(|at| JOINING_TIME.after(*at) > cx.now())?;
+    let title = say!(cx.words, "update-enter-account");
+    Some(update(cx, group, &format!("missing/{at}"), title, at))
 }
 
 /// `period` is the start and end of the change's wait, once that has begun. The notice stays for all of it.

@@ -37,6 +37,8 @@ pub struct PayTo {
     pub is_known: bool,
     /// Set shortly before and after a change.
     pub warning: Option<String>,
+    /// The Unix time of the change that `warning` is about.
+    pub(super) change_at: Option<u64>,
 }
 
 pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::Result<Published> {
@@ -87,10 +89,12 @@ pub async fn pay_to(cx: Context<'_>, payee: &Group) -> Result<PayTo, Error> {
             text: say!(cx.words, "group-account-unknown", group = quoted(cx, bank)),
             is_known: false,
             warning: None,
+            change_at: None,
         });
     }
     Ok(PayTo {
         warning: change_warning(cx, account.changed_at, account.changes_at),
+        change_at: account.changes_at.or(account.changed_at),
         text: account.details,
         is_known: true,
     })

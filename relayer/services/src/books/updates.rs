@@ -1,0 +1,76 @@
+//! News from the books that concerns the caller personally, and needs no answer.
+
+use folkmoot_api::funding::payee_seat;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::access::denom;
+use super::custody::joint_groups;
+use super::key::key;
+use super::obligation::Obligation;
+use super::records::{Party, Payment};
+use super::transfer_cache::transfers_of;
+use super::{discards, obligations};
+use crate::context::Context;
+use crate::error::Error;
+use crate::notices::Notice;
+use crate::paths;
+use crate::updates::RECENT;
+
+/// Returns the news from a group's own books, and from those of its present and former joint groups.
+pub async fn updates(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    if denom(cx, home).is_none() {
+        return Ok(all);
+    }
+    let mut ledgers = vec![home];
+    ledgers.extend(
+        joint_groups(cx.chain).filter(|joint| joint.state.seats.last_of(home.address()).is_some()),
+    );
+    for books in ledgers {
+        all.extend(discards::notices(cx, home, books).await?);
+        all.extend(owed_to_caller(cx, home, books).await?);
+    }
+    Ok(all)
+}
+
+/// A short or bounced transfer gives a new notice.
+async fn owed_to_caller(
+    cx: Context<'_>,
+    home: &Group,
+    payer: &Group,
+) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    if payer.history.movements.is_empty() {
+        return Ok(all);
+    }
+    let own = cx.member_of(home)?.seat;
+    let transfers = transfers_of(cx, payer).await?;
+    for position in &transfers.unfinished {
+        let payment = &payer.history.movements[position.index];
+        let key = key(payment, *position);
+        let rows = transfers.rows(&key);
+        let at = rows.iter().map(|row| row.at).fold(payment.at, u64::max);
+        if RECENT.after(at) <= cx.now() {
+            continue;
+        }
+        let payee = payee_seat(&payment.other)
+            .map(Party::Member)
+            .or_else(|| Some(Payment::find(cx, payer, &payment.other)?.payee));
+        let member = payee.and_then(|payee| payee.member(cx, payer));
+        if member.is_none_or(|(group, seat)| group.address() != home.address() || seat.seat != own)
+        {
+            continue;
+        }
+        let mut obligation = Obligation::of_payment(cx, payer, *position, &transfers);
+        obligations::end_sides(cx, &mut obligation).await?;
+        if obligation.to_pay() > 0 {
+            let amount = cx.words.money(&obligation.coin(obligation.to_pay()));
+            let title = say!(cx.words, "update-owed-to-you", amount = amount);
+            let key = format!("owed/{}/{key}/{}", payer.address(), rows.len());
+            let path = paths::below(home.address(), "bank-details");
+            all.push(Notice::update(cx, payer, key, title, path, at));
+        }
+    }
+    Ok(all)
+}

@@ -1,6 +1,7 @@
 //! The books of a group or a joint venture.
 
 use folkmoot_protocol::site_api::Done;
+use folkmoot_services::books::bank_ledger::{self, BankLedgerRow};
 use folkmoot_services::books::former::{self, FormerLine};
 use folkmoot_services::books::funding::{self, FundingSummary, OwnMoney};
 use folkmoot_services::books::routes::{
@@ -30,6 +31,7 @@ pub(super) fn operations() -> Vec<Operation> {
     vec![
         operation!(routes::STATUS, status),
         operation!(routes::LEDGER, ledger),
+        operation!(bank_ledger::LIST, bank_rows),
         operation!(former::LEDGER, former_ledger),
         operation!(routes::RECORD_INCOME, record_income),
         operation!(routes::REVERSIBLE, reversible),
@@ -80,6 +82,13 @@ async fn status(req: &RequestContext, (): ()) -> Result<Status, Refusal> {
 
 async fn ledger(req: &RequestContext, query: PageQuery) -> Result<Paged<LedgerRow>, Refusal> {
     Ok(books::ledger_page(req.services(), req.group()?, &query).await?)
+}
+
+async fn bank_rows(
+    req: &RequestContext,
+    query: PageQuery,
+) -> Result<Paged<BankLedgerRow>, Refusal> {
+    Ok(bank_ledger::page(req.services(), req.group()?, &query).await?)
 }
 
 async fn former_ledger(

@@ -7,6 +7,7 @@ pub(crate) mod cancelling;
 mod checks;
 pub(crate) mod decisions;
 pub(crate) mod dues;
+mod export;
 pub(crate) mod former;
 mod forms;
 pub(crate) mod funding;

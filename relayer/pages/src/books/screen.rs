@@ -1,17 +1,15 @@
-//! The bookkeeping screen: the outstanding work, income, the bank's statement, and the bookkeeper's export.
+//! The bookkeeping screen: the outstanding work, income, and the bank's statement.
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::books::{
-    self, HeldBalance, LEDGER_COLUMNS, LedgerRow, Reconciliation, Status, UNREADABLE_STATEMENT,
-};
+use folkmoot_services::books::{self, HeldBalance, Reconciliation, Status, UNREADABLE_STATEMENT};
 use folkmoot_words::say;
 
 use super::work::Work;
-use super::{actions, forms};
+use super::{actions, export, forms};
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Form, Page, Pager, Text};
+use crate::ui::{Form, Page, Pager};
 
 #[derive(Template)]
 #[template(path = "screens/books.html")]
@@ -90,12 +88,12 @@ impl<'a> Forms<'a> {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
-    let mut page = Page::named(req, "books");
-    if req.query_param("table") == "books" {
-        let rows = books::ledger(req.services(), group).await?;
-        page.export("books", LEDGER_COLUMNS, rows, |row| cells(req, group, row));
-        return page.finish();
+    match req.query_param("table") {
+        "books" => return export::ledger(req, group).await,
+        "bank" => return Box::pin(export::bank_account(req, group)).await,
+        _ => {}
     }
+    let mut page = Page::named(req, "books");
     let status = books::status(req.services(), group).await?;
     if req.wants_json() && req.posted.is_empty() {
         return Ok(Answer::json(books::released_status(&req.words, &status)));
@@ -163,27 +161,4 @@ pub(super) fn held(req: &RequestContext, balances: &[HeldBalance]) -> Vec<String
         )
     });
     sentences.collect()
-}
-
-fn cells(req: &RequestContext, group: &Group, row: LedgerRow) -> [Text; 10] {
-    let coin = row.money.coin();
-    let amount_if = |applies: bool| match applies {
-        true => req.amount(&coin),
-        false => Text::default(),
-    };
-    [
-        row.date.into(),
-        Text::of(row.kind.as_str()),
-        match req.read_address(&row.party) {
-            Ok(address) => req.address_link(group, &address).text.into(),
-            Err(_) => row.party.into(),
-        },
-        row.description.into(),
-        amount_if(row.is_incoming),
-        amount_if(!row.is_incoming),
-        req.words.denomination(&coin.denom).into(),
-        row.paid_on.unwrap_or_default().into(),
-        row.bank_reference.into(),
-        row.proposal.map(Text::of).unwrap_or_default(),
-    ]
 }

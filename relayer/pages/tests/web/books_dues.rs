@@ -177,6 +177,7 @@ async fn assert_hidden(books: &mut Books) {
         "books",
         "books?format=json",
         "books?table=books&format=csv",
+        "books?table=bank&format=csv",
         "treasury",
         "treasury?table=movements&format=json",
         "dues",
@@ -196,6 +197,7 @@ async fn assert_hidden(books: &mut Books) {
     for route in [
         "books",
         "books/ledger",
+        "books/bank-ledger",
         "books/reversible",
         "books/arrears",
         "books/statement",

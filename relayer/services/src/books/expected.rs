@@ -36,6 +36,8 @@ const STAKE_DELAY: i32 = 30;
 pub(super) struct Expected {
     /// Identifies it in the books.
     source: String,
+    /// The address of the group whose money it is. Empty means the group that has the account.
+    pub(super) books: String,
     pub(super) date: Date,
     pub(super) day: i32,
     /// The days on which the bank may show it, counted from `date`.
@@ -61,6 +63,7 @@ impl Expected {
         let before = if amount < 0 { MAX_DELAY } else { TOLERANCE };
         Self {
             source,
+            books: String::new(),
             date,
             day: day_number(date),
             window: -before..=TOLERANCE,
@@ -201,6 +204,9 @@ impl Account<'_> {
             all.extend(self.waiting(group));
         }
         if !is_same(group, self.bank) {
+            for expected in &mut all {
+                group.address().clone_into(&mut expected.books);
+            }
             // A seat's number means somebody else in the account holder's group.
             for item in all.iter_mut().filter_map(|expected| expected.item.as_mut()) {
                 item.payer = None;
@@ -344,9 +350,18 @@ impl Account<'_> {
             source = format!("{source} {number}");
         }
         let mut expected = Expected::new(source, date_of(cx, at), side.signed(amount));
+        let books = obligation.handover.as_ref().map_or(side.group, |_| payer);
+        books.address().clone_into(&mut expected.books);
         let arose = (date_of(cx, obligation.at) - expected.date)
             .get_days()
             .min(0);
+        if let Some(other) = obligation
+            .sides
+            .iter()
+            .find(|other| other.role != side.role)
+        {
+            expected.party = cx.words.quoted(other.bank.name());
+        }
         match (side.role, obligation.position) {
             _ if obligation.handover.is_some() => expected.window = arose - TOLERANCE..=MAX_DELAY,
             (Role::Payer, Some(position)) => {
@@ -357,7 +372,7 @@ impl Account<'_> {
             (Role::Payer, None) => {}
             (Role::Payee, _) => {
                 expected.window = arose - TOLERANCE..=TOLERANCE;
-                expected.party = cx.words.quoted(payer.name());
+                expected.party = cx.words.quoted(obligation.debtor().name());
             }
         }
         expected

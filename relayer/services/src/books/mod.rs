@@ -10,6 +10,7 @@ mod amounts;
 mod announcements;
 pub mod bank_account;
 pub mod bank_details;
+pub mod bank_ledger;
 mod cancellations;
 mod cancelling;
 mod claims;

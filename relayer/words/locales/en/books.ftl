@@ -8,6 +8,7 @@ wizard-hint-currency = Your money stays in your bank. Folkmoot keeps the books a
 wizard-no-books = No books: we hold coins on the chain
 books-lead = The money is in the group's bank account. Income counts once a second member has confirmed it.
 only-treasurer = The treasurer records income and makes the payments.
+download-bank = Download bank transactions
 download-books = Download for a bookkeeper
 
 ## Members' own money, funding rounds and committees

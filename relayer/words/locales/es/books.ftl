@@ -8,6 +8,7 @@ wizard-hint-currency = Vuestro dinero se queda en el banco. Folkmoot lleva las c
 wizard-no-books = Sin cuentas: tenemos monedas en la cadena
 books-lead = El dinero está en la cuenta bancaria del grupo. Un ingreso cuenta cuando lo confirma un segundo miembro.
 only-treasurer = La tesorería registra los ingresos y hace los pagos.
+download-bank = Descargar los movimientos bancarios
 download-books = Descargar para la gestoría
 
 ## Members' own money, funding rounds and committees

@@ -22,6 +22,7 @@ pub mod limits;
 pub mod meetings;
 pub mod msg;
 pub mod permission;
+pub mod silence;
 pub mod wallet;
 
 pub use client::GroupClient;

@@ -150,3 +150,6 @@ pub const MAX_STATEMENT: usize = 1_000;
 pub const MAX_STV_VOTERS: u32 = 2_000;
 /// Seconds in which any member can contest a stake in the books, so that two members can't invent one.
 pub const STAKE_NOTICE_SECONDS: u64 = 7 * 24 * 60 * 60;
+
+/// The least time that a group keeps for relaying its vote, when it gives its members longer than its own rules do.
+pub const RELAY_TIME: folkmoot_rules::Seconds = folkmoot_rules::Seconds::days(4);

@@ -114,6 +114,22 @@ pub(crate) fn joint_books(querier: &QuerierWrapper, group: &str) -> StdResult<Jo
     Ok(ask(querier, group, &QueryMsg::JointBooks {})?.decode()?)
 }
 
+/// Returns whether any person voted on a member group's mirror.
+pub(crate) fn has_ballots(
+    querier: &QuerierWrapper,
+    group: &str,
+    mirror: ProposalId,
+) -> StdResult<bool> {
+    let msg = format!(r#"{{"has_ballots":{{"proposal":{mirror}}}}}"#);
+    Ok(smart(querier, group, msg.into_bytes().into())?.decode()?)
+}
+
+/// Returns since when a proxy has been waiting for its partner's site. Fails for a group on this chain.
+pub(crate) fn unanswered_since(querier: &QuerierWrapper, proxy: &str) -> StdResult<Option<u64>> {
+    let msg = br#"{"position":{}}"#.to_vec();
+    Ok(smart(querier, proxy, msg.into())?.field("unanswered_since")?)
+}
+
 /// Asks the ballot box for `vote` or `winners`. The query is written out, to keep the encoder of all the box's queries
 /// out of the wasm. An address needs no escaping.
 pub(crate) fn ballot_box(

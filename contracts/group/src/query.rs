@@ -16,13 +16,17 @@ use crate::{ballots, bylaws, cells, documents, joint, proposals, reviews, roles,
 /// Like [`answer`], for the queries that were added later.
 pub(crate) fn answer_added(
     deps: Deps,
-    _env: &Env,
+    env: &Env,
     msg: GroupQuery,
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
         GroupQuery::Paid { denom } => {
             let amount = treasury::ledger::sums_of(deps.storage, &denom)?.paid;
             binary(&cosmwasm_std::Coin { denom, amount })
+        }
+        GroupQuery::SilentGroups {} => binary(&joint::silence::list(deps.storage)?),
+        GroupQuery::HasBallots { proposal } => {
+            binary(&joint::silence::has_ballots(deps, env, proposal)?)
         }
         _ => return Err(StdError::msg("unknown query").into()),
     })

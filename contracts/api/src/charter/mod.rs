@@ -394,6 +394,20 @@ impl CharterSpec {
         folkmoot_rules::lead_time(round.period, round.resolving.as_ref())
     }
 
+    /// Returns how long this group's members get to vote on a joint proposal that ends after `left`.
+    ///
+    /// They get the time that relaying and resolving don't need, and at least the period of the upstream policy.
+    #[must_use]
+    pub fn mirror_period(&self, left: Seconds) -> Seconds {
+        let relaying = self.relay_buffer.max(crate::limits::RELAY_TIME);
+        let needed = self.lead_time().saturating_add(relaying);
+        let spare = left
+            .0
+            .min(crate::limits::MAX_PERIOD_SECONDS)
+            .saturating_sub(needed.0);
+        self.upstream.round.period.saturating_add(Seconds(spare))
+    }
+
     /// Returns the denomination that determines weights, or `None` unless the weighting is by contribution.
     #[must_use]
     pub fn weighs_by(&self) -> Option<&str> {

@@ -43,4 +43,6 @@ pub enum VentureError {
     PartnersOnly,
     #[error("confirm or discard the waiting entries before the joint venture closes")]
     EntriesWaiting,
+    #[error("the partner is no longer silent, so removing it needs a new proposal")]
+    NoLongerSilent,
 }

@@ -14,6 +14,8 @@ pub enum VentureEvent<'a> {
         denom: &'a str,
         account_holder: &'a str,
     },
+    /// A member group has begun to ignore joint votes, or has voted again. The joint group needn't keep books.
+    SilenceChanged { seat: folkmoot_rules::SeatId },
     /// The partners have been asked to put in this total.
     SharesRequested { amount: &'a Coin },
     /// A partner has approved a share, which is now due.

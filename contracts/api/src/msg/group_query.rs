@@ -19,6 +19,15 @@ pub enum GroupQuery {
         /// The denomination of the books.
         denom: String,
     },
+    /// Lists the member groups that are ignoring joint votes: `Vec<Silence>`.
+    #[answer(Vec<crate::silence::Silence>)]
+    SilentGroups {},
+    /// Returns whether any person cast a ballot, in this group or in a member group: `bool`.
+    #[answer(bool)]
+    HasBallots {
+        /// The proposal's number.
+        proposal: super::ProposalId,
+    },
 }
 
 /// Internal. What the contract's entry point reads. The JSON has no tag for these variants.

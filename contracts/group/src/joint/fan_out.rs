@@ -8,7 +8,7 @@ use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::events::{About, Attention, Event};
 use crate::joint::asks::{Ask, Asks};
-use crate::joint::uplinks;
+use crate::joint::{silence, uplinks};
 use crate::limits::{MAX_ASKED_A_CALL, MAX_DEPTH, MAX_GROUP_SEATS, NEIGHBOUR_GAS};
 use crate::msg::{Awaited, ExecuteMsg, Height, MirrorSpec, ProposalId, SeatId};
 use crate::proposals::book;
@@ -119,7 +119,7 @@ fn to_ask(
 }
 
 /// Builds the call that opens a mirror. It catches errors and has a gas limit, so the receiver can't harm this group.
-fn question(
+pub(crate) fn question(
     id: ProposalId,
     proposal: &Proposal,
     now: &Assessment,
@@ -174,7 +174,8 @@ pub(crate) fn ask_failed(
     let mut asks = Asks::load(deps.storage, id, proposal.turn(phase))?;
     asks.put(seat_id, failed);
     asks.save(deps.storage, id);
-    Ok(Response::new().add_event(Event::AttentionNeeded {
+    let response = silence::note(deps.storage, seat_id, &proposal, false)?;
+    Ok(response.add_event(Event::AttentionNeeded {
         what: Attention::AskFailed,
         subject: About::Proposal(id),
         reason: &reason,

@@ -5,6 +5,7 @@
 //! group. [`trust`] decides which contracts may be linked, and [`parties`] covers proposals between some member groups.
 //!
 //! [`asks`], [`uplinks`], [`decided`] and [`farewells`] hold the records. [`admission`] answers the admission query.
+//! [`silence`] tracks the member groups that have stopped voting.
 
 pub(crate) mod admission;
 pub(crate) mod asks;
@@ -16,6 +17,7 @@ pub(crate) mod links;
 pub(crate) mod parties;
 pub(crate) mod parting;
 pub(crate) mod roll_up;
+pub(crate) mod silence;
 pub(crate) mod trust;
 pub(crate) mod uplinks;
 pub(crate) mod upstream;

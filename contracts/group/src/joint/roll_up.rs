@@ -12,7 +12,7 @@ use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::events::{About, Attention, Event};
 use crate::joint::asks::Asks;
-use crate::joint::uplinks;
+use crate::joint::{silence, uplinks};
 use crate::msg::{
     Awaited, CarriedVote, Cast, ExecuteMsg, Height, HouseSays, ProposalId, SeatId, SignalSpec,
     Verdict,
@@ -254,7 +254,7 @@ fn warn_if_lost(response: Response, mirror: ProposalId, verdict: Verdict) -> Res
 /// The sender never held a group seat here, or the proposal doesn't exist.
 #[inline(never)]
 pub fn count_signal(
-    deps: DepsMut,
+    mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     spec: &SignalSpec,
@@ -274,9 +274,13 @@ pub fn count_signal(
     let turn = proposal.turn(asked_in);
     let before = book::ballot(deps.storage, spec.proposal, seat_id)?;
     let counted = before.as_ref().is_some_and(|ballot| ballot.turn == turn);
+    let mut response = match counted {
+        true => Response::new(),
+        false => silence::note_vote(&mut deps, sender, seat_id, &proposal, spec)?,
+    };
     let place = (seat_id, weight, counted);
     if let Some(verdict) = uncounted(deps.storage, env, spec, &proposal, place, asked_in)? {
-        return Ok(answer(Response::new(), verdict));
+        return Ok(answer(response, verdict));
     }
     let revision = before.map_or(0, |ballot| ballot.revision).saturating_add(1);
     let ballot_options = proposal.options(asked_in);
@@ -289,7 +293,6 @@ pub fn count_signal(
     let tally = proposal.tally_mut(asked_in);
     tally.add_upstream_on(ballot_options, voter, &counted, weight)?;
     book::save(deps.storage, spec.proposal, &proposal);
-    let mut response = Response::new();
     if spec.ballot.choice_on(ballot_options) == Some(Choice::Block) {
         response = response.add_event(object(deps.storage, env, &proposal, seat_id, spec)?);
     }

@@ -48,7 +48,8 @@ pub fn amend(
     let bill = Bill::of(&spec.actions)?;
     check_actions(deps.as_ref(), env, &spec.actions)?;
     check_cycles(deps.storage, id, &spec.actions)?;
-    if spec.parties != proposal.parties {
+    // A new version could do anything, and the silent seats would have no vote on it.
+    if spec.parties != proposal.parties || !proposal.silent_seats().is_empty() {
         return Err(ProposalError::OtherParties { proposal: id }.into());
     }
     parties::check_actions(deps.storage, &proposal.parties, &spec.actions)?;

@@ -165,7 +165,11 @@ pub(super) fn terms_under(
             sunset: None,
         },
     };
-    terms.round.early_finish &= !proposal.uses_box();
+    terms.round.early_finish &= !proposal.uses_box() && proposal.silent_seats().is_empty();
+    if proposal.is_mirror() {
+        let granted = Seconds(proposal.deadline.saturating_sub(proposal.opened_at));
+        terms.round.period = terms.round.period.max(granted);
+    }
     recusal::tighten(&mut terms.round, proposal);
     Ok(terms)
 }

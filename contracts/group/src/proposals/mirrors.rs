@@ -1,7 +1,7 @@
 //! Opens mirrors: proposals that a group decides under its upstream policy because another group asked.
 
 use cosmwasm_std::{Env, Response, Storage};
-use folkmoot_rules::Tally;
+use folkmoot_rules::{Seconds, Tally};
 
 use crate::cells::group::Group;
 use crate::charter::ElectorateKind;
@@ -50,7 +50,14 @@ pub(crate) fn open(
     }
     let in_time = |time: u64| sunset.map_or(time, |sunset| time.min(sunset));
     let round = &found.charter.spec().upstream.round;
-    let deadline = in_time(round.period.after(now));
+    let period = match asked.origin {
+        StoredOrigin::Mirror { .. } => {
+            let left = Seconds(asked.before.saturating_sub(now));
+            found.charter.spec().mirror_period(left)
+        }
+        _ => round.period,
+    };
+    let deadline = in_time(period.after(now));
     let at_the_latest = in_time(round.longest(1).after(now));
     if at_the_latest >= asked.before {
         return Err(LinkError::Deadline {

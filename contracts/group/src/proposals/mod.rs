@@ -38,6 +38,7 @@ pub(crate) mod queries;
 mod recusal;
 pub(crate) mod rescind;
 pub(crate) mod runoff;
+mod silent_removal;
 pub(crate) mod state;
 pub(crate) mod unfinished;
 mod validation;

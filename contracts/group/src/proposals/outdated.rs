@@ -1,13 +1,14 @@
 //! Stops a decision whose subject has changed since it was proposed. Anybody can execute a passed proposal, weeks after
 //! the vote.
 
-use cosmwasm_std::{Env, StdResult, Storage};
+use cosmwasm_std::{Deps, Env, StdResult, Storage};
 use folkmoot_api::changes::ChangeError;
 
 use crate::action::{Action, ActionError};
 use crate::error::{ContractError, RecoveryError};
 use crate::msg::ProposalId;
 use crate::proposals::cutoff::Cutoff;
+use crate::proposals::silent_removal;
 use crate::seats::keys::{SeatKeys, last_recovered};
 use crate::table::Single;
 
@@ -24,11 +25,13 @@ pub(super) fn record(storage: &mut dyn Storage, env: &Env, actions: &[Action]) -
 
 /// Covers the actions that name no version or revision of their own.
 pub(super) fn check(
-    storage: &dyn Storage,
+    deps: Deps,
     env: &Env,
     id: ProposalId,
     actions: &[Action],
 ) -> Result<(), ContractError> {
+    silent_removal::check(deps, env, id, actions)?;
+    let storage = deps.storage;
     for action in actions {
         let (cutoff, error): (_, ContractError) = match *action {
             // A settlement with a wallet must be younger than the contest, which is stricter.

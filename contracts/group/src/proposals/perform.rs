@@ -161,7 +161,7 @@ pub(crate) fn execution_failed(
 ) -> Result<Response, ContractError> {
     let mut proposal = book::load(deps.storage, id)?;
     let actions = book::actions(deps.storage, id)?;
-    let found = match outdated::check(deps.storage, env, id, &actions) {
+    let found = match outdated::check(deps.as_ref(), env, id, &actions) {
         Ok(()) => actions::obstacle(deps.as_ref(), env, &proposal.parties, &actions),
         Err(error) => Some(error.to_string()),
     };
@@ -188,7 +188,7 @@ pub fn perform_actions(
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let actions = book::actions(deps.storage, id)?;
-    outdated::check(deps.storage, env, id, &actions)?;
+    outdated::check(deps.as_ref(), env, id, &actions)?;
     outdated::record(deps.storage, env, &actions)?;
     amending::check_guards(deps.storage, id, &actions)?;
     let denoms = funds::denoms_at_risk(deps.storage, &actions)?;

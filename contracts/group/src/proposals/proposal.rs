@@ -56,7 +56,8 @@ pub struct Proposal {
     /// The stages after the deciding round, if they differ from the procedure's.
     #[serde(default)]
     pub(super) path: Option<Vec<LaterStage>>,
-    /// The office holders who decide, if the electorate is an office.
+    /// The office holders who decide, if the electorate is an office. Otherwise, the
+    /// [silent seats](super::silent_removal) that have no vote.
     #[serde(default)]
     pub(super) voters: Vec<SeatId>,
     /// The next seat id at the time this version opened, if it admits seats and has other actions. This id and higher
@@ -241,6 +242,7 @@ impl Proposal {
             ElectorateKind::Representatives | ElectorateKind::Role(_) => {
                 Ok(u64::from(self.voters.contains(&id)))
             }
+            _ if self.voters.contains(&id) => Ok(0),
             ElectorateKind::GroupSeats if !seat.is_group() => Ok(0),
             ElectorateKind::CoreSeats | ElectorateKind::GroupSeats => {
                 registry::weight_at(storage, id, seat, self.electorate_height())

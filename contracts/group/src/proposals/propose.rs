@@ -24,7 +24,7 @@ use crate::proposals::motions::{amendments, schedule};
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
 use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors, proposer};
 use crate::proposals::rescind::check_rescindable;
-use crate::proposals::{actions, book, foresight, formalities, newcomers};
+use crate::proposals::{actions, book, foresight, formalities, newcomers, silent_removal};
 use crate::reviews::veto;
 use crate::treasury::deposits;
 use crate::ventures::state::check_formed;
@@ -84,6 +84,7 @@ pub fn propose(
         &spec.actions,
         meeting,
     )?;
+    silent_removal::exclude(deps.as_ref(), env, &mut proposal, &spec.actions)?;
     let id = book::open(deps.storage, &proposal)?;
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;
     book::save_content(deps.storage, id, text.as_ref(), &spec.actions);
@@ -97,6 +98,7 @@ pub fn propose(
         content_hash: &hash.to_string(),
     });
     let response = schedule::opened(deps.storage, response, id, &proposal, motion)?;
+    let response = silent_removal::ask(deps.storage, env, response, id, &proposal)?;
     let response = foresight::tell(response, id, &warnings);
     match proposer {
         Proposer::Seat(_) => Ok(response),

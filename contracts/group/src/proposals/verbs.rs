@@ -160,4 +160,9 @@ impl Proposal {
             roll_up.verdict = verdict;
         }
     }
+
+    /// Whether any seat has made a choice in the deciding round.
+    pub(crate) const fn has_votes(&self) -> bool {
+        self.tally.seats.answered() > self.tally.seats.not_cast
+    }
 }

@@ -4,6 +4,7 @@ mod combined;
 mod forming;
 mod histories;
 mod money;
+mod silence;
 
 use cosmwasm_std::coin;
 use folkmoot_api::joint_books::{BooksTerms, EntryStep, JointBooks, ShareRequest};

@@ -309,7 +309,9 @@ fn mirrors_have_the_rules_of_the_instant_of_their_electorate() {
     let middles = middle.mirror_of(&joint);
     middles.fan_out().ok();
     let lows = low.mirror_of(&middles);
-    assert_eq!(terms(&lows), (Rule::three_quarters(), THREE_DAYS, 2, 2));
+    // Each level keeps four of the 14 days for relaying.
+    let period = Seconds::days(6);
+    assert_eq!(terms(&lows), (Rule::three_quarters(), period, 2, 2));
 }
 
 /// The instant is the start of the block in which the house is asked.

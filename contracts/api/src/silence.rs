@@ -1,0 +1,27 @@
+//! Member groups that have stopped taking part in joint votes.
+
+use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_wire::{Decode, Encode};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// How long a member group must be silent before the others can remove it without its vote.
+pub const SILENCE: Seconds = Seconds::days(90);
+
+/// A member group that has ignored a joint vote, and has had no ballot since.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Silence {
+    /// The member group's seat number.
+    pub seat: SeatId,
+    /// When the first ignored vote opened, in Unix seconds.
+    pub since: u64,
+}
+
+impl Silence {
+    /// `since` is in Unix seconds.
+    #[must_use]
+    pub const fn new(seat: SeatId, since: u64) -> Self {
+        Self { seat, since }
+    }
+}

@@ -1,0 +1,94 @@
+//! Lets the other seats decide a proposal that only removes silent member groups.
+//!
+//! Those groups are still asked, and the vote runs to its deadline, so any of their members can stop the removal by
+//! casting a ballot.
+
+use cosmwasm_std::{Deps, Env, Response, Storage};
+
+use crate::action::Action;
+use crate::error::{ContractError, VentureError};
+use crate::joint::fan_out::question;
+use crate::joint::silence::is_silent;
+use crate::msg::{ProposalId, SeatId};
+use crate::proposals::book;
+use crate::proposals::decision::assess;
+use crate::proposals::proposal::Proposal;
+use crate::seats::registry;
+
+impl Proposal {
+    /// Returns the silent seats that have no vote on their removal.
+    pub(super) fn silent_seats(&self) -> &[SeatId] {
+        match self.kind.is_office() {
+            true => &[],
+            false => &self.voters,
+        }
+    }
+}
+
+/// Takes the silent seats out of a new proposal's electorate, unless it has any other action. One voter always stays.
+#[inline(never)]
+pub(super) fn exclude(
+    deps: Deps,
+    env: &Env,
+    proposal: &mut Proposal,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    if proposal.groups.seats == 0 {
+        return Ok(());
+    }
+    let mut silent = Vec::new();
+    for action in actions {
+        match *action {
+            Action::RemoveSeat { seat } if is_silent(deps, env, seat) => silent.push(seat),
+            _ => return Ok(()),
+        }
+    }
+    for &id in &silent {
+        let weight = proposal.weight_of(deps.storage, id, &registry::load(deps.storage, id)?)?;
+        if weight == 0 || proposal.electorate.seats == 1 {
+            continue;
+        }
+        proposal.voters.push(id);
+        for total in [&mut proposal.electorate, &mut proposal.groups] {
+            total.weight = total.weight.saturating_sub(weight);
+            total.seats = total.seats.saturating_sub(1);
+        }
+    }
+    Ok(())
+}
+
+/// Opens a mirror in each excluded group. The fan-out skips them, because they have no weight.
+#[inline(never)]
+pub(super) fn ask(
+    storage: &dyn Storage,
+    env: &Env,
+    mut response: Response,
+    id: ProposalId,
+    proposal: &Proposal,
+) -> Result<Response, ContractError> {
+    for &seat in proposal.silent_seats() {
+        let now = assess(storage, env, proposal)?;
+        let holder = registry::load(storage, seat)?;
+        response = response.add_submessage(question(id, proposal, &now, (seat, &holder))?);
+    }
+    Ok(response)
+}
+
+/// Checks, before execution, that every excluded group is still silent.
+#[inline(never)]
+pub(super) fn check(
+    deps: Deps,
+    env: &Env,
+    id: ProposalId,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    let [Action::RemoveSeat { .. }, ..] = actions else {
+        return Ok(());
+    };
+    for &seat in book::load_record(deps.storage, id)?.silent_seats() {
+        if !is_silent(deps, env, seat) {
+            return Err(VentureError::NoLongerSilent.into());
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,128 @@
+//! Removing partners that ignore joint votes, and the time that members get for those votes.
+
+use folkmoot_api::silence::{SILENCE, Silence};
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::GroupQuery;
+use folkmoot_rules::{Rule, Seconds, Status};
+
+use super::{Club, LEAD, Venture, joint_charter, payments};
+use crate::world::{Proposal, World, actions, charter};
+
+/// Each club has three members, so that one ballot misses its quorum.
+fn funded(shares: &[u128]) -> Venture {
+    let world = World::new();
+    let club = |number| Club::new(&world, &format!("Club {number}"), 3, charter().spec());
+    let clubs = (0..shares.len()).map(club).collect();
+    let venture = Venture::between(clubs, shares, &joint_charter()).agreed(shares);
+    venture.confirms_shares();
+    venture
+}
+
+/// Holds a joint vote to its deadline, with this many Yes ballots in each club.
+fn vote(venture: &Venture, actions: Vec<Action>, ballots: &[usize]) -> Proposal {
+    let first = &venture.clubs[0];
+    let joint = first.people[0].proposes_upstream(&first.group, &venture.group, "Vote", actions);
+    joint.fan_out().ok();
+    for (club, count) in venture.clubs.iter().zip(ballots) {
+        club.group
+            .mirror_of(&joint)
+            .is_voted(&club.people[..*count], []);
+    }
+    venture.world.advance(Seconds::days(37));
+    for club in &venture.clubs {
+        club.group.mirror_of(&joint).roll_up().ok();
+    }
+    venture.world.advance_to(joint.deadline());
+    joint
+}
+
+fn remove(venture: &Venture, club: usize) -> Action {
+    let seat = venture.group.seat_of_group(&venture.clubs[club].group).seat;
+    Action::RemoveSeat { seat }
+}
+
+fn ignored_for_90_days(shares: &[u128], ballots: &[usize]) -> Venture {
+    let venture = funded(shares);
+    let ignored = vote(&venture, vec![], ballots);
+    venture
+        .world
+        .advance_to(SILENCE.after(ignored.view().opened_at));
+    venture
+}
+
+#[test]
+fn a_silent_partner_is_removed_with_its_refund_and_can_join_again() {
+    let venture = ignored_for_90_days(&[400, 200], &[3, 0]);
+    let removal = vote(&venture, vec![remove(&venture, 1)], &[3, 0]);
+    let club = &venture.clubs[1];
+    assert_eq!(
+        payments(&removal.execution().ok().events),
+        [(club.address(), 200)]
+    );
+
+    venture.decides(vec![actions::admit(club.group.seat_spec(LEAD))]);
+    club.decides(vec![actions::join(&venture.group, LEAD)]);
+    let again = vote(&venture, vec![remove(&venture, 1)], &[3, 0]);
+    assert_eq!(again.status(), Status::Rejected);
+}
+
+#[test]
+fn a_partner_keeps_its_vote_for_89_days() {
+    let venture = funded(&[400, 200]);
+    vote(&venture, vec![], &[3, 0]);
+    venture.world.advance(Seconds::days(49));
+    let removal = vote(&venture, vec![remove(&venture, 1)], &[3, 0]);
+    assert_eq!(removal.status(), Status::Rejected);
+}
+
+#[test]
+fn silence_approves_nothing_but_the_removal() {
+    let venture = ignored_for_90_days(&[400, 200], &[3, 0]);
+    let payment = venture.pay_caterer(100);
+    for actions in [
+        vec![payment.clone()],
+        vec![remove(&venture, 1), payment],
+        vec![Action::CloseVenture {}],
+    ] {
+        assert_eq!(vote(&venture, actions, &[3, 0]).status(), Status::Rejected);
+    }
+}
+
+#[test]
+fn one_ballot_below_the_quorum_ends_the_silence_even_during_the_removal() {
+    let venture = ignored_for_90_days(&[400, 200], &[3, 0]);
+    let removal = vote(&venture, vec![remove(&venture, 1)], &[3, 1]);
+    assert!(!removal.view().early_finish);
+    removal.execution().ok();
+    assert!(removal.view().failure.unwrap().contains("no longer silent"));
+    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    assert_eq!(silent, []);
+    assert_eq!(venture.partners().len(), 2);
+}
+
+#[test]
+fn the_removal_needs_the_usual_majority_of_the_others() {
+    let venture = ignored_for_90_days(&[100; 3], &[3, 3, 0]);
+    let removal = vote(&venture, vec![remove(&venture, 2)], &[3, 1, 0]);
+    assert_eq!(removal.status(), Status::Rejected);
+}
+
+#[test]
+fn two_silent_partners_are_removed_together() {
+    let venture = ignored_for_90_days(&[100; 3], &[3, 0, 0]);
+    let both = vec![remove(&venture, 1), remove(&venture, 2)];
+    vote(&venture, both, &[3, 0, 0]).executes();
+    assert_eq!(venture.partners().len(), 1);
+}
+
+#[test]
+fn members_vote_until_four_days_before_the_joint_deadline_also_after_a_change() {
+    let venture = funded(&[400, 200]);
+    let longer = joint_charter().decides(Rule::majority_of_all(), Seconds::days(60));
+    for actions in [vec![actions::amend(1, longer.spec())], vec![]] {
+        let joint = venture.passes(actions);
+        let mirror = venture.clubs[1].group.mirror_of(&joint);
+        assert_eq!(Seconds::days(4).after(mirror.deadline()), joint.deadline());
+        joint.executes();
+    }
+}

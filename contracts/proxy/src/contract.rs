@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::error::ProxyError;
 use crate::msg::{InstantiateMsg, Position, ProxyMsg, ProxyQuery, Stage};
 use crate::state::{CONFIG, Config, Context, STATE, State, Usage};
-use crate::{compact, delivery, link, outgoing, profiles, replies, upkeep};
+use crate::{compact, delivery, link, outgoing, profiles, replies, unread, upkeep};
 
 pub const CONTRACT_NAME: &str = "folkmoot-proxy";
 pub const CONTRACT_VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -67,6 +67,7 @@ pub fn execute(
     }
     match serde_json::from_value(msg)? {
         ProxyMsg::Deliver(signed) => delivery::deliver(&mut cx, &info.sender, signed),
+        ProxyMsg::Reread { number } => unread::reread(&mut cx, &info.sender, number),
         ProxyMsg::Refresh {} => profiles::refresh(&mut cx),
         ProxyMsg::Clear { proposal } => upkeep::clear(&mut cx, proposal),
         ProxyMsg::ResendNotice { proposal } => upkeep::resend_notice(&mut cx, proposal),

@@ -15,10 +15,7 @@ pub(crate) fn deliver(
     sender: &Addr,
     signed: SignedStatement,
 ) -> Result<(), ProxyError> {
-    // A contract controls the call depth, so it could make the group appear to refuse a statement.
-    if cx.deps.querier.query_wasm_contract_info(sender).is_ok() {
-        return Err(ProxyError::DeliveredByContract);
-    }
+    cx.refuse_contract(sender)?;
     let statement = Statement::parse(&signed.statement)?;
     let hash = hash(&signed.statement);
     if RECEIVED.has(cx.storage(), &hash) {

@@ -33,6 +33,8 @@ mod signatures;
 mod state;
 pub mod statement;
 pub mod terms;
+mod turnout;
+pub mod unread;
 mod upkeep;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod vectors;

@@ -27,7 +27,7 @@ pub const MAX_CLOCK_SKEW: Seconds = Seconds::hours(1);
 /// How long replaced keys can still end the link, in case a thief replaced them.
 pub const RETIRED_KEYS_LAST: Seconds = Seconds::days(7);
 /// How long a statement must go unanswered before a group can dismiss its oversight group.
-pub const SILENCE: Seconds = Seconds::days(90);
+pub const SILENCE: Seconds = folkmoot_api::silence::SILENCE;
 /// How often an unchanged profile can be sent again, to show that the link works.
 pub const HEARTBEAT: Seconds = Seconds::days(1);
 /// The pause before a refused notice can be sent again.

@@ -21,6 +21,8 @@ pub struct InstantiateMsg {
 pub enum ProxyMsg {
     /// Accepts the partner's next statement. A repeat changes nothing. A contract can't send it.
     Deliver(SignedStatement),
+    /// Acts on a statement that an earlier release couldn't read, and otherwise changes nothing. A contract can't send it.
+    Reread { number: u64 },
     /// Sends the group's profile if it has changed or is a day old, and otherwise changes nothing.
     Refresh {},
     /// Reports that this oversight group's review ended without a veto. A failed veto needs `report_veto` first.
@@ -79,9 +81,16 @@ pub enum ProxyQuery {
         start_after: Option<u64>,
         limit: Option<u32>,
     },
+    /// Returns the numbers that `reread` would act on, among the partner's next 30 statements.
+    Readable {
+        start_after: u64,
+    },
     /// This and the following queries answer as a group does, with only the fields that another group reads.
     Group {},
     JointBooks {},
+    HasBallots {
+        proposal: ProposalId,
+    },
     ProposalView {
         proposal: ProposalId,
     },
@@ -166,7 +175,7 @@ pub struct Received {
     pub number: u64,
     /// Kept as evidence, unless the statement was over quota.
     pub signed: Option<SignedStatement>,
-    /// The result that this site sent.
+    /// The result that this site sent. An unreadable result has `unknown_body`, which isn't sent.
     pub answer: Option<Answer>,
     /// The number by which the local group knows the statement's proposal.
     pub proposal: Option<ProposalId>,

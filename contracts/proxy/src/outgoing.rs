@@ -11,7 +11,7 @@ use crate::error::ProxyError;
 use crate::limits::{FIRST_HANDLE, RESTORE_OFFSET};
 use crate::msg::{Stage, Subject};
 use crate::state::{Context, MIRRORS, NOTICE_ROUND, QUESTIONS, SENT, SHARES, round};
-use crate::{group, link, outbox, shares};
+use crate::{group, link, outbox, shares, turnout};
 
 /// Handles a message from the group. The arms are the complete list of what each side can send.
 pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyError> {
@@ -36,11 +36,10 @@ pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyE
         }
         (Below, ExecuteMsg::CountSignal(vote)) => {
             subject = Some(Subject::Vote(vote.mirror));
-            Some(answer_question(
-                cx,
-                &mut vote.proposal,
-                round(vote.version, vote.fallback),
-            )?)
+            let round = round(vote.version, vote.fallback);
+            let question = answer_question(cx, &mut vote.proposal, round)?;
+            turnout::send(cx, &question, vote)?;
+            Some(question)
         }
         (Below, ExecuteMsg::Amend { proposal, .. } | ExecuteMsg::Withdraw { proposal }) => {
             Some(proposing_statement(cx, *proposal)?)

@@ -17,7 +17,7 @@ use crate::state::{
     ACCEPTED, CONFIG, CONFLICTS, DECLINED, HANDLES, PARTNER_PROFILE, QUESTIONS, RECEIVED, SENT,
     STATE,
 };
-use crate::{evidence, outbox};
+use crate::{evidence, outbox, turnout, unread};
 
 pub(crate) fn answer(storage: &dyn Storage, query: ProxyQuery) -> Result<Binary, ProxyError> {
     Ok(match query {
@@ -40,6 +40,12 @@ pub(crate) fn answer(storage: &dyn Storage, query: ProxyQuery) -> Result<Binary,
         }
         ProxyQuery::Evidence { start_after, limit } => {
             to_json_binary(&evidence::page(storage, start_after, limit)?)
+        }
+        ProxyQuery::Readable { start_after } => {
+            to_json_binary(&unread::readable(storage, start_after)?)
+        }
+        ProxyQuery::HasBallots { proposal } => {
+            to_json_binary(&turnout::reported(storage, proposal)?)
         }
         ProxyQuery::Group {} => group(storage),
         ProxyQuery::JointBooks {} => to_json_binary(&joint_books(storage)?),

@@ -35,7 +35,7 @@ pub(crate) fn admit(
     Ok(true)
 }
 
-/// A key change, the farewell, and the first result and final reply to each of this site's statements always pass.
+/// A profile, the farewell, and the first result and final reply to each of this site's statements always pass.
 fn is_exempt(
     cx: &mut Context,
     body: Option<&Body>,
@@ -43,7 +43,7 @@ fn is_exempt(
 ) -> Result<bool, ProxyError> {
     let is_final_reply = match body {
         Some(Body::Result(_)) => return Ok(ours.is_some_and(|sent| sent.answer.is_none())),
-        Some(Body::Profile(profile)) => return Ok(profile.accounts != cx.state.partner_accounts),
+        Some(Body::Profile(_)) => return Ok(true),
         Some(Body::Cleared {}) => true,
         Some(Body::Message(msg)) => match **msg {
             ExecuteMsg::Unlink { .. } => return Ok(cx.state.stage != Stage::Ended),
@@ -55,7 +55,7 @@ fn is_exempt(
             } => true,
             _ => false,
         },
-        Some(Body::Declined(_)) | None => false,
+        Some(Body::Declined(_) | Body::Turnout { .. }) | None => false,
     };
     let Some(sent) = ours.filter(|_| is_final_reply) else {
         return Ok(false);

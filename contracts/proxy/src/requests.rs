@@ -98,7 +98,7 @@ fn translate(cx: &mut Context, request: &Request, msg: &mut ExecuteMsg) -> Resul
             let Some(ExecuteMsg::PromiseShare(entry)) = ours else {
                 return Err(Refusal::UnknownSubject.into());
             };
-            if shares::is_paid(cx, &entry) {
+            if shares::hold_return(cx, &entry)? {
                 return Err(Refusal::NotAllowed.into());
             }
             *reference = entry.reference;

@@ -31,7 +31,7 @@ pub(crate) fn handle(cx: &mut Context, mut sent: Sent, answer: Answer) -> Result
             count_not_cast(cx, sent.number, &question)?
         }
         (ExecuteMsg::PromiseShare(entry), Answer::Refused { .. })
-            if !shares::is_paid(cx, &entry) =>
+            if !shares::hold_return(cx, &entry)? =>
         {
             group::notify(
                 cx,

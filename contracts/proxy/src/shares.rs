@@ -3,27 +3,39 @@
 use cosmwasm_std::StdResult;
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::msg::ExecuteMsg;
 
-use crate::state::{Context, PAID};
+use crate::group;
+use crate::state::{Context, HELD_RETURNS, PAID};
 
-/// Notes a step of this group's treasurer in the joint books. Recording or confirming a share says that it was paid.
+/// Notes a step of this group's treasurer in the joint books. Recording or confirming a share says that it was paid,
+/// and discarding or reversing it takes that back.
 pub(crate) fn note_step(cx: &mut Context, step: EntryStep, entry: &Entry) -> StdResult<()> {
-    let is_own_share = entry.reference.starts_with(&cx.config.partner().proxy);
-    if entry.reversal || !is_own_share {
+    if !entry.reference.starts_with(&cx.config.partner().proxy) {
         return Ok(());
     }
-    match step {
-        EntryStep::Record | EntryStep::Confirm => {
-            PAID.save(cx.deps.storage, &entry.reference, &())?;
-        }
-        EntryStep::Discard => PAID.remove(cx.deps.storage, &entry.reference),
-        _ => {}
+    let is_paid = match step {
+        EntryStep::Record | EntryStep::Confirm => !entry.reversal,
+        EntryStep::Discard => entry.reversal,
+        _ => return Ok(()),
+    };
+    if is_paid {
+        return PAID.save(cx.deps.storage, &entry.reference, &());
     }
-    Ok(())
+    PAID.remove(cx.deps.storage, &entry.reference);
+    let Some(reference) = HELD_RETURNS.may_load(cx.storage(), &entry.reference)? else {
+        return Ok(());
+    };
+    // The group takes each share back only once, so a repeat does no harm.
+    group::notify(cx, &ExecuteMsg::ReturnShare { reference })
 }
 
-/// Whether the share that this group promised with this entry has been paid.
-pub(crate) fn is_paid(cx: &Context, promise: &Entry) -> bool {
+/// Returns true if the share of this promise has been paid. Its return then waits until the treasurer takes that back.
+pub(crate) fn hold_return(cx: &mut Context, promise: &Entry) -> StdResult<bool> {
     let reference = cx.config.terms.joint_reference(&promise.reference);
-    reference.is_some_and(|reference| PAID.has(cx.storage(), &reference))
+    let Some(reference) = reference.filter(|reference| PAID.has(cx.storage(), reference)) else {
+        return Ok(false);
+    };
+    HELD_RETURNS.save(cx.deps.storage, &reference, &promise.reference)?;
+    Ok(true)
 }

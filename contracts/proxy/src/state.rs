@@ -1,11 +1,12 @@
 //! Storage. Every list is bounded and everything else is found by key, so no step costs more as the history grows.
 
-use cosmwasm_std::{DepsMut, Env, Event, HexBinary, Response, StdResult, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, Event, HexBinary, Response, StdResult, Storage};
 use cw_storage_plus::{Item, Map};
 use folkmoot_api::msg::{LinkSide, ProposalId};
 use folkmoot_rules::UpstreamBallot;
 use serde::{Deserialize, Serialize};
 
+use crate::error::ProxyError;
 use crate::msg::{Conflict, Position, Received, Sent, Stage, Subject};
 use crate::statement::{Declined, Profile, Proposed};
 use crate::terms::{Party, Terms, opposite};
@@ -40,6 +41,8 @@ pub(crate) const PROMISES: Map<&[u8], String> = Map::new("promises");
 pub(crate) const SHARES: Map<&str, HexBinary> = Map::new("shares");
 /// This group's shares that its treasurer has recorded or confirmed, by their reference in the joint books.
 pub(crate) const PAID: Map<&str, ()> = Map::new("paid");
+/// The paid shares that the joint group has tried to return: the local reference, by the one in the joint books.
+pub(crate) const HELD_RETURNS: Map<&str, String> = Map::new("held_returns");
 /// The hashes of the partner's statements that others check, each with the question that it answers.
 pub(crate) const EVIDENCE: Map<u64, (Option<u64>, HexBinary)> = Map::new("evidence");
 /// The latest proposal, share or entry with each content, which a restored partner may send a second time.
@@ -141,6 +144,14 @@ impl<'a> Context<'a> {
 
     pub fn now(&self) -> u64 {
         self.env.block.time.seconds()
+    }
+
+    /// A contract controls the call depth, so it could make the group appear to refuse a statement.
+    pub fn refuse_contract(&self, sender: &Addr) -> Result<(), ProxyError> {
+        match self.deps.querier.query_wasm_contract_info(sender) {
+            Ok(_) => Err(ProxyError::DeliveredByContract),
+            Err(_) => Ok(()),
+        }
     }
 
     pub fn emit(&mut self, event: Event) {

@@ -5,16 +5,17 @@ use folkmoot_api::document::DocumentKind;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{ExecuteMsg, ProposalId, Verdict};
 use folkmoot_rules::{Outcome, Seconds, Status};
-use serde::de::IgnoredAny;
-use serde::{Deserialize, Serialize};
+use schemars::JsonSchema;
+use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::{Deserialize, Deserializer, Serialize};
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use crate::error::ProxyError;
 use crate::limits::MAX_STATEMENT;
 
 /// A statement travels as the JSON text that its proxy stored, and is identified by the [`hash`] of that text.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
-#[serde(deny_unknown_fields)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Statement<B = Body> {
     /// Starts at 1. A restored site reuses numbers.
     pub number: u64,
@@ -28,7 +29,7 @@ pub struct Statement<B = Body> {
     pub body: B,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Body {
     /// One of the messages that the sender's side of the link may send.
@@ -40,10 +41,15 @@ pub enum Body {
     Cleared {},
     /// The sender's members turned down a proposal to join, so the venture can be called off early.
     Declined(Declined),
+    /// Precedes a vote that is not cast although somebody voted, or that abstains although nobody did.
+    Turnout {
+        mirror: ProposalId,
+        has_ballots: bool,
+    },
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case")]
 pub enum Answer {
     Done {},
     Linked {
@@ -61,7 +67,7 @@ pub enum Answer {
     },
 }
 
-#[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     UnknownBody,
@@ -78,6 +84,10 @@ pub enum Refusal {
     Ended,
     /// The receiving group refused the message.
     ByGroup,
+    /// Stands for a code of a later release, and is never sent.
+    #[serde(other)]
+    #[schemars(skip)]
+    Other,
 }
 
 impl Answer {
@@ -92,6 +102,7 @@ impl Answer {
             Refusal::Quota => "the link has used up its quota",
             Refusal::Ended => "the link has ended",
             Refusal::ByGroup => "the group gave no answer",
+            Refusal::Other => "the request was refused",
         };
         Self::Refused {
             code,
@@ -117,7 +128,7 @@ impl Answer {
 }
 
 /// Other fields are ignored, so that this also reads a group's `proposal_view`.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Proposed {
     pub proposal: ProposalId,
     pub title: String,
@@ -127,8 +138,7 @@ pub struct Proposed {
 }
 
 /// What a group reports about itself. The receiver can't check it.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
-#[serde(deny_unknown_fields)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Profile {
     pub name: String,
     pub members: u64,
@@ -138,12 +148,24 @@ pub struct Profile {
     /// False if the group has no voters or is past its sunset.
     pub can_decide: bool,
     /// The hashes of the documents that the terms list.
+    #[serde(deserialize_with = "or_default")]
     pub documents: Vec<(DocumentKind, HexBinary)>,
     /// A joint group's books, with only the receiver's share, dues and handovers.
+    #[serde(default, deserialize_with = "or_default")]
     pub books: Option<JointBooks>,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+/// Skips a part of a profile that a later release has extended, so that a change of keys still takes effect.
+fn or_default<'de, D, T>(deserializer: D) -> Result<T, D::Error>
+where
+    D: Deserializer<'de>,
+    T: DeserializeOwned + Default,
+{
+    let json = Value::deserialize(deserializer)?.to_string();
+    Ok(serde_json::from_slice(json.as_bytes()).unwrap_or_default())
+}
+
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Declined {
     pub proposal: ProposalId,
@@ -182,7 +204,7 @@ impl Statement<Option<Body>> {
     }
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct SignedStatement {
     pub statement: String,
@@ -193,7 +215,7 @@ pub struct SignedStatement {
     pub signatures: Vec<Signature>,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Signature {
     pub signer: String,

@@ -185,7 +185,8 @@ fn the_joint_host_cannot_return_a_share_that_was_paid() {
         entry: due,
     };
     venture.farmers[0].sends(&farm.group, &discard).ok();
-    assert_eq!(give_back(), Answer::Done {});
+    assert_eq!(balance(&farm.group), 1_000);
+    assert_eq!(refusal(&give_back()), Some(Refusal::ByGroup));
     assert_eq!(balance(&farm.group), 1_000);
 }
 

@@ -211,8 +211,9 @@ fn a_flood_is_refused_but_a_vote_a_key_change_and_a_farewell_pass() {
         "can_decide": true, "documents": [], "books": null,
     }});
     assert_eq!(farm.forge(joint, None, &profile), Answer::Done {});
+    let request = json!({ "novelty": {} });
     assert_eq!(
-        refusal(&farm.forge(joint, None, &profile)),
+        refusal(&farm.forge(joint, None, &request)),
         Some(Refusal::Quota)
     );
     assert_eq!(
@@ -226,7 +227,8 @@ fn a_flood_is_refused_but_a_vote_a_key_change_and_a_farewell_pass() {
         Answer::Done {}
     );
     venture.wait(Seconds::days(1));
-    assert_eq!(farm.forge(joint, None, &profile), Answer::Done {});
+    let answer = farm.forge(joint, None, &request);
+    assert_eq!(refusal(&answer), Some(Refusal::UnknownBody));
 }
 
 /// The farm loses its relayer's key while a vote is waiting, and replaces both keys with the spare's help.

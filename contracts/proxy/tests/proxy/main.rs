@@ -22,10 +22,12 @@ mod delivery;
 mod depth;
 mod histories;
 mod joint;
+mod later_releases;
 mod linking;
 mod oversight;
 mod restores;
 mod seeds;
+mod silence;
 mod sites;
 mod venture;
 

@@ -157,7 +157,7 @@ fn describe(req: &RequestContext, group: &str, sending: &Sending<'_>) -> String 
         return say!(words, "remote-on-its-way", what = what, group = group);
     };
     let reason = match code {
-        Reason::ByGroup => words.foreign(&words.reason_for_members(text).0),
+        Reason::ByGroup | Reason::Other => words.foreign(&words.reason_for_members(text).0),
         Reason::Quota => req.t("remote-refused-quota"),
         Reason::Ended => req.t("remote-refused-ended"),
         Reason::Repeated | Reason::FirstVoteStands => req.t("remote-refused-repeated"),

@@ -1,0 +1,62 @@
+//! Reports whether any member voted, where the group's vote suggests the opposite. One ballot ends a group's silence.
+
+use cosmwasm_std::{HexBinary, StdResult, Storage};
+use cw_storage_plus::Item;
+use folkmoot_api::msg::{GroupQuery, ProposalId, SignalSpec};
+use folkmoot_rules::Signal;
+
+use crate::error::ProxyError;
+use crate::outbox;
+use crate::state::{Context, STATE};
+use crate::statement::{Answer, Body};
+
+/// The partner's latest report, with its epoch, because a restored group reuses the numbers of its mirrors.
+const REPORTED: Item<(u64, ProposalId, bool)> = Item::new("turnout");
+
+/// Call this just before storing the vote.
+pub(crate) fn send(
+    cx: &mut Context,
+    question: &HexBinary,
+    vote: &SignalSpec,
+) -> Result<(), ProxyError> {
+    let suggested = match vote.ballot.signal() {
+        Signal::Yes | Signal::No => return Ok(()),
+        signal => signal == Signal::Abstain,
+    };
+    let mirror = vote.mirror;
+    let query = GroupQuery::HasBallots { proposal: mirror };
+    let group = &cx.config.own().group;
+    let answer = cx.deps.querier.query_wasm_smart(group, &query);
+    let has_ballots = answer.unwrap_or(suggested);
+    if has_ballots != suggested {
+        outbox::send(
+            cx,
+            Some(question.clone()),
+            Body::Turnout {
+                mirror,
+                has_ballots,
+            },
+        )?;
+    }
+    Ok(())
+}
+
+pub(crate) fn receive(
+    cx: &mut Context,
+    mirror: ProposalId,
+    has_ballots: bool,
+) -> StdResult<Answer> {
+    let epoch = cx.state.position.accepted.epoch;
+    REPORTED.save(cx.deps.storage, &(epoch, mirror, has_ballots))?;
+    Ok(Answer::Done {})
+}
+
+pub(crate) fn reported(storage: &dyn Storage, wanted: ProposalId) -> Result<bool, ProxyError> {
+    let current = STATE.load(storage)?.position.accepted.epoch;
+    match REPORTED.may_load(storage)? {
+        Some((epoch, mirror, has_ballots)) if epoch == current && mirror == wanted => {
+            Ok(has_ballots)
+        }
+        _ => Err(ProxyError::NotReported("turnout")),
+    }
+}

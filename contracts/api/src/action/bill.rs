@@ -9,7 +9,30 @@ use crate::limits::{MAX_ACTIONS, MAX_COINS};
 
 /// A proposal's total spending per denomination. Summing the actions makes ten small payments count as one large one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Bill(BTreeMap<String, Uint256>);
+pub struct Bill {
+    sums: BTreeMap<String, Uint256>,
+    /// Closing shares out whatever there is by then, so it counts as the largest payment.
+    is_unlimited: bool,
+}
+
+impl Action {
+    /// Whether the action lets money leave, although it is of another kind than payments. It must satisfy their
+    /// procedure as well as its own.
+    pub(crate) const fn releases_money(&self) -> bool {
+        matches!(
+            self,
+            Self::CloseVenture {} | Self::AcceptStake(_) | Self::CancelPayment(_)
+        )
+    }
+
+    fn billed_coins(&self) -> &[Coin] {
+        match self {
+            Self::AcceptStake(stake) => std::slice::from_ref(&stake.amount),
+            Self::CancelPayment(cancellation) => std::slice::from_ref(&cancellation.amount),
+            _ => self.coins(),
+        }
+    }
+}
 
 impl Bill {
     /// Sums the coins of all actions.
@@ -26,7 +49,7 @@ impl Bill {
         let mut sums: BTreeMap<String, Uint256> = BTreeMap::new();
         for action in actions {
             check_coins(action)?;
-            for coin in action.coins() {
+            for coin in action.billed_coins() {
                 let sum = sums.entry(coin.denom.clone()).or_default();
                 *sum = sum
                     .checked_add(coin.amount)
@@ -37,17 +60,27 @@ impl Bill {
                     })?;
             }
         }
-        Ok(Self(sums))
+        let is_unlimited = actions
+            .iter()
+            .any(|action| matches!(action, Action::CloseVenture {}));
+        Ok(Self { sums, is_unlimited })
+    }
+
+    pub(crate) fn of_coin(coin: &Coin) -> Self {
+        let mut bill = Self::default();
+        *bill.sums.entry(coin.denom.clone()).or_default() = coin.amount;
+        bill
     }
 
     /// Returns true if any total exceeds its threshold in `bar`, or has a denomination that `bar` doesn't list.
     #[must_use]
     pub fn exceeds(&self, bar: &[Coin]) -> bool {
-        self.0.iter().any(|(denom, sum)| {
-            bar.iter()
-                .find(|coin| &coin.denom == denom)
-                .is_none_or(|coin| *sum > coin.amount)
-        })
+        self.is_unlimited
+            || self.sums.iter().any(|(denom, sum)| {
+                bar.iter()
+                    .find(|coin| &coin.denom == denom)
+                    .is_none_or(|coin| *sum > coin.amount)
+            })
     }
 }
 

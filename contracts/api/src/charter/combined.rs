@@ -4,16 +4,18 @@ use folkmoot_rules::{Fallback, Resolving, Rule};
 
 use super::review::gather;
 use super::{CharterSpec, Procedure, Round, Stage};
-use crate::action::{Action, ActionError, Bill};
+use crate::action::{Action, ActionError, ActionKind, Bill};
 
 impl CharterSpec {
     /// Returns the procedure that decides a combined decision, or `None` if one of the charter's procedures covers all the
-    /// actions. Only a proposal that links with another group can combine procedures.
+    /// actions. Only a proposal that links with another group can combine procedures freely. Closing a venture,
+    /// accepting a stake and cancelling a payment always add the procedure for payments.
     #[must_use]
     pub fn combined_procedure(&self, actions: &[Action]) -> Option<Result<Procedure, ActionError>> {
         let bill = Bill::of(actions).ok()?;
+        let (usual, _) = self.procedure_for(actions.first().and_then(Action::kind), &bill)?;
         match self.procedure_indexes(actions, &bill) {
-            Ok((_, others)) if others.is_empty() => None,
+            Ok((first, others)) if others.is_empty() && first as usize == usual => None,
             Ok((first, others)) => {
                 let first = self.procedures.get(first as usize)?;
                 Some(self.combine(first, &others))
@@ -30,20 +32,33 @@ impl CharterSpec {
         actions: &[Action],
         bill: &Bill,
     ) -> Result<(u32, Vec<u32>), ActionError> {
-        let covering = |action: Option<&Action>| {
-            let (index, procedure) = self.procedure_for(action.and_then(Action::kind), bill)?;
+        let covering = |kind: Option<ActionKind>| {
+            let (index, procedure) = self.procedure_for(kind, bill)?;
             Some((u32::try_from(index).ok()?, procedure))
         };
         let mut others = Vec::new();
-        let Some((first_index, first)) = covering(actions.first()) else {
+        let Some((first_index, first)) = covering(actions.first().and_then(Action::kind)) else {
             return Ok((0, others));
         };
-        for (index, procedure) in actions.iter().filter_map(|action| covering(Some(action))) {
+        for (index, procedure) in actions.iter().filter_map(|action| covering(action.kind())) {
             if index == first_index || others.contains(&index) {
                 continue;
             }
             if !only_links(actions) {
                 return Err(mixed(first, procedure));
+            }
+            others.push(index);
+        }
+        // The members need no officer's approval. `guarded_path` still adds the reviews of that officer's payments.
+        if actions.iter().any(Action::releases_money)
+            && let Some((index, payments)) = covering(Some(ActionKind::Spend))
+            && index != first_index
+            && !payments.electorate.is_office()
+        {
+            // If no single vote can stand for both procedures, the one for payments decides.
+            if actions.iter().all(Action::releases_money) && both_stages(first, payments).is_none()
+            {
+                return Ok((index, others));
             }
             others.push(index);
         }

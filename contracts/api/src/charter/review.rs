@@ -1,5 +1,6 @@
 //! Review stages in a charter, and the checks that stop a group from removing its own oversight.
 
+use cosmwasm_std::Coin;
 use folkmoot_rules::{ReviewMode, Seconds};
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -178,7 +179,7 @@ impl CharterSpec {
     }
 
     /// Returns the stages after the vote for a charter amendment or upgrade, which each oversight group in the charter reviews
-    /// once. Returns `None` if the procedure's own stages apply.
+    /// once, or for an action that is reviewed like a payment. Returns `None` if the procedure's own stages apply.
     #[must_use]
     pub fn guarded_path(
         &self,
@@ -186,7 +187,10 @@ impl CharterSpec {
         actions: &[Action],
         agreed: &AgreedFigures,
     ) -> Option<Vec<LaterStage>> {
-        let guards = self.guards_of(actions, agreed);
+        let guards = match actions.iter().any(Action::releases_money) {
+            true => self.reviews_of(actions, &Bill::of(actions).ok()?, agreed),
+            false => self.guards_of(actions, agreed),
+        };
         (!guards.is_empty()).then(|| reviewed_by(procedure.later(), guards))
     }
 
@@ -224,14 +228,31 @@ impl CharterSpec {
         agreed: &AgreedFigures,
     ) -> Vec<Refer> {
         let mut found = self.guards_of(actions, agreed);
-        let kinds = actions.iter().map(Action::kind);
-        for kind in kinds.chain(actions.is_empty().then_some(None)) {
+        let implied = match actions.iter().any(Action::releases_money) {
+            true => Some(Some(ActionKind::Spend)),
+            false => actions.is_empty().then_some(None),
+        };
+        for kind in actions.iter().map(Action::kind).chain(implied) {
             let covering = self.procedure_for(kind, bill);
             let refers = covering.into_iter().flat_map(|(_, one)| one.refers());
             let linked = refers.filter(|refer| agreed.response_of(&refer.house).is_some());
             gather(&mut found, linked);
         }
         found
+    }
+
+    /// Internal. Whether a stake counts only by a decision, because it gives votes, or because taking it back would
+    /// bypass the review of such a payment. An oversight group can't rely on contesting it, which takes a seat.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stake_needs_decision(&self, amount: &Coin) -> bool {
+        let payments = self.procedure_for(Some(ActionKind::Spend), &Bill::of_coin(amount));
+        let is_reviewed = payments.is_some_and(|(_, procedure)| {
+            procedure
+                .refers()
+                .any(|refer| refer.mode != ReviewMode::Escalate)
+        });
+        is_reviewed || self.weighs_by() == Some(amount.denom.as_str())
     }
 
     /// Returns the strictest stage of each oversight group that reviews passed proposals.

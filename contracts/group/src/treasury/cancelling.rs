@@ -28,13 +28,20 @@ pub(crate) fn check_form(cancellation: &Cancellation) -> Result<(), ContractErro
 /// Checks that the payment hasn't been cancelled, and that its fund has paid out at least that much.
 pub(crate) fn check(
     storage: &dyn Storage,
+    env: &Env,
     cancellation: &Cancellation,
 ) -> Result<(), ContractError> {
     let amount = &cancellation.amount;
-    let mut paid = ledger::sums_of(storage, &amount.denom)?.paid;
+    let sums = ledger::sums_of(storage, &amount.denom)?;
+    let latest = sums.reserved.unwrap_or_default().cycles;
+    let mut paid = sums.paid;
     if let Some(number) = cancellation.cycle {
         let cycle = stakes::cycle(storage, &amount.denom, number)?;
         paid = paid.min(cycle.pledges.saturating_sub(cycle.pool).into());
+    } else if let Ok(cycle) = stakes::cycle(storage, &amount.denom, latest)
+        && env.block.time.seconds() < cycle.ends_at
+    {
+        paid = paid.saturating_sub(cycle.pledges.saturating_sub(cycle.pool).into());
     }
     let earlier = CANCELLED.may_load(storage, &cancellation.payment)?;
     match earlier.is_none() && amount.amount <= paid {
@@ -52,7 +59,7 @@ pub(crate) fn cancel(
     response: Response,
     cancellation: &Cancellation,
 ) -> Result<Response, ContractError> {
-    check(storage, cancellation)?;
+    check(storage, env, cancellation)?;
     let amount = &cancellation.amount;
     CANCELLED.save(storage, &cancellation.payment, amount);
     let returned = books::check_own_account(storage).is_ok();

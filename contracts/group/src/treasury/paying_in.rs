@@ -46,7 +46,7 @@ pub(crate) fn record(
     let mut pending = PendingStake::new(stake, by, env.block.time.seconds());
     if let Some(by) = pending_stakes::contested_by(storage, seat)? {
         pending.stage = StakeStage::Contested { by };
-    } else if by != seat && check_gives_no_weight(storage, &pending.stake).is_ok() {
+    } else if by != seat && check_needs_no_decision(storage, &pending.stake).is_ok() {
         response = start_notice(env, response, &mut pending, by);
     }
     pending_stakes::save(storage, &pending);
@@ -79,10 +79,9 @@ fn check_new(storage: &dyn Storage, stake: &StakeEntry, by: SeatId) -> Result<()
     Ok(())
 }
 
-/// Only a decision can accept a stake in the currency that determines weights.
-fn check_gives_no_weight(storage: &dyn Storage, stake: &StakeEntry) -> Result<(), ContractError> {
+fn check_needs_no_decision(storage: &dyn Storage, stake: &StakeEntry) -> Result<(), ContractError> {
     let (_, charter) = charter_in_force(storage)?;
-    match charter.spec().weighs_by() == Some(stake.amount.denom.as_str()) {
+    match charter.spec().stake_needs_decision(&stake.amount) {
         true => Err(BooksError::StakeNeedsDecision.into()),
         false => Ok(()),
     }
@@ -123,7 +122,7 @@ pub(crate) fn confirm(
     }
     let mut pending = pending_stakes::load_exact(storage, stake)?;
     match pending.stage {
-        StakeStage::Recorded {} => check_gives_no_weight(storage, stake)?,
+        StakeStage::Recorded {} => check_needs_no_decision(storage, stake)?,
         StakeStage::Contested { .. } => return Err(BooksError::StakeNeedsDecision.into()),
         _ => return Err(BooksError::NotPending.into()),
     }
@@ -176,7 +175,7 @@ pub(super) fn counts_at(
     match pending.stage {
         StakeStage::Confirmed { counts_at } => {
             books::check_own_account(storage)?;
-            check_gives_no_weight(storage, &pending.stake)?;
+            check_needs_no_decision(storage, &pending.stake)?;
             Ok(counts_at)
         }
         StakeStage::Contested { .. } => Err(BooksError::StakeNeedsDecision.into()),

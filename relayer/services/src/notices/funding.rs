@@ -26,7 +26,10 @@ pub(super) fn notices(cx: Context<'_>, group: &Group, seat: &SeatView) -> Vec<No
     for stake in waiting.iter().filter(|stake| stake.proposal.is_none()) {
         let what = if stake.may_confirm {
             "confirm-stake"
-        } else if stake.needs_decision && (stake.member == seat.seat || keeps_books()) {
+        } else if stake.needs_decision
+            && !stake.joins_round
+            && (stake.member == seat.seat || keeps_books())
+        {
             "decide-stake"
         } else {
             continue;

@@ -59,6 +59,7 @@ stake-paid-in-committed = { $name } paid in { $amount }, with { $committed } for
 stake-unconfirmed = The treasurer hasn't confirmed that it has arrived.
 stake-counts-at = It counts as their own money from { $at }, unless a member contests it.
 stake-contested = { $name } has contested it, so it counts only if the members accept it in a vote.
+stake-needs-review = An oversight group reviews payments here, so this money counts once a vote accepts it. The vote to start a round accepts money that is committed to it.
 stake-gives-votes = Money gives votes in this group, so it counts only if the members accept it in a vote.
 stake-check-first = Nobody has confirmed that { $amount } from { $name } has arrived. Check the bank account before you vote.
 stake-no-longer-waiting = The { $amount } from { $name } is no longer waiting, so this proposal doesn't add it again.

@@ -59,6 +59,7 @@ stake-paid-in-committed = { $name } ha aportado { $amount }, con { $committed } 
 stake-unconfirmed = La tesorería no ha confirmado que haya llegado.
 stake-counts-at = Cuenta como dinero suyo a partir del { $at }, salvo que un miembro lo impugne.
 stake-contested = { $name } lo ha impugnado, así que solo cuenta si los miembros lo aceptan en una votación.
+stake-needs-review = Un grupo supervisor revisa aquí los pagos, así que este dinero cuenta cuando lo acepta una votación. La votación que inicia una ronda acepta el dinero comprometido para ella.
 stake-gives-votes = En este grupo el dinero da votos, así que solo cuenta si los miembros lo aceptan en una votación.
 stake-check-first = Nadie ha confirmado que hayan llegado { $amount } de { $name }. Comprueba la cuenta bancaria antes de votar.
 stake-no-longer-waiting = Los { $amount } de { $name } ya no están pendientes, así que esta propuesta no los vuelve a sumar.

@@ -108,7 +108,7 @@ fn next_round(
     let waiting = summary
         .waiting
         .iter()
-        .filter(|stake| !stake.needs_decision && stake.money.currency == summary.currency);
+        .filter(|stake| stake.joins_round && stake.money.currency == summary.currency);
     let total = waiting.fold(summary.next_round, |sum, stake| {
         sum.saturating_add(stake.commit)
     });

@@ -45,13 +45,18 @@ pub(super) fn pledged(group: &Group, denom: &str) -> Uint256 {
 }
 
 pub(super) fn needs_decision(group: &Group, pending: &PendingStake) -> bool {
+    let charter = &group.state.about.charter.charter;
+    needs_own_decision(group, pending) || charter.stake_needs_decision(&pending.stake.amount)
+}
+
+pub(super) fn needs_own_decision(group: &Group, pending: &PendingStake) -> bool {
     let weighs_by = group.state.about.charter.charter.weighs_by();
     matches!(pending.stage, StakeStage::Contested { .. })
         || weighs_by == Some(pending.stake.amount.denom.as_str())
 }
 
-/// Returns the waiting stakes that the decision to start a round accepts too. One that needs a decision gets its own, so
-/// that it isn't waved through with the round.
+/// Returns the waiting stakes that the decision to start a round accepts too. One that is contested or gives votes
+/// gets its own decision, so that it isn't waved through with the round.
 pub(super) fn joining<'g>(group: &'g Group, denom: &str) -> Vec<&'g PendingStake> {
     let all = group.pending_stakes().iter();
     let committed = all.filter(|pending| {
@@ -60,7 +65,7 @@ pub(super) fn joining<'g>(group: &'g Group, denom: &str) -> Vec<&'g PendingStake
         stake.amount.denom == denom
             && !stake.pledge.is_zero()
             && owner.is_some_and(|owner| owner.left_at.is_none())
-            && !needs_decision(group, pending)
+            && !needs_own_decision(group, pending)
     });
     committed.take(MAX_ACTIONS - 1).collect()
 }

@@ -9,7 +9,8 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::rounds::{
-    can_start_round, needs_decision, pledged, proposing, require_stakes, running_round,
+    can_start_round, needs_decision, needs_own_decision, pledged, proposing, require_stakes,
+    running_round,
 };
 use super::types::{FundingRound, FundingSummary, WaitingStake};
 use crate::books::access::require_books;
@@ -79,9 +80,12 @@ pub(super) fn describe(cx: Context<'_>, group: &Group, pending: &PendingStake) -
         commit: stake.pledge.into(),
         stage: pending.stage,
         needs_decision,
+        joins_round: !needs_own_decision(group, pending) && !pending.stake.pledge.is_zero(),
         proposal,
         may_confirm: is_unconfirmed && !needs_decision && !is_own && cx.may(group, confirming),
-        may_contest: !needs_decision && !is_own && cx.may(group, Operation::ContestStake),
+        may_contest: !needs_own_decision(group, pending)
+            && !is_own
+            && cx.may(group, Operation::ContestStake),
         may_discard: (is_own || own == Some(pending.recorded_by))
             && cx.may(group, Operation::ManageOwnStake),
         may_propose: proposal.is_none() && is_voter(cx, group),
@@ -113,7 +117,8 @@ fn note(cx: Context<'_>, group: &Group, pending: &PendingStake) -> String {
                 name = member_name(words, group, by)
             )
         }
-        _ if needs_decision(group, pending) => say!(words, "stake-gives-votes"),
+        _ if needs_own_decision(group, pending) => say!(words, "stake-gives-votes"),
+        _ if needs_decision(group, pending) => say!(words, "stake-needs-review"),
         StakeStage::Confirmed { counts_at } => {
             say!(words, "stake-counts-at", at = words.full_moment(counts_at))
         }

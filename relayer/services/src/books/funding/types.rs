@@ -47,6 +47,9 @@ pub struct WaitingStake {
     pub stage: StakeStage,
     /// Whether it can't count by notice: it was contested, or its currency determines votes.
     pub needs_decision: bool,
+    /// Whether the decision that starts the next round accepts it too.
+    #[serde(skip)]
+    pub joins_round: bool,
     /// An unfinished proposal to accept it.
     pub proposal: Option<ProposalId>,
     pub may_confirm: bool,

@@ -7,7 +7,7 @@
 //! | [`proposals::book`](crate::proposals::book) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
 //! | [`ballots::objections`](crate::ballots::objections) | `o` objections |
 //! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
-//! | `proposals::outdated` | `7` when the bylaws last changed |
+//! | `proposals::outdated` | `7` when the bylaws last changed, `^` the latest decision on other settings |
 //! | `proposals::motions::records` | `=` the rules for meetings, `@` motions |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
@@ -45,7 +45,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZabdklnopqsuvxy";
+pub(crate) const TABLES: &[u8] = b"!*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

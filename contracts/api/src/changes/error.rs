@@ -21,6 +21,8 @@ pub enum ChangeError {
     BylawsOutdated,
     #[error("a proposal changes the bylaws in one action")]
     BylawsTwice,
+    #[error("a later proposal has already decided the same matter")]
+    Superseded,
 }
 
 pub(super) const fn check_count(found: usize) -> Result<(), ChangeError> {

@@ -193,12 +193,16 @@ impl ProcedureSetting {
     fn apply(&self, procedures: &mut [Procedure], name: &str) -> Option<Value> {
         let place = position(procedures, name)?;
         if let Self::Covers(new) = self {
-            let mut replaced = set(&mut procedures.get_mut(place)?.covers, new);
+            let procedure = procedures.get_mut(place)?;
+            let mut replaced = set(&mut procedure.covers, new);
+            // The voters gave these actions to the procedure as they knew it.
+            replaced.extend(value(&procedure.electorate));
+            replaced.extend(value(&procedure.round()?.rule));
             replaced.extend(displaced_by(new, procedures));
             return Some(replaced);
         }
         let procedure = procedures.get_mut(place)?;
-        match (self, procedure.stages.split_first_mut()?) {
+        let mut replaced = match (self, procedure.stages.split_first_mut()?) {
             (Self::Electorate(new), _) => Some(set(&mut procedure.electorate, new)),
             (Self::Proposers(new), _) => Some(set(&mut procedure.proposers, new)),
             (Self::LaterStages(new), (_, later)) => {
@@ -209,7 +213,15 @@ impl ProcedureSetting {
             }
             (_, (Stage::Decide(round), _)) => self.apply_to_round(round),
             _ => None,
+        }?;
+        // The voters chose who decides with particular actions in mind.
+        if matches!(
+            self,
+            Self::Electorate(_) | Self::Rule(_) | Self::Quorum(_) | Self::LaterStages(_)
+        ) {
+            replaced.extend(value(&procedure.covers));
         }
+        Some(replaced)
     }
 
     fn apply_to_round(&self, round: &mut Round) -> Option<Value> {

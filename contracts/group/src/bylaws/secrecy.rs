@@ -6,7 +6,7 @@ use folkmoot_rules::BallotOptions;
 
 use crate::action::{ActionKind, Bill};
 use crate::charter::charters::charter_in_force;
-use crate::charter::{Covers, ElectorateKind, Round};
+use crate::charter::{CharterSpec, Covers, ElectorateKind, Round};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MIN_SECRET_BALLOTS;
 use crate::proposals::book;
@@ -53,7 +53,36 @@ pub(crate) fn check_can_vote(
     next: &Bylaws,
 ) -> Result<(), ContractError> {
     let (_, charter) = charter_in_force(storage)?;
-    let charter = charter.spec();
+    let before = state.bylaws.as_ref();
+    check_procedures(storage, charter.spec(), before, next)?;
+    // The group's own proposals can wait for tellers, but a joint decision doesn't. The first bylaws are exempt,
+    // because the key ceremony needs their ballot box.
+    if let Some(old) = before.filter(|old| next.secret_upstream && !old.secret_upstream)
+        && !(state.key_ready && old.ballot_box == next.ballot_box && has_tellers(storage, state)?)
+    {
+        return Err(BylawsError::UnableToVote(NEEDS_TELLERS).into());
+    }
+    Ok(())
+}
+
+/// Checks that the group could hold all its secret ballots under a charter.
+pub(crate) fn check_charter(
+    storage: &dyn Storage,
+    charter: &CharterSpec,
+    bylaws: Option<&Bylaws>,
+) -> Result<(), ContractError> {
+    bylaws.map_or(Ok(()), |bylaws| {
+        check_procedures(storage, charter, None, bylaws)
+    })
+}
+
+/// Checks the procedures for the decisions that are secret under `next`, but not under `before`.
+fn check_procedures(
+    storage: &dyn Storage,
+    charter: &CharterSpec,
+    before: Option<&Bylaws>,
+    next: &Bylaws,
+) -> Result<(), ContractError> {
     let totals = registry::totals(storage)?;
     let check = |round: &Round, electorate: &ElectorateKind| {
         let is_equal = totals.groups.seats == 0 && totals.all.weight == u64::from(totals.all.seats);
@@ -69,18 +98,8 @@ pub(crate) fn check_can_vote(
             None => Ok(()),
         }
     };
-    let before = state.bylaws.as_ref();
     if next.secret_upstream && !before.is_some_and(|old| old.secret_upstream) {
         check(&charter.upstream.round, &ElectorateKind::CoreSeats)?;
-        // The group's own proposals can wait for tellers, but a joint decision doesn't. The first bylaws are exempt,
-        // because the key ceremony needs their ballot box.
-        if let Some(old) = before
-            && !(state.key_ready
-                && old.ballot_box == next.ballot_box
-                && has_tellers(storage, state)?)
-        {
-            return Err(BylawsError::UnableToVote(NEEDS_TELLERS).into());
-        }
     }
     for kind in &next.secret_for {
         if before.is_some_and(|old| old.secret_for.contains(kind)) {

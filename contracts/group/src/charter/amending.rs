@@ -4,6 +4,7 @@ use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::HouseWord;
 
 use crate::action::Action;
+use crate::bylaws::{secrecy, settings};
 use crate::cells::group::Group;
 use crate::charter::agreed::{agreed, agreed_or_offered, check_version};
 use crate::charter::charters::{amend, charter_in_force};
@@ -92,9 +93,15 @@ pub(crate) fn amend_charter(
         }
     }
     let (old, new) = (before.spec(), after.spec());
+    let bylaws = settings::load(deps.storage)?.bylaws;
+    let could_vote = secrecy::check_charter(deps.storage, old, bylaws.as_ref()).is_ok();
     filling::end_missing(deps.storage, env, old, new)?;
     if weights::are_moved(old, new) {
         weights::weigh_all(deps.storage, env, new)?;
+    }
+    // A group that already can't vote in secret must stay free to change its rules.
+    if could_vote {
+        secrecy::check_charter(deps.storage, new, bylaws.as_ref())?;
     }
     let version = amend(deps.storage, Height(env.block.height), after)?;
     Ok(response.add_event(Event::CharterAmended { version }))

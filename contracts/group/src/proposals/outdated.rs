@@ -1,7 +1,7 @@
 //! Stops a decision whose subject has changed since it was proposed. Anybody can execute a passed proposal, weeks after
 //! the vote.
 
-use cosmwasm_std::{Deps, Env, StdResult, Storage};
+use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_api::changes::ChangeError;
 
 use crate::action::{Action, ActionError};
@@ -10,12 +10,35 @@ use crate::msg::ProposalId;
 use crate::proposals::cutoff::Cutoff;
 use crate::proposals::silent_removal;
 use crate::seats::keys::{SeatKeys, last_recovered};
-use crate::table::Single;
+use crate::table::{Single, Table};
 
 const BYLAWS_CHANGED: Single<Cutoff> = Single::new("7");
+/// The latest proposal that replaced each setting of [`replaced_setting`].
+const REPLACED_BY: Table<&str, ProposalId> = Table::new("^");
 
-/// Records that these actions are being executed, if that outdates other proposals.
-pub(super) fn record(storage: &mut dyn Storage, env: &Env, actions: &[Action]) -> StdResult<()> {
+/// Names the setting that an action replaces as a whole.
+const fn replaced_setting(action: &Action) -> Option<&'static str> {
+    match action {
+        Action::SetMeetingRules(_) => Some("meetings"),
+        Action::AppointTellers(_) => Some("tellers"),
+        Action::RequestShares { .. } => Some("shares"),
+        _ => None,
+    }
+}
+
+/// Records that these actions are being executed, if that outdates other proposals. Fails if they would undo a later one.
+pub(super) fn record(
+    storage: &mut dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    for setting in actions.iter().filter_map(replaced_setting) {
+        if REPLACED_BY.may_load(storage, setting)? > Some(id) {
+            return Err(ActionError::Change(ChangeError::Superseded).into());
+        }
+        REPLACED_BY.save(storage, setting, &id);
+    }
     if actions.iter().any(Action::changes_bylaws) {
         let now = Cutoff::now(storage, env)?;
         BYLAWS_CHANGED.save(storage, &now);

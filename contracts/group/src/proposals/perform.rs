@@ -189,7 +189,7 @@ pub fn perform_actions(
 ) -> Result<Response, ContractError> {
     let actions = book::actions(deps.storage, id)?;
     outdated::check(deps.as_ref(), env, id, &actions)?;
-    outdated::record(deps.storage, env, &actions)?;
+    outdated::record(deps.storage, env, id, &actions)?;
     amending::check_guards(deps.storage, id, &actions)?;
     let denoms = funds::denoms_at_risk(deps.storage, &actions)?;
     let mut newcomers = Newcomers::expected(deps.storage, id, &actions)?;

@@ -5,12 +5,12 @@ use folkmoot_rules::check_line;
 use folkmoot_wire::Tree;
 
 use crate::action::{Action, ActionError, Bill};
-use crate::bylaws::{elections, settings};
+use crate::bylaws::{elections, secrecy, settings};
 use crate::cells::descent;
-use crate::charter::AgreedFigures;
 use crate::charter::agreed::{agreed_after, check_version};
 use crate::charter::charters::charter_in_force;
 use crate::charter::merging::as_replacement;
+use crate::charter::{AgreedFigures, CharterSpec};
 use crate::checks::{
     Place, check_concern, check_given, check_lead_time, check_name, check_response_time,
     check_title, check_weight,
@@ -46,8 +46,16 @@ pub(crate) fn check_action(
     }
     match action {
         Action::AmendCharter { version, charter } => {
-            check_version(*version, charter_in_force(deps.storage)?.0)?;
+            let (current, before) = charter_in_force(deps.storage)?;
+            check_version(*version, current)?;
             charter.check(deps.api, &agreed_after(deps.storage, all)?, None)?;
+            let bylaws = settings::load(deps.storage)?.bylaws;
+            let can_vote = |charter: &CharterSpec| {
+                secrecy::check_charter(deps.storage, charter, bylaws.as_ref())
+            };
+            if !all.iter().any(Action::changes_bylaws) && can_vote(before.spec()).is_ok() {
+                can_vote(charter)?;
+            }
             Ok(())
         }
         Action::Release { seat, role } => {

@@ -16,6 +16,7 @@ why-outdated = written on { $what } { $written }, but { $current } is in force: 
 why-change-count = a list of changes has 1 to { $limit } entries, not { $found }
 why-change-unfit = change { $number } names a procedure or role that doesn't exist, or a setting that doesn't fit it
 why-change-conflict = change { $number } is to a rule that another decision has changed: write it again
+why-superseded = a later proposal has already decided the same matter
 why-bylaws-outdated = the bylaws have changed since this proposal opened: write it again
 why-bylaws-twice = a proposal changes the bylaws in one action
 why-written-on-charter-version-but = written on charter version { $written }, but { $current } is in force: write it again

@@ -16,6 +16,7 @@ why-outdated = se redactó sobre { $what } { $written }, pero está en vigor la 
 why-change-count = una lista de cambios tiene de 1 a { $limit } entradas, no { $found }
 why-change-unfit = el cambio { $number } nombra un procedimiento o cargo que no existe, o un ajuste que no le corresponde
 why-change-conflict = el cambio { $number } afecta a una regla que otra decisión ya cambió: redáctalo de nuevo
+why-superseded = una propuesta posterior ya ha decidido el mismo asunto
 why-bylaws-outdated = el reglamento cambió después de abrirse esta propuesta: redáctala de nuevo
 why-bylaws-twice = una propuesta cambia el reglamento en una sola acción
 why-written-on-charter-version-but = se redactó sobre la versión { $written } de los estatutos, pero está en vigor la { $current }: redáctalo de nuevo

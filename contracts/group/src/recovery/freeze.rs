@@ -5,34 +5,44 @@ use cosmwasm_std::{Env, Storage};
 use crate::cells::ended::has_ended;
 use crate::error::{ContractError, RecoveryError};
 use crate::msg::{ExecuteMsg, Initiator, SeatId};
+use crate::permission::Permission;
 use crate::seats::keys::SeatKeys;
 
-/// Whether this message is forbidden for a frozen seat.
+/// Whether this message is forbidden for a frozen seat. Every message is, unless it is listed here.
 pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
     // Cancelling a pledge only protects the stake.
     if let ExecuteMsg::Pledge { amount } = msg {
         return !amount.amount.is_zero();
     }
-    matches!(
+    let votes_or_proposes = matches!(
         msg,
-        ExecuteMsg::TakeStake { .. }
-            | ExecuteMsg::SpendAllowance { .. }
-            | ExecuteMsg::NamePayOut { .. }
-            | ExecuteMsg::Leave {}
-            | ExecuteMsg::AddWallet { .. }
-            | ExecuteMsg::DropWallet { .. }
-            | ExecuteMsg::SetRecoveryPlan { .. }
-            | ExecuteMsg::Resign { .. }
-            | ExecuteMsg::Invite(_)
-            | ExecuteMsg::IssueInvitations { .. }
-            | ExecuteMsg::RecordEntry(_)
-            | ExecuteMsg::ConfirmEntry(_)
-            | ExecuteMsg::RecordStake { .. }
-            | ExecuteMsg::ConfirmStake(_)
-            | ExecuteMsg::DiscardStake { .. }
-            | ExecuteMsg::JointEntry { .. }
-            | ExecuteMsg::Delegate { to: Some(_), .. }
-    )
+        ExecuteMsg::Vote { .. }
+            | ExecuteMsg::BallotBox { .. }
+            | ExecuteMsg::ResolveObjection { .. }
+            | ExecuteMsg::Propose { .. }
+            | ExecuteMsg::ProposeMotion { .. }
+            | ExecuteMsg::ProposeUpstream { .. }
+            | ExecuteMsg::Amend { .. }
+            | ExecuteMsg::Withdraw { .. }
+            | ExecuteMsg::Nominate { .. }
+    );
+    // A majority can freeze any seat, which must not disarm the member, or those whose guardian she is.
+    let defends = matches!(
+        msg,
+        ExecuteMsg::ContestRecovery {}
+            | ExecuteMsg::ApproveRecovery { .. }
+            | ExecuteMsg::ContestStake { .. }
+            | ExecuteMsg::ObjectNomination { .. }
+            | ExecuteMsg::RaiseConcern { .. }
+            | ExecuteMsg::CancelOrder { .. }
+            | ExecuteMsg::KeepWallet { .. }
+            | ExecuteMsg::KeepPayOut {}
+            | ExecuteMsg::KeepRecoveryPlan {}
+            | ExecuteMsg::Delegate { to: None, .. }
+    );
+    let is_harmless =
+        matches!(msg, ExecuteMsg::Stake {}) || matches!(msg.permission(), Permission::Anybody);
+    !(votes_or_proposes || defends || is_harmless)
 }
 
 /// Fails if the seat is frozen. A contest stops freezing it once the group has ended, because no decision can follow.

@@ -82,10 +82,12 @@ pub(crate) fn report_declined(cx: &mut Context, proposal: ProposalId) -> Result<
         share,
     };
     // The joint group compares the amount with its request, so any amount passes here.
-    let mut partner = PartnerShare::new(SeatId(0), String::new());
+    let mut partner = PartnerShare::new(SeatId(0), cx.config.own().group.clone());
     partner.requested = declined.amount().try_into().unwrap_or_default();
     let venture = cx.env.contract.address.as_str();
-    if cx.config.side != LinkSide::Below || !partner.has_refused(venture, status, outcome, &actions)
+    if cx.config.side != LinkSide::Below
+        || !partner.has_refused(venture, status, outcome, &actions)
+        || partner.may_still_join(&cx.deps.querier, venture)?
     {
         return Err(ProxyError::NoRefusal {
             proposal: proposal.0,

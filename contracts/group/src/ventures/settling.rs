@@ -254,7 +254,11 @@ fn refusing_group(
     let actions = querier::actions(&deps.querier, &partner.group, proposal).ok()?;
     let has_joined = registry::load(deps.storage, seat).ok()?.has_joined();
     let venture = env.contract.address.as_str();
-    let has_refused = !has_joined && partner.has_refused(venture, status, outcome, &actions);
+    let has_refused = !has_joined
+        && partner.has_refused(venture, status, outcome, &actions)
+        && !partner
+            .may_still_join(&deps.querier, venture)
+            .unwrap_or(false);
     has_refused.then(|| partner.group.clone())
 }
 

@@ -5,7 +5,7 @@ use folkmoot_api::joint_books::{JointBooks, PartnerShare, VentureStage};
 use folkmoot_api::msg::{ExecuteMsg, LinkState, Origin, QueryMsg};
 use folkmoot_chain::{ChainError, Client};
 use folkmoot_protocol::reader::GroupReader;
-use folkmoot_rules::Status;
+use folkmoot_rules::{Outcome, Status};
 use serde::{Deserialize, Serialize};
 
 use crate::links::proxy::ProxyReader;
@@ -100,6 +100,8 @@ impl VentureEnd {
             }
             latest => latest?,
         };
+        let mut refusal = None;
+        let mut may_still_join = false;
         for view in latest {
             if view.opened_at < invited_at || matches!(view.origin, Origin::Mirror { .. }) {
                 continue;
@@ -108,16 +110,19 @@ impl VentureEnd {
             let joins =
                 |action: &Action| matches!(action, Action::Join { group, .. } if group == venture);
             if partner.has_refused(venture, view.status, view.outcome, &actions) {
-                let refusal = Some((partner.seat, view.proposal));
-                self.message = ExecuteMsg::CallOffVenture { refusal };
-                self.at = 0;
+                refusal = Some((partner.seat, view.proposal));
             } else if actions.iter().any(joins) {
+                may_still_join |= !view.status.is_final() && view.outcome != Outcome::Rejected;
                 self.recheck_at = self.recheck_at.min(match view.status {
                     Status::Open => view.facts.deadline,
                     Status::Resolving { until } => until,
                     _ => u64::MAX,
                 });
             }
+        }
+        if refusal.is_some() && !may_still_join {
+            self.message = ExecuteMsg::CallOffVenture { refusal };
+            self.at = 0;
         }
         Ok(())
     }

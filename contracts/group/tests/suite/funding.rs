@@ -3,6 +3,7 @@
 mod cancelling;
 mod committees;
 mod histories;
+mod oversight;
 
 use cosmwasm_std::{Coin, coin};
 use folkmoot_api::funding::{StakeEntry, StakeStage};

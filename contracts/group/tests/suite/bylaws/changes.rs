@@ -1,7 +1,8 @@
 //! Changes to named rules and bylaws both apply unless they conflict, and whole replacements fail when outdated.
 
 use folkmoot_api::changes::{Bylaw, BylawChange, ProcedureSetting, RuleChange};
-use folkmoot_group::charter::{Covers, Procedure, Round};
+use folkmoot_api::meetings::MeetingRules;
+use folkmoot_group::charter::{Covers, ElectorateKind, Procedure, Round};
 use folkmoot_rules::{Choice, ReviewMode, Rule, Status};
 
 use super::*;
@@ -284,4 +285,65 @@ fn only_the_changes_that_the_oversight_group_ratified_take_effect() {
     expected.roles.push(role("chair"));
     expected.core_limit = Some(9);
     assert_eq!(coop.group.charter().charter, expected);
+}
+
+#[test]
+fn two_rule_changes_do_not_add_up_to_a_power_that_neither_gave() {
+    let documents = Covers::Kinds(vec![ActionKind::Documents]);
+    let more = ProcedureSetting::Covers(Covers::Kinds(vec![
+        ActionKind::Documents,
+        ActionKind::Spend,
+    ]));
+    let by_board = ProcedureSetting::Electorate(ElectorateKind::Role("board".into()));
+    let by_few = ProcedureSetting::Quorum(Ratio::new(1, 10).ok());
+    for settings in [
+        [&by_board, &more],
+        [&more, &by_board],
+        [&by_few, &more],
+        [&more, &by_few],
+    ] {
+        let charter = charter().procedure("minor", documents.clone(), Rule::majority(), WEEK);
+        let coop = Coop::with_charter(charter, 5, |_| {});
+        let both = settings.map(|set| {
+            let (name, set) = ("minor".into(), set.clone());
+            passes(&coop, rules(1, RuleChange::Procedure { name, set }))
+        });
+        both.iter().for_each(Proposal::executes);
+        assert_eq!(
+            both.map(|change| change.status()),
+            [Status::Executed, Status::ExecutionFailed]
+        );
+    }
+}
+
+#[test]
+fn a_rule_change_cannot_make_a_secret_ballot_impossible() {
+    let coop = Coop::new(6, |_| {});
+    let consent = rules(
+        1,
+        ordinary(ProcedureSetting::Rule(Rule::sociocratic_circles())),
+    );
+    let earlier = passes(&coop, consent.clone());
+    coop.decides(bylaw(&coop, Bylaw::SecretFor(ActionKind::Spend, true)));
+
+    coop.cannot_propose(vec![consent], "a threshold rule instead of consent");
+    earlier.executes();
+    assert_eq!(earlier.status(), Status::ExecutionFailed);
+}
+
+#[test]
+fn an_older_decision_on_meetings_or_tellers_does_not_undo_a_newer_one() {
+    let notice = |days| {
+        Action::SetMeetingRules(Some(MeetingRules::new(Seconds::days(days), Seconds(3_600))))
+    };
+    for [older, newer] in [
+        [notice(3), notice(28)],
+        [appoint_tellers(1..=3, 2), appoint_tellers(2..=4, 2)],
+    ] {
+        let coop = Coop::new(5, |_| {});
+        let older = passes(&coop, older);
+        coop.decides(newer);
+        older.executes();
+        assert_eq!(older.status(), Status::ExecutionFailed);
+    }
 }

@@ -240,3 +240,38 @@ fn another_members_wallet_is_refused() {
         .sends(&club.group, &approve(&club.new))
         .refused("is not a guardian");
 }
+
+#[test]
+fn a_frozen_seat_cannot_cancel_a_meeting_or_discard_an_entry() {
+    let club = Club::new();
+    let opens_at = Seconds::days(35).after(club.world.now());
+    let meeting = folkmoot_api::meetings::MeetingSpec::new(1, ANN, opens_at, opens_at + 7_200);
+    let proposal = crate::world::spec("A motion", vec![]);
+    club.old
+        .sends(
+            &club.group,
+            &ExecuteMsg::ProposeMotion { proposal, meeting },
+        )
+        .ok();
+    let motions = vec![club.group.newest().id];
+    let entry = folkmoot_group::books::Entry {
+        amount: cosmwasm_std::coin(500, "books~USD"),
+        reference: "Sales".into(),
+        reversal: false,
+    };
+    club.old
+        .sends(&club.group, &ExecuteMsg::RecordEntry(entry.clone()))
+        .ok();
+    club.decides(vec![recover(&club.new)]);
+
+    for msg in [
+        ExecuteMsg::PostponeMotions {
+            motions: motions.clone(),
+            opens_at: opens_at + 86_400,
+        },
+        ExecuteMsg::CancelMotions { motions },
+        ExecuteMsg::DiscardEntry(entry),
+    ] {
+        club.old.sends(&club.group, &msg).refused(FROZEN);
+    }
+}

@@ -9,7 +9,7 @@ use folkmoot_rules::Status;
 
 use super::*;
 use crate::bylaws::{ballot_box, bylaws};
-use crate::world::houses::{appoint_house, become_house};
+use crate::world::houses::{Funders, appoint_house, become_house};
 use crate::world::roles::role;
 use crate::world::{CODE, checksum};
 
@@ -248,4 +248,17 @@ fn trusting_code_carries_no_other_change_and_must_name_the_right_code() {
     proposal.executes();
     assert_eq!(proposal.status(), Status::ExecutionFailed);
     assert_eq!(club.group.view().charter_version, 1);
+}
+
+#[test]
+fn closing_an_overseen_venture_is_reviewed_like_its_largest_payments() {
+    let venture = Venture::funded(&[0, 0]);
+    let large = Covers::SpendsAbove(vec![coin(1_000, USD)]);
+    let rules = joint_charter().procedure("payments", large, Rule::majority(), Seconds::days(40));
+    let (funders, agreement) = Funders::offer(&venture.group, rules);
+    venture.decides(agreement);
+    venture.receives(&income(5_000, "Grant"));
+
+    funders.veto(&venture.passes(vec![Action::CloseVenture {}]));
+    assert_eq!(balance(&venture.group), 5_000);
 }

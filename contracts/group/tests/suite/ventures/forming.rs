@@ -108,3 +108,17 @@ fn a_partner_that_withdraws_calls_the_venture_off() {
     assert_eq!(venture.clubs[1].leaves(&venture.group), []);
     assert_all_is_back(&venture);
 }
+
+#[test]
+fn rejecting_a_rival_proposal_does_not_call_the_venture_off() {
+    let venture = half_agreed();
+    let club = &venture.clubs[1];
+    let [real, rival] = [(); 2].map(|()| club.proposes(joining(&venture.group, 20_000)));
+    rival.is_voted([], &club.people);
+    call_off(&venture, Some(&rival)).refused("agree");
+    real.is_voted(&club.people, []);
+    call_off(&venture, Some(&rival)).refused("agree");
+
+    real.executes();
+    assert_eq!(venture.books().stage, VentureStage::Running {});
+}

@@ -181,3 +181,45 @@ impl Person {
         self.tries_to_propose(house, super::spec("Stop it", vec![action]))
     }
 }
+
+/// A group of one that can veto another's payments, as a plan made on a site arranges.
+pub struct Funders {
+    pub group: Group,
+    pub member: Person,
+}
+
+impl Funders {
+    /// Also returns the actions with which the reviewed group agrees. Its rules need a procedure named `payments`.
+    pub fn offer(reviewed: &Group, rules: CharterBuilder) -> (Self, Vec<Action>) {
+        let response_time = Seconds::days(3);
+        let member = reviewed.world().cosmos("A funder");
+        let group = reviewed.world().group("Funders").people([&member]).found();
+        group.decides(
+            &[&member],
+            "Oversee",
+            vec![become_house(reviewed, response_time)],
+        );
+        let rules = rules.then(
+            "payments",
+            refer(&group, ReviewMode::Optimistic, Seconds::days(7)),
+        );
+        let actions = vec![
+            appoint_house(&group, response_time),
+            super::actions::amend(1, rules.spec()),
+        ];
+        (Self { group, member }, actions)
+    }
+
+    #[track_caller]
+    pub fn veto(&self, decision: &Proposal) {
+        if self.group.notice(decision).is_none() {
+            decision.refer().ok();
+        }
+        self.group.decides(
+            &[&self.member],
+            "Stop it",
+            vec![veto(decision, Ground::CaptureOrMalice)],
+        );
+        assert_eq!(decision.status(), folkmoot_rules::Status::Vetoed);
+    }
+}

@@ -45,7 +45,7 @@ pub struct WaitingStake {
     /// The part that goes into the next round.
     pub commit: Uint256,
     pub stage: StakeStage,
-    /// Whether it can't count by notice: it was contested, or its currency determines votes.
+    /// Whether it can't count by notice: it was contested, its currency determines votes, or payments are reviewed.
     pub needs_decision: bool,
     /// Whether the decision that starts the next round accepts it too.
     #[serde(skip)]

@@ -21,7 +21,7 @@ use folkmoot_proxy::contract as proxy;
 use sha2::{Digest, Sha256};
 
 #[doc(hidden)]
-pub use self::releases::earlier_releases;
+pub use self::releases::{EARLIER_PROXIES, earlier_releases};
 
 /// The group contract for real chains. `scripts/embed-wasm` builds it reproducibly, and CI checks it against the sources.
 pub const GROUP_WASM: &[u8] = include_bytes!("../wasm/folkmoot_group.wasm");

@@ -43,3 +43,7 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
         ],
     ]
 }
+
+/// Internal. The proxies of earlier releases, which groups trust by checksum.
+#[doc(hidden)]
+pub static EARLIER_PROXIES: &[&[u8]] = &[include_bytes!("../releases/0.4.1/folkmoot_proxy.wasm")];

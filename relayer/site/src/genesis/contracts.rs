@@ -54,9 +54,10 @@ pub(super) fn write(
     template: &mut Template,
     chain: &ChainFile,
     built_in: &Contracts,
+    earlier_proxies: &[&'static [u8]],
     validators: &[Validator],
 ) -> Result<usize, GenesisError> {
-    let (codes, contracts) = (codes(chain, built_in)?, chain.contracts());
+    let (codes, contracts) = (codes(chain, built_in, earlier_proxies)?, chain.contracts());
     // Contracts are never deleted, so no address was derived from a higher instance number than their count.
     let sequences = json!([
         sequence("lastCodeId", codes.len() as u64 + 1),
@@ -80,7 +81,11 @@ fn sequence(name: &str, next: u64) -> Value {
 
 /// A site runs the current release of a contract under every code id, so each id gets the current wasm. The ballot box and
 /// the proxy are added if the site never needed them, because only validators can upload code to the network.
-fn codes(chain: &ChainFile, built_in: &Contracts) -> Result<Vec<Value>, GenesisError> {
+fn codes(
+    chain: &ChainFile,
+    built_in: &Contracts,
+    earlier_proxies: &[&'static [u8]],
+) -> Result<Vec<Value>, GenesisError> {
     let stored = chain.codes();
     let mut missing = vec![Kind::BallotBox, Kind::Proxy];
     let mut codes = Vec::new();
@@ -88,8 +93,12 @@ fn codes(chain: &ChainFile, built_in: &Contracts) -> Result<Vec<Value>, GenesisE
         let kind = Kind::of(chain, built_in, *id);
         let wasm = kind.wasm(built_in);
         // Groups trust a proxy by its checksum, so another wasm would cut their links.
-        if kind == Kind::Proxy && info.code_hash != Sha256::digest(wasm).to_vec() {
-            return Err(GenesisError::OtherProxy { code: *id });
+        let is_stored = |wasm: &[u8]| info.code_hash == Sha256::digest(wasm).to_vec();
+        if kind == Kind::Proxy && !is_stored(wasm) {
+            let earlier = earlier_proxies.iter().find(|wasm| is_stored(wasm));
+            let earlier = earlier.ok_or(GenesisError::OtherProxy { code: *id })?;
+            codes.push(code(*id, &info.creator, earlier));
+            continue;
         }
         missing.retain(|other| *other != kind);
         codes.push(code(*id, &info.creator, wasm));

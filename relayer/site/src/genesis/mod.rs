@@ -76,6 +76,19 @@ pub async fn export(
     template: &Path,
     file: &Path,
 ) -> Result<Moved, GenesisError> {
+    export_with_proxies(home, built_in, &[], validators, template, file).await
+}
+
+/// Internal. Like [`export`], for a site whose links may have been made with one of these earlier wasm files.
+#[doc(hidden)]
+pub async fn export_with_proxies(
+    home: &SiteHome,
+    built_in: &Contracts,
+    earlier_proxies: &[&'static [u8]],
+    validators: &Path,
+    template: &Path,
+    file: &Path,
+) -> Result<Moved, GenesisError> {
     let _lock = home.lock().await.map_err(|error| match error {
         SiteError::AlreadyRunning(folder) => GenesisError::Running(folder),
         other => other.into(),
@@ -100,7 +113,13 @@ pub async fn export(
     refuse_uncounted_ballots(&model)?;
     write_network(&mut template, &chain, &validators)?;
     let accounts = accounts::write(&mut template, &chain, &validators)?;
-    let groups = contracts::write(&mut template, &chain, built_in, &validators)?;
+    let groups = contracts::write(
+        &mut template,
+        &chain,
+        built_in,
+        earlier_proxies,
+        &validators,
+    )?;
     let addresses = contracts::groups(&chain, built_in);
     let relay_text = relay_config::text(home, &settings, &config, &nodes, addresses)?;
     chain.check()?;

@@ -41,9 +41,10 @@ pub struct GenesisArgs {
 
 pub async fn run(args: GenesisArgs, output: &mut Output) -> Result<(), CliError> {
     let home = site_discovery::existing(&args.home)?;
-    let moved = genesis::export(
+    let moved = genesis::export_with_proxies(
         &home,
         &contracts(),
+        folkmoot_embedded::EARLIER_PROXIES,
         &args.validators,
         &args.template,
         &args.file,

@@ -122,6 +122,13 @@ impl Follower {
             follower.restore(snapshot).await?;
         }
         follower.apply_new_events().await?;
+        // Proxies aren't stored, and without them the first model would lack the groups on other sites.
+        let read = follower
+            .proxies
+            .refresh(&follower.client, &mut follower.groups);
+        if let Err(error) = read.await {
+            tracing::warn!(%error, "the journal can't read its proxies yet");
+        }
         Ok(follower)
     }
 

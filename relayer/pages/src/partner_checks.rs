@@ -114,6 +114,8 @@ impl Attachments for WithChecks {
         let env = site.checks_env(&chain)?;
         let noted = exchange::note_votes(env, link).await;
         noted.map_err(|error| error.to_string())?;
+        let reread = exchange::reread(env, link).await;
+        reread.map_err(|error| error.to_string())?;
         let content = self.content.cursor(link).await?;
         let checks = exchange::cursor(env, link).await;
         let checks = checks.map_err(|error| error.to_string())?;
@@ -121,7 +123,11 @@ impl Attachments for WithChecks {
     }
 
     async fn backlog(&self, link: &LinkStatus) -> Result<Backlog, String> {
-        self.content.backlog(link).await
+        let mut backlog = self.content.backlog(link).await?;
+        let (site, chain) = self.site()?;
+        let added = exchange::add_backlog(site.checks_env(&chain)?, link, &mut backlog).await;
+        added.map_err(|error| error.to_string())?;
+        Ok(backlog)
     }
 
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {

@@ -97,6 +97,8 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     });
     put("ballot-box/answers.json", &box_answers)?;
     put("vectors/orders.json", &crate::vectors::orders()?)?;
+    let statement = schema_for!(folkmoot_proxy::statement::Statement);
+    put("relayer/statement.json", &to_value(statement)?)?;
     let statements = folkmoot_proxy::vectors::generate()?;
     put("vectors/statements.json", &statements)?;
     let messages = folkmoot_services::link_vectors::generate().map_err(anyhow::Error::msg)?;

@@ -7,6 +7,7 @@ use folkmoot_protocol::links::proxy::ProxyError;
 use folkmoot_protocol::links::proxy::limits::MAX_FIELD;
 use folkmoot_protocol::links::proxy::msg::ProxyMsg;
 use folkmoot_protocol::links::proxy::statement::{Body, Statement, hash};
+use folkmoot_protocol::links::proxy::unread::has_unknown_parts;
 use folkmoot_protocol::links::{
     AttachmentPage, Checkpoint, Envelope, LinkError, MAX_TIME_DIFFERENCE, SKEW_WARNING,
     SignedStatement, Stage, SyncMessage,
@@ -221,11 +222,11 @@ impl Link {
         }
     }
 
-    /// The proxy reports a statement that it can't read only to the partner, so this records it for members and the host.
+    /// Records for members and the host that this release can't read all of a statement.
     async fn note_unknown(&self, statements: &[SignedStatement]) -> Result<(), LinkError> {
-        let are_known = statements.iter().all(|signed| {
-            Statement::parse(&signed.statement).is_ok_and(|parsed| parsed.body.is_some())
-        });
+        let are_known = !statements
+            .iter()
+            .any(|signed| has_unknown_parts(&signed.statement));
         let now = self.now();
         if are_known || self.with(|state| state.unknown_statement_at(now).is_some()) {
             return Ok(());

@@ -12,6 +12,8 @@ use serde::de::DeserializeOwned;
 
 /// How many of a partner's latest statements are searched for refusals. A quiet link has two a day.
 const SEARCHED_STATEMENTS: u64 = 60;
+/// How many of a partner's latest statements are searched at a start for those that an upgrade has made readable.
+const REREAD_STATEMENTS: u64 = 900;
 
 /// What a proxy reports about the group that it stands in for.
 #[derive(Deserialize)]
@@ -98,6 +100,23 @@ impl<'a> ProxyReader<'a> {
 
     pub(super) async fn received(self, hash: HexBinary) -> Result<Option<Received>, ChainError> {
         self.query(ProxyQuery::Received { hash }).await
+    }
+
+    /// Returns the numbers of the partner's recent statements that were refused as unknown, and can now be read.
+    pub(super) async fn readable(self, last: u64) -> Result<Vec<u64>, ChainError> {
+        let mut numbers = Vec::new();
+        let first = last.saturating_sub(REREAD_STATEMENTS);
+        for start_after in (first..last).step_by(MAX_PAGE as usize) {
+            match self
+                .query::<Vec<u64>>(ProxyQuery::Readable { start_after })
+                .await
+            {
+                // On a network, a proxy keeps the code that it was created with.
+                Err(ChainError::Refused { .. }) => break,
+                page => numbers.extend(page?),
+            }
+        }
+        Ok(numbers)
     }
 
     /// Returns the proposals to join that the partner has lately reported as turned down.

@@ -178,6 +178,8 @@ pub(super) struct UpkeepMemory {
     /// The reviews that were cleared, or the rejected proposals that were examined.
     pub reported: BTreeSet<ProposalId>,
     pub profiles: DailyAllowance,
+    /// Whether the statements that an earlier release refused as unknown have been tried again.
+    pub has_reread: bool,
 }
 
 impl UpkeepMemory {
@@ -188,6 +190,7 @@ impl UpkeepMemory {
             read_through: 0,
             notices: BTreeMap::new(),
             reported: BTreeSet::new(),
+            has_reread: false,
             profiles: DailyAllowance::new(PROFILES_A_DAY),
         }
     }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use folkmoot_api::msg::{ExecuteMsg, LinkSide};
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{Event, Node, SimulationCheck, WriteError};
-use folkmoot_protocol::links::proxy::events::STORED;
+use folkmoot_protocol::links::proxy::events::{ACCEPTED, STORED};
 use folkmoot_protocol::links::proxy::limits::{HEARTBEAT, RESEND_AFTER};
 use folkmoot_protocol::links::proxy::msg::ProxyMsg;
 use folkmoot_protocol::links::proxy::statement::Body;
@@ -111,6 +111,7 @@ impl Link {
             (LinkSide::Reviewed, _) => self.follow_notices(memory, stage, time).await,
             _ => Ok(()),
         };
+        let reread = self.reread(memory).await;
         let has_allowance = memory.profiles.left(time) > 0;
         if is_active
             && has_allowance
@@ -120,12 +121,26 @@ impl Link {
             memory.profiles.spend(1, time);
         }
         self.sign_new_statements(memory).await?;
-        reported?;
+        reported.and(reread)?;
         memory.done_at = chain.height;
         Ok(())
     }
 
-    /// Profiles that queue during an outage arrive together, and would use up the partner's quota ahead of a question.
+    /// Acts on the statements that only an earlier release couldn't read.
+    async fn reread(&self, memory: &mut UpkeepMemory) -> Result<(), LinkError> {
+        if memory.has_reread || self.shared.engine.suspensions().includes(&self.own().group) {
+            return Ok(());
+        }
+        let last = self.with(|state| state.position.accepted.number);
+        for number in self.proxy().readable(last).await.map_err(local)? {
+            self.offer(&self.own().proxy, ProxyMsg::Reread { number }, ACCEPTED)
+                .await?;
+        }
+        memory.has_reread = true;
+        Ok(())
+    }
+
+    /// Profiles that queue during an outage arrive together, and would use up a 0.1.1 partner's quota ahead of a question.
     /// Only a change of keys can't wait, because the keys that must sign it may be gone later.
     async fn profile_must_wait(&self) -> Result<bool, LinkError> {
         let (waiting, position) = self.with(|state| (state.waiting(), state.position.clone()));

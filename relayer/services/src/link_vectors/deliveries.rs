@@ -40,7 +40,7 @@ pub(super) fn sequence(terms: &Terms) -> Result<Value> {
     let unknown = statement(3, Some(&rotation), json!({ "greeting": {} }));
     let rival = statement(3, Some(&rotation), profile(13, NEXT_KEY)?);
     let fourth = statement(4, Some(&rival), profile(14, NEXT_KEY)?);
-    let mut extended = fourth.clone();
+    let mut extended = statement(5, Some(&fourth), profile(15, NEXT_KEY)?);
     extended["colour"] = json!(1);
     let mut steps = Vec::new();
     for (about, statement, key, epoch, outcome) in [
@@ -55,8 +55,8 @@ pub(super) fn sequence(terms: &Terms) -> Result<Value> {
         ("a future epoch", &rival, NEXT_KEY, TIME + 3_601, "rejected"),
         ("a later epoch", &rival, NEXT_KEY, TIME, "accepted"),
         ("an earlier epoch", &fourth, NEXT_KEY, 0, "rejected"),
-        ("an unknown field", &extended, NEXT_KEY, TIME, "rejected"),
         ("the next statement", &fourth, NEXT_KEY, TIME, "accepted"),
+        ("an unknown field", &extended, NEXT_KEY, TIME, "accepted"),
     ] {
         let mut signed = SignedStatement {
             statement: statement.to_string(),

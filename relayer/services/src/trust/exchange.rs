@@ -2,12 +2,13 @@
 
 use folkmoot_api::msg::LinkSide;
 use folkmoot_protocol::links::proxy::limits::MAX_PAGE;
-use folkmoot_protocol::links::{Attachment, LinkStatus};
+use folkmoot_protocol::links::{Attachment, Backlog, LinkStatus};
 use serde::{Deserialize, Serialize};
 
 use super::env::Env;
 use super::items::Item;
 use super::store::{Changes, Kind, Store, damaged};
+use super::unread::Unread;
 use super::{decisions_out, federations_out, index, records_in, records_out, relayed};
 use crate::error::Error;
 
@@ -103,18 +104,62 @@ pub async fn cursor(env: Env<'_>, link: &LinkStatus) -> Result<String, Error> {
     Ok(stored.unwrap_or_default())
 }
 
-/// Checks and stores the partner's attachments. If one is malformed, nothing changes.
+/// Adds the evidence that this release can't read to a link's backlog.
+pub async fn add_backlog(
+    env: Env<'_>,
+    link: &LinkStatus,
+    backlog: &mut Backlog,
+) -> Result<(), Error> {
+    let unread = Unread::load(store(env, link)).await?;
+    backlog.unreadable += unread.count;
+    backlog.since = backlog.since.into_iter().chain(unread.since).min();
+    Ok(())
+}
+
+/// After an upgrade, reads the attachments that the earlier release kept.
+pub async fn reread(env: Env<'_>, link: &LinkStatus) -> Result<(), Error> {
+    let store = store(env, link);
+    if !Unread::load(store).await?.is_from_other_release() {
+        return Ok(());
+    }
+    let kept: Vec<Attachment> = store.all(Kind::Unread, "").await?;
+    let mut changes = Changes::default();
+    changes.clear(Kind::Unread, "");
+    changes.clear(Kind::UnreadTotals, "");
+    read(env, link, &kept, Unread::default(), changes).await
+}
+
+/// Checks and stores the partner's attachments. One that can't be read is kept and reported, and holds up no other.
 pub async fn accept(
     env: Env<'_>,
     link: &LinkStatus,
     attachments: &[Attachment],
     cursor: &str,
 ) -> Result<(), Error> {
-    let items = attachments.iter().map(Item::read);
-    let items: Result<Vec<_>, _> = items.filter_map(Result::transpose).collect();
-    let items = items.map_err(|reason| Error::invalid("refused").because(reason))?;
-    let (store, now) = (store(env, link), env.chain.now.at);
+    let unread = Unread::load(store(env, link)).await?;
     let mut changes = Changes::default();
+    changes.put(Kind::Cursor, "", &cursor)?;
+    read(env, link, attachments, unread, changes).await
+}
+
+async fn read(
+    env: Env<'_>,
+    link: &LinkStatus,
+    attachments: &[Attachment],
+    mut unread: Unread,
+    mut changes: Changes,
+) -> Result<(), Error> {
+    let (store, now) = (store(env, link), env.chain.now.at);
+    let mut items = Vec::new();
+    for attachment in attachments {
+        match Item::read(attachment) {
+            Ok(Some(item)) => items.push(item),
+            Ok(None) | Err(_) => unread.keep(&mut changes, attachment, now)?,
+        }
+    }
+    if items.len() < attachments.len() {
+        changes.put(Kind::UnreadTotals, "", &unread)?;
+    }
     if link.side == LinkSide::Below {
         relayed::keep(env, link, items, &mut changes).await?;
     } else if counts_votes(link) {
@@ -125,6 +170,5 @@ pub async fn accept(
             }
         }
     }
-    changes.put(Kind::Cursor, "", &cursor)?;
     store.save(changes, now).await
 }

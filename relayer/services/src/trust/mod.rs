@@ -19,5 +19,6 @@ mod relayed;
 pub mod reported;
 pub mod signed;
 mod store;
+mod unread;
 
 pub use env::Env;

@@ -39,6 +39,10 @@ pub(super) enum Kind {
     RelayedTotals,
     /// A payment that release 0.1.1 approved, by its ID.
     Approval,
+    /// An attachment that this release can't read, in order of arrival.
+    Unread,
+    /// The number and size of the [`Kind::Unread`] attachments.
+    UnreadTotals,
 }
 
 impl Kind {
@@ -58,6 +62,8 @@ impl Kind {
             Self::OwnRecord => "own-record",
             Self::RelayedTotals => "joints",
             Self::Approval => "approved",
+            Self::Unread => "unread",
+            Self::UnreadTotals => "unread-totals",
         }
     }
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{ContentView, ExecuteMsg, LinkSide};
+use folkmoot_api::silence::Silence;
 use folkmoot_protocol::links::proxy::limits::RESTORE_OFFSET;
 use folkmoot_protocol::links::proxy::msg::{Position, Stage};
 use folkmoot_protocol::links::proxy::statement::Answer;
@@ -77,6 +78,10 @@ pub struct Remote {
     pub privacy: String,
     /// The currency of its books, or empty.
     pub currency: String,
+    /// A joint group's partners that have been silent for long enough to tell members.
+    pub silent: Vec<Silence>,
+    /// When a partner's latest proposal to pay in opened, if its members turned that down.
+    pub refused_share_at: Option<u64>,
     /// This site's address for each group address on the group's own chain.
     pub addresses: BTreeMap<String, String>,
     /// The content that each hash covers, by that hash in hexadecimal. It has the addresses of the group's own chain.

@@ -5,6 +5,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{KeysView, SeatView};
+use folkmoot_api::silence::Silence;
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
@@ -21,6 +22,7 @@ pub struct Seats {
     pub(crate) keys: SeatKeys,
     pub(crate) departures: Vec<Departure>,
     pub(crate) batches: Vec<Batch>,
+    pub(crate) silent: Vec<Silence>,
     /// Kept here because `State` and `About` are released with public fields only, and so can't gain one.
     pub(crate) bylaws: Option<Box<GroupBylaws>>,
     /// The partners' shares, which change together with their seats.
@@ -39,6 +41,8 @@ pub(crate) enum SeatsRow {
         departures: Vec<Departure>,
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         batches: Vec<Batch>,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        silent: Vec<Silence>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         bylaws: Option<Box<GroupBylaws>>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -57,6 +61,7 @@ impl From<SeatsRow> for Seats {
                 keys,
                 departures,
                 batches,
+                silent,
                 bylaws,
                 joint_books,
                 funding,
@@ -64,6 +69,7 @@ impl From<SeatsRow> for Seats {
                 keys: keys.into_iter().collect(),
                 departures,
                 batches,
+                silent,
                 bylaws,
                 joint_books,
                 funding,
@@ -77,8 +83,10 @@ impl From<Seats> for SeatsRow {
     fn from(seats: Seats) -> Self {
         let all = seats.iter().cloned().collect();
         let keys = Vec::from_iter(seats.keys.map().iter().cloned());
-        let has_no_lists =
-            keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty();
+        let has_no_lists = keys.is_empty()
+            && seats.departures.is_empty()
+            && seats.batches.is_empty()
+            && seats.silent.is_empty();
         let has_no_books = seats.joint_books.is_none() && seats.funding.is_none();
         match has_no_lists && has_no_books && seats.bylaws.is_none() {
             true => Self::Plain(all),
@@ -87,6 +95,7 @@ impl From<Seats> for SeatsRow {
                 keys,
                 departures: seats.departures,
                 batches: seats.batches,
+                silent: seats.silent,
                 bylaws: seats.bylaws,
                 joint_books: seats.joint_books,
                 funding: seats.funding,
@@ -102,6 +111,7 @@ impl From<Vec<SeatView>> for Seats {
             keys: SeatKeys::default(),
             departures: Vec::new(),
             batches: Vec::new(),
+            silent: Vec::new(),
             bylaws: None,
             joint_books: None,
             funding: None,
@@ -199,6 +209,12 @@ impl Seats {
         self.keys.recovering()
     }
 
+    /// Internal. Returns the member groups that are ignoring joint votes.
+    #[doc(hidden)]
+    pub fn silent_groups(&self) -> &[Silence] {
+        &self.silent
+    }
+
     /// Returns a copy without the seats and their keys.
     pub(crate) fn without_members(&self) -> Self {
         Self {
@@ -206,6 +222,7 @@ impl Seats {
             keys: SeatKeys::default(),
             departures: self.departures.clone(),
             batches: self.batches.clone(),
+            silent: self.silent.clone(),
             bylaws: self.bylaws.clone(),
             joint_books: self.joint_books.clone(),
             funding: self.funding.clone(),

@@ -44,6 +44,7 @@ pub(super) async fn read(
     }
     seats.batches = or_empty(contract.invitations().await)?;
     if seats.of_groups().next().is_some() {
+        seats.silent = or_empty(contract.silent_groups().await)?;
         seats.joint_books = or_empty(contract.joint_books().await)?.map(Box::new);
     }
     seats.funding = match before.filter(|_| !stale.treasury) {

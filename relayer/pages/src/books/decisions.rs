@@ -24,6 +24,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             let amount = form.booked_amount(&books::require_running(cx, group)?);
             amount.map(|amount| Decision::RequestShares { amount })
         }
+        "holder" => {
+            books::require_running(cx, group)?;
+            read_holder(&mut form, group)
+        }
         "close" => Some(Decision::Close {}),
         "pay-in" => Some(Decision::PayShare { venture }),
         "leave" => Some(Decision::Leave { venture }),
@@ -55,6 +59,25 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     FormScreen::new(form).intro(intro).show_on(&mut page);
     page.finish()
+}
+
+/// Starting books that are already running changes only their account holder.
+fn read_holder(form: &mut Form<'_>, joint: &Group) -> Option<Decision> {
+    let req = form.req;
+    let present = joint.joint_books().map(|books| &books.account_holder);
+    let mut others = books::partners(req.services(), joint);
+    others.retain(|partner| Some(&partner.address) != present);
+    let options = others.into_iter().map(|partner| {
+        (
+            partner.address.clone(),
+            partner.address,
+            req.words.foreign(&partner.name),
+        )
+    });
+    Some(Decision::StartBooks {
+        account_holder: form.choice("books-holder", options)?,
+        shares: Vec::new(),
+    })
 }
 
 /// Reads the account holder, and a first total that is split equally or by the partners' votes.

@@ -2,6 +2,7 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::discussion::{anchors, participant_in, read_thread, sharing_groups};
+use folkmoot_services::groups::wording::is_partners_vote;
 use folkmoot_services::membership::{has_closed, has_partners};
 use folkmoot_services::oversight::reviewers;
 use folkmoot_services::permissions::Operation;
@@ -11,6 +12,44 @@ use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Link;
+
+/// The query parameter that keeps a page on its own discussion.
+const OWN: &str = "own";
+
+/// Returns the discussion that a proposal's page opens on. While a partner's own is empty, that is the widest one with a
+/// comment. A posted form always goes to the discussion of the page that it is sent to.
+pub(super) async fn opening<'a>(
+    req: &'a RequestContext,
+    group: &'a Group,
+    proposal: &'a Proposal,
+) -> Result<(&'a Group, &'a Proposal), Refusal> {
+    let own = (group, proposal);
+    let is_plain_visit = req.posted.is_empty()
+        && req.query_param(OWN).is_empty()
+        && req.uri.path() == paths::proposal(group.address(), proposal.view.proposal);
+    if !is_plain_visit || !is_partners_vote(proposal) {
+        return Ok(own);
+    }
+    let mut levels = levels(req, group, proposal);
+    let Some(place) = levels
+        .iter()
+        .position(|(level, _)| level.address() == group.address())
+    else {
+        return Ok(own);
+    };
+    levels.truncate(place);
+    levels.insert(0, own);
+    for (level, vote) in levels {
+        let thread = anchors::thread_of(vote.view.proposal);
+        if !read_thread(req.services(), level, &thread)
+            .await?
+            .is_empty()
+        {
+            return Ok((level, vote));
+        }
+    }
+    Ok(own)
+}
 
 /// Returns a link for each level at which the visitor can discuss a decision, widest first, and whether it is the
 /// current page's. Returns nothing if there is only one level.
@@ -40,7 +79,11 @@ pub(super) async fn tabs(
                 count = count
             ),
         };
-        let href = format!("{}#posts", paths::proposal(level.address(), id));
+        let path = paths::proposal(level.address(), id);
+        let href = match posts.is_empty() && is_partners_vote(vote) {
+            true => format!("{path}?{OWN}=1#posts"),
+            false => format!("{path}#posts"),
+        };
         tabs.push((Link { label, href }, level.address() == group.address()));
     }
     Ok(tabs)

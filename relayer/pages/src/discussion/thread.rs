@@ -31,6 +31,8 @@ pub(crate) struct Discussion<'a> {
     req: &'a RequestContext,
     /// The page for signing in and attaching files. Only a proposal has one besides the current page.
     own_page: String,
+    /// The page that takes new comments, if it isn't the current one.
+    post_to: Option<String>,
     /// `None` unless the visitor is a signed-in member.
     thread: Option<Thread<'a>>,
     /// The discussions of a joint decision, each with whether it is this one.
@@ -100,6 +102,8 @@ impl<'a> Discussion<'a> {
         proposal: &Proposal,
     ) -> Result<Self, Refusal> {
         let req = page.req;
+        let asked = group.address();
+        let (group, proposal) = audience::opening(req, group, proposal).await?;
         let id = proposal.view.proposal;
         let proposer = match proposal.view.origin {
             Origin::Own { seat } => Some(seat),
@@ -128,6 +132,7 @@ impl<'a> Discussion<'a> {
         Ok(Self {
             req,
             own_page: format!("{}/talk", paths::proposal(group.address(), id)),
+            post_to: (group.address() != asked).then(|| paths::proposal(group.address(), id)),
             thread,
             tabs,
             origin,
@@ -149,6 +154,7 @@ impl<'a> Discussion<'a> {
         Ok(Self {
             req: page.req,
             own_page: page.req.uri.path().to_owned(),
+            post_to: None,
             thread: Some(thread),
             tabs: Vec::new(),
             origin: None,

@@ -116,6 +116,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     });
     let mut more = Vec::new();
     if amends.is_none() {
+        let holder = Vec::from_iter(holder_form(req, group));
+        more.push((req.t("forming-partners"), holder));
         more.push((req.t("topic-templates"), templates(req, group, meeting)));
     }
     for (topic, kinds) in KINDS {
@@ -160,6 +162,17 @@ fn templates(req: &RequestContext, group: &Group, meeting: Option<(&str, &str)>)
         }
     });
     links.collect()
+}
+
+fn holder_form(req: &RequestContext, joint: &Group) -> Option<Text> {
+    joint.joint_books()?;
+    let has_choice = folkmoot_services::books::partners(req.services(), joint).len() > 1;
+    has_choice.then(|| {
+        req.link(
+            "page-books-holder",
+            paths::below(joint.address(), "books/holder"),
+        )
+    })
 }
 
 /// Oversight starts with a link for the other group, and not with a proposal.

@@ -12,6 +12,7 @@ mod oversight;
 mod pay_in;
 mod payments;
 mod rule;
+mod silent_partners;
 mod updates;
 
 use folkmoot_api::action::{Action, Bill};
@@ -27,6 +28,7 @@ use crate::discussion::meeting::motions::add_meeting_field;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, FormScreen, Page, Text};
+use crate::views::partners;
 use crate::{discussion, elections, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
@@ -298,6 +300,9 @@ fn with_description(form: &mut Form<'_>, titled: Option<(String, Action)>) -> Op
 }
 
 fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<ProposalSpec>, Refusal> {
+    if kind == partners::REMOVE_SILENT {
+        return silent_partners::read(form, group);
+    }
     if let Some(read) = committee::reader(kind) {
         let titled = read(form, group);
         return Ok(with_description(form, titled));
@@ -421,7 +426,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         (None, _) => {}
     }
     if kind == "leave" {
-        crate::books::funding::warn_before_leaving(&mut page, group).await;
+        warn_before_leaving(&mut page, group).await;
     }
     let mut screen = FormScreen::new(form).intro(about(req, group.address(), kind));
     if kind == "delegate" {
@@ -432,6 +437,15 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     }
     screen.show_on(&mut page);
     page.finish()
+}
+
+async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
+    let req = page.req;
+    let own = req.seat_in(group);
+    if let Some(warning) = own.and_then(|own| partners::last_representative(req, group, own.seat)) {
+        page.warning(warning);
+    }
+    crate::books::funding::warn_before_leaving(page, group).await;
 }
 
 /// Returns the way to the books' own form for an action, if the group has one.

@@ -6,6 +6,7 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_presets::{Adjustment, deciding};
 use folkmoot_rules::{Preset, Ratio, Rule, Seconds};
+use folkmoot_services::ventures::voting_time;
 use folkmoot_words::{Words, say};
 
 use super::charter::amended;
@@ -92,7 +93,13 @@ pub(super) fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     form.lay_out(Layout::Hidden);
     let ordinary =
         ordinary_rule(&group.state.about.charter.charter).filter(|_| target.place.is_none());
-    let adjustment = form.optional(|form| Some(sentences(form, target.round, ordinary)))?;
+    let procedures = &group.state.about.charter.charter.procedures;
+    let relaying = match target.place.and_then(|place| procedures.get(place)) {
+        Some(procedure) if procedure.electorate.is_office() => Seconds::ZERO,
+        _ => voting_time::relaying(&req.chain, group),
+    };
+    let adjustment =
+        form.optional(|form| Some(sentences(form, target.round, ordinary, relaying)))?;
     let follows_ordinary = form.raw("rule") == JointRule::Ordinary.as_str();
     let version = group.state.about.charter.version.to_string();
     let seen = form.hidden_field("rules-version", &version);
@@ -145,7 +152,12 @@ fn choose_rule(form: &mut Form<'_>, saved: &Round, ordinary: Option<Rule>) -> Op
 }
 
 /// The form shows whole percentages and days. A value that the member leaves alone keeps its exact setting.
-fn sentences(form: &mut Form<'_>, saved: &Round, ordinary: Option<Rule>) -> Adjustment {
+fn sentences(
+    form: &mut Form<'_>,
+    saved: &Round,
+    ordinary: Option<Rule>,
+    relaying: Seconds,
+) -> Adjustment {
     let rule = choose_rule(form, saved, ordinary);
 
     let quorum = match saved.rule {
@@ -158,15 +170,21 @@ fn sentences(form: &mut Form<'_>, saved: &Round, ordinary: Option<Rule>) -> Adju
     form.in_sentence("quorum");
 
     let day = Seconds::days(1).0;
-    let days = saved.period.0.div_ceil(day);
+    let (sentence, shown, added) = match voting_time::for_members(saved.period, relaying) {
+        Some(period) => ("members-period", period, relaying),
+        None => ("period", saved.period, Seconds::ZERO),
+    };
+    let days = shown.0.div_ceil(day);
     form.preset("period", days);
     let period = form.days("period");
-    form.in_sentence("period");
+    form.in_sentence(sentence);
     Adjustment {
         rule,
         quorum: (quorum.filter(|quorum| Some(*quorum) != percent))
             .and_then(|quorum| Ratio::new(quorum, 100).ok()),
-        period: period.filter(|period| period.0 != days * day),
+        period: period
+            .filter(|period| period.0 != days * day)
+            .map(|period| period.saturating_add(added)),
     }
 }
 

@@ -5,6 +5,8 @@ use folkmoot_api::books;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::OversightSide;
 use folkmoot_services::founding::links as founder_links;
+use folkmoot_services::membership::Membership;
+use folkmoot_services::remote;
 use folkmoot_services::ventures::{self, INVITER, Invitation, Plan};
 use folkmoot_words::say;
 
@@ -56,7 +58,8 @@ async fn render(req: &RequestContext, invitation: &Invitation) -> Reply {
     let invited = plan.name_of(&req.chain, invitation.number);
     let heading = ventures::invitation_line(words, &req.chain, plan, invited);
     let mut page = Page::new(req, heading.clone());
-    let (mut eligible, obstacles) = sort_groups(req, plan);
+    let (mut eligible, mut obstacles) = sort_groups(req, plan);
+    obstacles.extend(answer_elsewhere(req, invited));
     let form = match choose(req, &eligible, invited) {
         Some(index) => {
             Some(answer(&mut page, plan, invitation.number, eligible.remove(index)).await)
@@ -118,10 +121,30 @@ fn sort_groups<'a>(req: &'a RequestContext, plan: &Plan) -> (Vec<&'a Group>, Vec
     (eligible, obstacles)
 }
 
+/// Returns the visitor's group that has the invited name, whether or not they can answer for it.
+fn named_group<'a>(req: &'a RequestContext, invited: &str) -> Option<&'a Group> {
+    let memberships = req.memberships();
+    let mut groups = memberships.iter().map(Membership::group);
+    groups.find(|group| group.name().to_lowercase() == invited.to_lowercase())
+}
+
+/// Only a joint group's own site has the keys with which it answers.
+fn answer_elsewhere(req: &RequestContext, invited: &str) -> Option<String> {
+    let words = &req.words;
+    let site = remote::site_of(req.services(), named_group(req, invited)?)?;
+    Some(say!(
+        words,
+        "forming-answer-elsewhere",
+        group = words.foreign(invited),
+        site = words.foreign(&site)
+    ))
+}
+
 /// Returns the index of the group that the visitor chose, of their only group, or of the only one with the invited name.
 fn choose(req: &RequestContext, eligible: &[&Group], invited: &str) -> Option<usize> {
+    let is_only_choice = eligible.len() == 1 && named_group(req, invited).is_none();
     let is_meant = |group: &&Group| match req.query_param("group") {
-        "" => eligible.len() == 1 || group.name().to_lowercase() == invited.to_lowercase(),
+        "" => is_only_choice || group.name().to_lowercase() == invited.to_lowercase(),
         address => group.address() == address,
     };
     let first = eligible.iter().position(is_meant);

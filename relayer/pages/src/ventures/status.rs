@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     PartnerLink, PartnerLinkChange, PartnerSite, PartnerState, PlanStage,
 };
+use folkmoot_rules::Outcome;
 use folkmoot_services::group_names::host_of;
 use folkmoot_services::oversight::ReviewState;
 use folkmoot_services::ventures::{self, INVITER, Issued, Plan, PlanKind, Progress, Sides};
@@ -44,6 +45,9 @@ struct Screen<'a> {
     steps: Timeline,
     venture: Option<Link>,
     cancel: Option<Form<'a>>,
+    /// The form with which a group that has agreed withdraws.
+    call_off: Option<String>,
+    refused_by: Option<String>,
 }
 
 struct ProposalForm<'a> {
@@ -156,6 +160,8 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
         links: links.collect(),
         partners,
         fingerprints: fingerprints(req, plan, &progress),
+        call_off: call_off(req, plan, &progress),
+        refused_by: ventures::refused_by(words, &req.chain, plan, &progress),
         waiting: is_waiting.then(|| req.t("pairing-cannot-vote-yet")),
         terms: Terms::of(req, plan),
         proposals,
@@ -225,6 +231,30 @@ async fn site_form<'a>(page: &mut Page<'a>, plan: &Plan, partner: usize) -> Form
     }
     page.check(&form);
     form
+}
+
+/// Leaving a venture that is still forming calls it off, and returns all shares.
+fn call_off(req: &RequestContext, plan: &Plan, progress: &Progress) -> Option<String> {
+    if !progress.is_open() || plan.kind() != PlanKind::Venture || plan.denom.is_none() {
+        return None;
+    }
+    let mut own = ventures::own_numbers(req.services(), plan).into_iter();
+    let number = own.find(|number| progress.state_of(*number) == Some(PartnerState::Agreed))?;
+    let title = say!(
+        req.words,
+        "forming-title-call-off",
+        group = plan.name.as_str()
+    );
+    let title = title.replace(['\u{2068}', '\u{2069}'], "");
+    let fields = [
+        ("title", title.as_str()),
+        ("group", plan.venture.as_deref()?),
+    ];
+    Some(paths::propose(
+        plan.address_of(number)?,
+        "leave-group",
+        &fields,
+    ))
 }
 
 fn fingerprints(req: &RequestContext, plan: &Plan, progress: &Progress) -> Vec<(String, String)> {
@@ -302,6 +332,16 @@ impl<'a> Partner<'a> {
         let shows_state =
             progress.is_open() || matches!(state, PartnerState::Agreed | PartnerState::Refused);
         let can_change = is_inviter && number != INVITER && progress.stage == PlanStage::Inviting;
+        let local = plan.group_of(&req.chain, number);
+        let latest = local.and_then(|group| group.proposal(own_progress.proposal?));
+        let label = match (state, latest.map(|proposal| proposal.view.outcome)) {
+            (PartnerState::ToPropose, Some(Outcome::NoQuorum)) => req.t("forming-too-few-voted"),
+            // Another site reports the same state before a vote, and after one that too few took part in.
+            (PartnerState::ToPropose, _) if plan.remote(number).is_some() => {
+                req.t("forming-undecided")
+            }
+            _ => words.term("forming-state", state.as_str()),
+        };
         let readable = plan.group_of(&req.model, number);
         Some(Self {
             avatar: Avatar::group(name),
@@ -309,8 +349,7 @@ impl<'a> Partner<'a> {
             identity: ventures::identity_of(words, &req.chain, plan, number),
             warning: (invited.to_lowercase() != name.to_lowercase())
                 .then(|| say!(words, "forming-other-name", name = words.quoted(invited))),
-            state: shows_state
-                .then(|| Chip::new(words.term("forming-state", state.as_str()), tone)),
+            state: shows_state.then(|| Chip::new(label, tone)),
             proposal: readable.and_then(|group| {
                 Some(req.proposal_link(group, group.proposal(own_progress.proposal?)?))
             }),

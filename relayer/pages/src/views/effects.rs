@@ -111,6 +111,7 @@ impl<'a> Effects<'a> {
                 _ => "if-it-passes",
             })),
             notes: (departures.chain(what_is_left(req, group, actions)))
+                .chain(super::partners::notes(req, group, actions))
                 .chain(super::conflicts::warnings(req, group, actions))
                 .collect(),
             ..Self::listing(req, group.address(), actions)

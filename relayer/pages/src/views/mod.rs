@@ -30,6 +30,7 @@ mod new_members;
 mod other_sites;
 mod outages;
 mod own_votes;
+pub(crate) mod partners;
 pub(crate) mod playground;
 pub(crate) mod preferences;
 pub(crate) mod preview;

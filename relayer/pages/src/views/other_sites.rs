@@ -76,6 +76,7 @@ pub(super) fn add_notices(page: &mut Page<'_>, group: &Group) {
     if !req.belongs_to(group) {
         return;
     }
+    super::partners::warn_of_silence(page, group);
     let own_link = group
         .remote()
         .and_then(|remote| req.chain.proxy(&remote.proxy));
@@ -108,6 +109,8 @@ fn add_news(page: &mut Page<'_>, proxy: &Proxy, name: &str, news: LinkNews) {
             page.warning(say!(words, "remote-restored", group = name, at = at));
         }
         LinkNews::Halted => page.warning(say!(words, "remote-halted", group = name)),
+        // The warning about silent partners covers this side.
+        LinkNews::Silent(_) if proxy.side == LinkSide::Above => {}
         LinkNews::Silent(since) => {
             let day = words.full_date(since);
             let key = match proxy.side {
@@ -127,19 +130,18 @@ fn add_news(page: &mut Page<'_>, proxy: &Proxy, name: &str, news: LinkNews) {
 fn ending_form(req: &RequestContext, proxy: &Proxy, name: &str) -> Option<Text> {
     let local = req.model.group(&proxy.own().group)?;
     req.proposer_in(local).ok()?;
-    let address = proxy.address().to_owned();
-    let (kind, field, value) = match proxy.side {
-        LinkSide::Below => ("leave-group", "group", address),
-        LinkSide::Reviewed => ("dismiss-house", "group", address),
-        LinkSide::House => ("end-review", "group", address),
-        LinkSide::Above => (
-            "remove",
-            "seat",
-            local.state.seats.of(&address)?.seat.to_string(),
-        ),
+    let kind = match proxy.side {
+        LinkSide::Below => "leave-group",
+        LinkSide::Reviewed => "dismiss-house",
+        LinkSide::House => "end-review",
+        LinkSide::Above => return None,
     };
     let title = say!(req.words, "remote-end-title", group = name);
-    let form = req.propose_link(local, kind, &[("title", &title), (field, &value)]);
+    let form = req.propose_link(
+        local,
+        kind,
+        &[("title", &title), ("group", proxy.address())],
+    );
     Some(req.link("remote-propose-end", form.href))
 }
 

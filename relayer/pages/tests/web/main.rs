@@ -99,6 +99,7 @@ mod shared_address;
 mod shared_resources;
 mod sign_in;
 mod signing_keys;
+mod silent_partners;
 mod threads;
 mod transfer;
 mod turns;
@@ -106,6 +107,7 @@ mod two_sites;
 mod unsigned;
 mod updates;
 mod venture;
+mod venture_changes;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

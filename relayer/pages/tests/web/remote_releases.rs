@@ -15,7 +15,7 @@ const NEEDS_UPGRADE: &str = "This site needs an upgrade";
 
 impl Venture {
     /// Changes the web app's database, to give it the state that another release or a long life would have left.
-    async fn execute(&self, statement: &'static str) {
+    pub(super) async fn execute(&self, statement: &'static str) {
         let config = &self.club.config;
         let changed = match &config.postgres {
             Some(Secret(url)) => {

@@ -11,11 +11,12 @@ use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::meetings::{MeetingsView, Motion};
 use folkmoot_api::msg::{
     AdmissionView, AskView, BallotView, BooksStep, CharterView, ClaimKey, ClaimView, ConcernView,
-    ContentView, CycleView, DelegationView, DocumentView, GroupView, HouseView, KeysView,
-    NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView, QueryMsg,
-    Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView, TreasurySum,
-    TreasuryView, UplinkView, VersionView, WeightView,
+    ContentView, CycleView, DelegationView, DocumentView, GroupQuery, GroupView, HouseView,
+    KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView,
+    QueryMsg, Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView,
+    TreasurySum, TreasuryView, UplinkView, VersionView, WeightView,
 };
+use folkmoot_api::silence::Silence;
 use folkmoot_chain::{ChainError, Page};
 
 use super::{GroupReader, QueryError};
@@ -306,4 +307,10 @@ impl<E: QueryError> GroupReader<'_, E> {
         let page: Page<TreasurySum> = self.map_error(page).await?;
         Ok((page.entries, page.more))
     }
+}
+
+queries! {
+    GroupQuery:
+    /// Lists the member groups that are ignoring joint votes.
+    fn silent_groups() -> Vec<Silence> = SilentGroups;
 }

@@ -112,7 +112,7 @@ pub struct NewVenture {
     /// The number of the partner whose bank account holds the money.
     #[serde(default)]
     pub account_holder: usize,
-    /// The days that a joint vote lasts, unless the partners need longer. Default: 7.
+    /// The days that members get for a joint vote. Relaying adds 4 days at each level. Default: 7.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub voting_days: Option<u32>,
     /// Whether anybody can read the venture's pages.

@@ -90,7 +90,13 @@ fn start(
     account_holder: String,
     shares: Vec<ShareRequest>,
 ) -> Result<ProposalSpec, Error> {
-    let denom = partners_denom(cx, joint)?;
+    let books = joint.joint_books();
+    let changes_holder =
+        shares.is_empty() && books.is_some_and(|books| books.account_holder != account_holder);
+    let denom = match changes_holder {
+        true => require_running(cx, joint)?,
+        false => partners_denom(cx, joint)?,
+    };
     let partners = partners(cx, joint);
     for address in shares
         .iter()
@@ -103,8 +109,16 @@ fn start(
             )));
         }
     }
+    let title = match partners
+        .iter()
+        .find(|partner| partner.address == account_holder)
+    {
+        Some(holder) if changes_holder => {
+            say!(cx.words, "books-title-holder", group = holder.name.as_str())
+        }
+        _ => say!(cx.words, "page-books-start"),
+    };
     let terms = BooksTerms::new(denom, account_holder, shares);
-    let title = say!(cx.words, "page-books-start");
     Ok(proposal_of(&title, Action::StartBooks(terms.into())))
 }
 

@@ -16,6 +16,7 @@ use super::types::{JointSummary, NamedGroup, PartnerSummary, RequestToPayIn};
 use super::{cancellations, repeats};
 use crate::context::Context;
 use crate::membership::has_joined;
+use crate::ventures::refused_shares::refused_share_at;
 
 /// Returns the groups that have joined a joint group, and haven't left.
 pub fn partners(cx: Context<'_>, joint: &Group) -> Vec<NamedGroup> {
@@ -130,10 +131,18 @@ fn request(cx: Context<'_>, joint: &Group, share: &PartnerShare) -> Option<Reque
         .group(&share.group)
         .filter(|partner| belongs_to(cx, partner));
     let answer = own.and_then(|partner| answer(joint, partner));
+    let asked = cx.chain.group(&share.group);
+    let refused_at = asked.and_then(|asked| refused_share_at(asked, joint.address()));
+    let key = match refused_at {
+        Some(at) if at >= time_of(joint, joint.history.shares_requested_height()) => {
+            "books-share-refused"
+        }
+        _ => "books-share-request",
+    };
     Some(RequestToPayIn {
         heading: say!(
             words,
-            "books-share-request",
+            key,
             venture = words.quoted(joint.name()),
             group = words.quoted(&partner.name),
             amount = words.money(&amount)
@@ -167,7 +176,7 @@ fn answer(joint: &Group, partner: &Group) -> Option<(ProposalId, Status)> {
     }
 }
 
-/// Returns when a group on another site executed a decision at one of its own heights, or 0 if it executed none then.
+/// Returns when a group executed a decision at one of its own heights, or 0 if it executed none then.
 fn time_of(group: &Group, height: u64) -> u64 {
     let timelines = group.history.timelines.values();
     let mut steps = timelines.flat_map(|timeline| &timeline.steps);

@@ -386,7 +386,7 @@ pub struct NewReceipt {
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Decision {
-    /// In a joint group: starts books in its partners' currency.
+    /// In a joint group: starts books in its partners' currency. If they are running, changes the account holder.
     StartBooks {
         account_holder: String,
         #[serde(default)]

@@ -8,6 +8,7 @@ use crate::error::Error;
 use crate::membership::{all_memberships, joint_groups_of};
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::register::Privacy;
+use crate::ventures::silence;
 
 /// Returns the groups that the caller belongs to, directly or through a partner, by address.
 pub fn own(cx: Context<'_>, query: &PageQuery) -> Result<Paged<OwnGroup>, Error> {
@@ -40,6 +41,7 @@ pub fn details(cx: Context<'_>, address: &str) -> Result<GroupDetails, Error> {
         proposals: about.group.proposals,
         common_fund: sums.map(|sum| sum.common_fund.clone()).collect(),
         joint_groups: joint_groups.collect(),
+        silent_partners: silence::partners(cx, group),
         charter: about.charter.charter.clone(),
     })
 }

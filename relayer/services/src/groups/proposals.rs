@@ -2,13 +2,13 @@
 
 use folkmoot_api::msg::ContentView;
 use folkmoot_journal::{Group, Model, Proposal};
-use folkmoot_rules::{ProposalId, Status};
+use folkmoot_rules::ProposalId;
 
 use super::overview::readable;
-use super::progress;
 use super::types::{
-    ProposalDetails, ProposalQuery, ProposalResult, ProposalState, ProposalSummary,
+    JointResult, ProposalDetails, ProposalQuery, ProposalResult, ProposalState, ProposalSummary,
 };
+use super::{progress, wording};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -25,8 +25,11 @@ pub fn proposals(
         limit: query.limit,
     })?;
     let end = page.after.unwrap_or(ProposalId(u64::MAX));
-    let is_wanted =
-        |proposal: &&Proposal| query.state.is_none_or(|state| state == state_of(proposal));
+    let is_wanted = |proposal: &&Proposal| {
+        query
+            .state
+            .is_none_or(|state| state == ProposalState::of(proposal.view.status))
+    };
     let number = |proposal: &&Proposal| proposal.view.proposal;
     let found = if query.state == Some(ProposalState::Open) {
         let unfinished = group.unfinished().rev();
@@ -37,7 +40,7 @@ pub fn proposals(
         let older = older.map(|(_, proposal)| &**proposal);
         page.take(older.filter(is_wanted), number)
     };
-    Ok(found.map(summarize))
+    Ok(found.map(|proposal| summarize(cx, group, proposal)))
 }
 
 pub fn proposal(cx: Context<'_>, address: &str, id: ProposalId) -> Result<ProposalDetails, Error> {
@@ -48,7 +51,7 @@ pub fn proposal(cx: Context<'_>, address: &str, id: ProposalId) -> Result<Propos
         .map(|content| (content.text, content.actions))
         .unzip();
     Ok(ProposalDetails {
-        summary: summarize(proposal),
+        summary: summarize(cx, group, proposal),
         content_hash: proposal.view.content_hash.clone(),
         text,
         actions,
@@ -78,26 +81,28 @@ fn content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Option<Conten
     })
 }
 
-fn state_of(proposal: &Proposal) -> ProposalState {
-    match proposal.view.status {
-        Status::Passed | Status::Executed | Status::ExecutionFailed => ProposalState::Passed,
-        status if status.is_final() => ProposalState::Failed,
-        _ => ProposalState::Open,
-    }
-}
-
-fn summarize(proposal: &Proposal) -> ProposalSummary {
+fn summarize(cx: Context<'_>, group: &Group, proposal: &Proposal) -> ProposalSummary {
+    // A script's token may cover only the partner, which still learns the result of what it voted on.
+    let original = cx.chain.original(group, proposal);
+    let may_read = cx.member_of(group).is_ok() || cx.model.original(group, proposal).is_some();
+    let original = original.filter(|_| may_read && wording::is_partners_vote(proposal));
     let view = &proposal.view;
     ProposalSummary {
         proposal: view.proposal,
         title: view.title.clone(),
-        state: state_of(proposal),
+        state: ProposalState::of(proposal.view.status),
         status: view.status,
         origin: view.origin.clone(),
         opened_at: view.opened_at,
         closes_at: proposal.closes_at(),
         voted: progress::turnout(proposal).try_into().unwrap_or(u32::MAX),
         electorate: view.electorate,
+        joint: original.map(|(joint, decision)| JointResult {
+            group: joint.address().to_owned(),
+            proposal: decision.view.proposal,
+            state: ProposalState::of(decision.view.status),
+            status: decision.view.status,
+        }),
     }
 }
 

@@ -10,6 +10,8 @@ use folkmoot_rules::{Electorate, Outcome, ProposalId, Rule, SeatId, Status, Tall
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::ventures::silence::SilentPartner;
+
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct OwnGroup {
     pub address: String,
@@ -36,6 +38,9 @@ pub struct GroupDetails {
     pub common_fund: Vec<Coin>,
     /// The addresses of the joint groups in which this group is a partner.
     pub joint_groups: Vec<String>,
+    /// A joint group's partners that have ignored its votes, or whose site hasn't answered, for 14 days or more.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub silent_partners: Vec<SilentPartner>,
     /// The rules in force.
     pub charter: CharterSpec,
 }
@@ -88,6 +93,16 @@ pub enum ProposalState {
     Failed,
 }
 
+impl ProposalState {
+    pub const fn of(status: Status) -> Self {
+        match status {
+            Status::Passed | Status::Executed | Status::ExecutionFailed => Self::Passed,
+            status if status.is_final() => Self::Failed,
+            _ => Self::Open,
+        }
+    }
+}
+
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProposalQuery {
@@ -118,6 +133,19 @@ pub struct ProposalSummary {
     pub voted: u32,
     /// The number of members who can vote on it, and their votes.
     pub electorate: Electorate,
+    /// For a group's own vote on a joint decision, `state` and `status` describe only that vote, and this has the result
+    /// that counts. Absent if this site can't read the joint proposal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub joint: Option<JointResult>,
+}
+
+/// The state of a joint proposal, in the highest group that decides it.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct JointResult {
+    pub group: String,
+    pub proposal: ProposalId,
+    pub state: ProposalState,
+    pub status: Status,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

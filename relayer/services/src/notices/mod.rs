@@ -15,6 +15,7 @@ mod offers;
 mod oversight;
 mod plans;
 mod reader;
+mod representatives;
 mod silence;
 mod sources;
 mod terms;

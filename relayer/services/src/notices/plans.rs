@@ -65,9 +65,13 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
     let others = Vec::from_iter((0..plan.partners.len()).filter(|number| *number != own));
     if !progress.is_open() {
         let news = outcome(cx, plan, progress.stage).zip(progress.ended_at);
-        return Vec::from_iter(
-            news.map(|(what, at)| update(what, String::new(), &others, Some(at))),
-        );
+        return Vec::from_iter(news.map(|(what, at)| {
+            let mut notice = update(what, String::new(), &others, Some(at));
+            notice
+                .details
+                .extend(ventures::refused_by(cx.words, cx.chain, plan, &progress));
+            notice
+        }));
     }
     let mut all = Vec::new();
     let can_act = ventures::own_numbers(cx, plan).contains(&own);

@@ -1,15 +1,13 @@
-//! Tells members that another site has stopped answering, long before they can end the link for that.
+//! Tells members that a partner or its site has stopped answering, long before they can end the link for that.
 
 use folkmoot_journal::{Group, Proxy};
 use folkmoot_protocol::links::Stage;
-use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::notice::Notice;
 use crate::context::Context;
+use crate::ventures::silence::{self, SilentPartner, WARN_AFTER};
 use crate::{group_names, paths};
-
-const WARN_AFTER: Seconds = Seconds::days(14);
 
 /// A notice lasts until the other site answers, or the link ends.
 pub(super) fn notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
@@ -24,7 +22,33 @@ pub(super) fn notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         let at = WARN_AFTER.after(since).min(cx.now());
         Some(Notice::update(cx, group, key, title, path, at))
     });
-    notices.collect()
+    let partners = silence::partners(cx, group).into_iter();
+    notices
+        .chain(partners.filter_map(|partner| of_partner(cx, group, partner)))
+        .collect()
+}
+
+/// Members on every site hear of a silent partner after 14 days, and again once it can be removed.
+fn of_partner(cx: Context<'_>, joint: &Group, partner: SilentPartner) -> Option<Notice> {
+    let address = joint.state.seats.get(partner.seat)?.holder.keys().concat();
+    let site_notice = joint
+        .proxy(&address)
+        .and_then(|proxy| silent_since(cx, proxy));
+    let at = match partner.removable_from <= cx.now() {
+        true => partner.removable_from,
+        false if site_notice.is_some() => return None,
+        false => WARN_AFTER.after(partner.since),
+    };
+    let key = format!("silent-partner/{}/{}/{at}", joint.address(), partner.seat);
+    let path = paths::group(joint.address());
+    Some(Notice::update(
+        cx,
+        joint,
+        key,
+        partner.explain(cx, joint),
+        path,
+        at,
+    ))
 }
 
 /// Returns the Unix time at which a link's other site was last heard from, if that is long ago.

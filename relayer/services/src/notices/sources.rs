@@ -7,8 +7,8 @@ use folkmoot_journal::Group;
 use super::notice::Notice;
 use super::reader::Reader;
 use super::{
-    admissions, committees, decisions, discussion, funding, offers, oversight, plans, silence,
-    terms,
+    admissions, committees, decisions, discussion, funding, offers, oversight, plans,
+    representatives, silence, terms,
 };
 use crate::context::Context;
 use crate::error::Error;
@@ -72,6 +72,7 @@ async fn of_membership(
 async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let seat = cx.member_of(group)?;
     let mut all = terms::notices(cx, group, seat);
+    all.extend(representatives::vacancy(cx, group, seat));
     all.extend(funding::notices(cx, group, seat));
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(committees::notices(cx, group, seat));

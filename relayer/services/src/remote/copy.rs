@@ -190,6 +190,8 @@ impl Builder<'_> {
         let proxy = self.incoming.proxy;
         let mut remote = remote(proxy, address);
         remote.is_described = true;
+        remote.silent.clone_from(&head.silent);
+        remote.refused_share_at = head.refused_share_at;
         remote.privacy.clone_from(&head.privacy);
         remote.currency.clone_from(&head.currency);
         let pair = |(home, there): (&str, &str)| (home.to_owned(), local_address(proxy, there));

@@ -15,6 +15,7 @@ use super::scope::Scope;
 use super::{accounts, posts, receive, unread};
 use crate::database::Database;
 use crate::register::Registers;
+use crate::ventures::silence;
 
 pub struct Exchange {
     db: Database,
@@ -144,6 +145,10 @@ impl Exchange {
             counts.push(self.edits(group.address()).await?);
         }
         counts.push(accounts::version(&self.db, scope).await?);
+        for group in &scope.shared {
+            let silences = silence::lasting(group, chain.now.at);
+            counts.extend(silences.iter().map(|silence| silence.since.cast_signed()));
+        }
         let profiles = self.registers.profiles();
         counts.push(profiles.values().map(|profile| profile.version).sum());
         Ok(counts)

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{ContentView, SeatView, TreasurySum};
+use folkmoot_api::silence::Silence;
 use folkmoot_journal::{About, BooksHistory, Notice, Proposal, Step};
 use folkmoot_protocol::links::Attachment;
 use serde::de::DeserializeOwned;
@@ -51,6 +52,10 @@ pub(super) struct GroupSummary {
     pub(super) currency: String,
     /// Set if the group is on a third site.
     pub(super) relayed: Option<Relayed>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) silent: Vec<Silence>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) refused_share_at: Option<u64>,
 }
 
 #[derive(Serialize, Deserialize)]

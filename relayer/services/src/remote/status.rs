@@ -295,7 +295,9 @@ pub fn sendings(proxy: &Proxy, now: u64) -> Vec<Sending<'_>> {
             }
             _ => return None,
         };
-        Some(Sending { kind, refusal })
+        // A former partner's proposals no longer matter, and its members can't read their titles.
+        let is_moot = proxy.stage == Stage::Ended && !matches!(kind, SendingKind::Money(_));
+        (!is_moot).then_some(Sending { kind, refusal })
     });
     all.collect()
 }

@@ -15,6 +15,8 @@ use crate::books::ENTRY;
 use crate::group_names::founded_at;
 use crate::membership::group_in_seat;
 use crate::register::{Privacy, Registers};
+use crate::ventures::refused_shares::refused_share_at;
+use crate::ventures::silence;
 
 /// An item with its key.
 pub(super) struct Summary {
@@ -131,6 +133,8 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         privacy: Privacy::Members.as_str().to_owned(),
         currency: String::new(),
         relayed: relayed(group),
+        silent: Vec::new(),
+        refused_share_at: None,
     };
     Summary {
         key: format!("group/{}", group.address()),
@@ -213,6 +217,17 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         },
         currency: profile.currency,
         relayed: relayed(group),
+        silent: match is_joint {
+            true => silence::lasting(group, scope.chain.now.at),
+            false => Vec::new(),
+        },
+        refused_share_at: match scope.proxy.side {
+            LinkSide::Above => refused_share_at(group, scope.local.address()),
+            LinkSide::Below if group.remote().is_none() => {
+                refused_share_at(group, scope.proxy.address())
+            }
+            _ => None,
+        },
     };
     Summary {
         key: format!("group/{}", group.address()),

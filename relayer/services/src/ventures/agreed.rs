@@ -27,7 +27,12 @@ pub fn member_cap(members: u64) -> u64 {
     members.saturating_add(members.div_ceil(4)).max(1)
 }
 
-pub(super) fn charter(plan: &Plan, max_lead_time: Option<Seconds>) -> Result<CharterSpec, Error> {
+/// `relaying` is the time that partners which are joint groups themselves need for their own levels.
+pub(super) fn charter(
+    plan: &Plan,
+    max_lead_time: Option<Seconds>,
+    relaying: Seconds,
+) -> Result<CharterSpec, Error> {
     let name = match plan.votes {
         VentureVotes::Equal => "equal-partnership",
         VentureVotes::Members | VentureVotes::Money => "proportional-joint-venture",
@@ -41,7 +46,7 @@ pub(super) fn charter(plan: &Plan, max_lead_time: Option<Seconds>) -> Result<Cha
     };
     let mut charter = preset.charter(&setting);
     for round in charter.procedures.iter_mut().filter_map(deciding) {
-        round.period = setting.period(plan.voting_period);
+        round.period = setting.period(plan.voting_period.saturating_add(relaying));
     }
     if plan.votes == VentureVotes::Money {
         charter.weighting.basis = Basis::Fixed;

@@ -14,7 +14,7 @@ use super::agreed::charter;
 use super::host::Host;
 use super::pairing::site::{explain, links_of};
 use super::plan::{Plan, PlanKind};
-use super::store;
+use super::{store, voting_time};
 use crate::context::Context;
 use crate::error::Error;
 use crate::founding::sponsored;
@@ -30,16 +30,26 @@ pub(super) struct Member<'a> {
     address: &'a str,
     pub lead_time: Seconds,
     time_to_decide: Seconds,
+    /// The time to relay votes from its own partners.
+    relaying: Seconds,
     weight: Option<u64>,
 }
 
 impl<'a> Member<'a> {
     pub(super) fn of(plan: &'a Plan, chain: &'a Model, number: usize) -> Option<Self> {
-        let (lead_time, time_to_decide) = match plan.link_with(number) {
-            Some(link) => (link.terms.period, link.time_to_decide),
+        let (lead_time, time_to_decide, relaying) = match plan.link_with(number) {
+            Some(link) => (
+                link.terms.period,
+                link.time_to_decide,
+                voting_time::relaying_within(link.terms.period),
+            ),
             None => {
                 let group = plan.group_of(chain, number)?;
-                (lead_time(group), time_to_decide(group))
+                (
+                    lead_time(group),
+                    time_to_decide(group),
+                    voting_time::relaying(chain, group),
+                )
             }
         };
         Some(Self {
@@ -47,6 +57,7 @@ impl<'a> Member<'a> {
             address: plan.address_of(number)?,
             lead_time,
             time_to_decide,
+            relaying,
             weight: plan.partners.get(number)?.weight,
         })
     }
@@ -169,7 +180,9 @@ async fn store_profile(cx: Context<'_>, plan: &Plan, group: String) -> Result<()
 }
 
 fn instantiation(plan: &Plan, members: &[Member<'_>]) -> Result<InstantiateMsg, Error> {
-    let mut charter = charter(plan, members.iter().map(|member| member.lead_time).max())?;
+    let lead_time = members.iter().map(|member| member.lead_time).max();
+    let relaying = members.iter().map(|member| member.relaying).max();
+    let mut charter = charter(plan, lead_time, relaying.unwrap_or(Seconds::ZERO))?;
     if plan.denom.is_some() {
         // The books are shared out, so the heir gets only stray coins.
         charter.heir = plan.address_of(plan.account_holder).map(str::to_owned);

@@ -24,6 +24,7 @@ pub struct Plan {
     pub votes: VentureVotes,
     /// A partner's number. An admission leaves the account holder as it is.
     pub account_holder: usize,
+    /// The members' time to vote, plus the time to relay at one level.
     pub voting_period: Seconds,
     pub is_public: bool,
     pub partners: Vec<Partner>,

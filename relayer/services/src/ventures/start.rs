@@ -3,8 +3,8 @@
 use std::ops::RangeInclusive;
 
 use cosmwasm_std::Uint128;
-use folkmoot_api::charter::Basis;
-use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
+use folkmoot_api::charter::{Basis, Procedure};
+use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT, RELAY_TIME};
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     NewOversight, NewPartner, NewVenture, OversightSide, VentureVotes,
@@ -18,7 +18,7 @@ use super::links::{check_ready, issue};
 use super::names::name_fault;
 use super::oversight::check_overseer;
 use super::plan::{INVITER, Issued, MAX_INVITED, Oversight, Partner, Plan};
-use super::store;
+use super::{store, voting_time};
 use crate::books;
 use crate::context::Context;
 use crate::error::Error;
@@ -68,7 +68,7 @@ pub async fn start<H: Host>(
         name: terms.name.trim().to_owned(),
         votes: terms.votes,
         account_holder: terms.account_holder,
-        voting_period: Seconds::days(days),
+        voting_period: Seconds::days(days).saturating_add(RELAY_TIME),
         is_public: terms.public,
         ..new_plan(cx, group, terms.share, terms.partners, key)?
     };
@@ -109,6 +109,13 @@ pub async fn invite(
         deadline: TIME_TO_ADMIT.after(cx.now()),
         ..new_plan(cx, joint, Uint128::zero(), vec![partner], key)?
     };
+    let usual = joint.state.about.charter.charter.procedures.last();
+    let relaying = voting_time::relaying(cx.chain, joint);
+    if let Some(round) = usual.and_then(Procedure::round)
+        && let Some(period) = voting_time::for_members(round.period, relaying)
+    {
+        plan.voting_period = period.saturating_add(RELAY_TIME);
+    }
     if let Some(newcomer) = plan.partners.last_mut() {
         newcomer.weight = weight;
     }

@@ -1,14 +1,17 @@
 //! Describes a plan in sentences. The invitation, the status page and the proposals all use the same ones.
 
 use cosmwasm_std::Coin;
+use folkmoot_api::limits::RELAY_TIME;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model};
 use folkmoot_protocol::site_api::ventures::{PlanPartner, VenturePlan, VentureVotes};
+use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
 use super::oversight::Sides;
 use super::plan::{INVITER, Oversight, Plan, PlanKind};
 use super::progress::{NEWCOMER, Progress};
+use super::voting_time;
 use crate::group_names;
 use crate::membership::group_in_seat;
 
@@ -211,17 +214,17 @@ pub(super) fn account_holder(chain: &Model, plan: &Plan) -> String {
 }
 
 fn setting(words: &Words, chain: &Model, plan: &Plan) -> String {
+    let time = voting_time::for_members(plan.voting_period, RELAY_TIME);
+    let time = words.time(time.unwrap_or(Seconds::days(1)));
+    let period = say!(words, "forming-terms-period", time = time);
     if !plan.is_admission() {
-        return say!(
-            words,
-            "forming-terms-period",
-            time = words.time(plan.voting_period)
-        );
+        return period;
     }
     let names = earlier_partners(chain, plan)
         .into_iter()
         .map(|(name, _)| words.foreign(&name));
-    say!(words, "forming-terms-others", groups = words.list(names))
+    let others = say!(words, "forming-terms-others", groups = words.list(names));
+    format!("{period} {others}")
 }
 
 fn money(words: &Words, chain: &Model, plan: &Plan) -> String {

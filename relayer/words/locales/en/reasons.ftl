@@ -850,5 +850,6 @@ why-venture-own-entry = another partner must confirm the entry
 why-venture-not-account-holder = the partner that holds the bank account must take this step
 why-venture-partners-only = only the partners' treasurers keep a joint group's books
 why-venture-entries-waiting = confirm or discard the waiting entries before the joint venture closes
+why-venture-no-longer-silent = the partner is no longer silent, so removing it needs a new proposal
 why-venture-seconds = the seconds to agree
 why-venture-partners = the number of partners

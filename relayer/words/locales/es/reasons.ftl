@@ -850,5 +850,6 @@ why-venture-own-entry = el apunte debe confirmarlo otro socio
 why-venture-not-account-holder = este paso debe darlo el socio titular de la cuenta bancaria
 why-venture-partners-only = solo los tesoreros de los socios llevan los libros de un grupo conjunto
 why-venture-entries-waiting = confirma o descarta los apuntes pendientes antes de cerrar la iniciativa conjunta
+why-venture-no-longer-silent = el socio ha vuelto a responder, así que para excluirlo hace falta una propuesta nueva
 why-venture-seconds = el plazo en segundos para aprobarla
 why-venture-partners = el número de socios

@@ -31,7 +31,7 @@ pub struct StartArgs {
     /// The partner whose bank account holds the money, if it isn't your group
     #[arg(long, value_name = "NAME")]
     account_holder: Option<String>,
-    /// The days that a joint vote lasts, unless the partners need longer [default: 7]
+    /// The days that members get for each joint vote [default: 7]
     #[arg(long)]
     days: Option<u32>,
     /// Let anybody read the venture's pages

@@ -141,7 +141,15 @@ async fn follow_up<H: Host>(
     let mut pairing = before.clone();
     let found = store::by_link(cx.db, &before.link).await?;
     match (sent, heard.zip(found)) {
-        (Body::Invitation(sent), _) if sent.status.is_final() => pairing.until = 0,
+        (Body::Invitation(sent), last) if sent.status.is_final() => {
+            // A refusal can reach the chain first, so only this response may say who refused.
+            if let Some((heard, (plan, number))) = last
+                && plan.link_with(number).is_some()
+            {
+                drop(inviting::hear(cx, host, plan, number, &heard).await?);
+            }
+            pairing.until = 0;
+        }
         (Body::Invitation(_), Some((heard, (plan, number)))) => {
             let was_answered = plan.link_with(number).is_some();
             match inviting::hear(cx, host, plan, number, &heard).await? {

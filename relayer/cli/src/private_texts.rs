@@ -6,6 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use folkmoot_rules::ProposalId;
+use folkmoot_services::groups::types::JointResult;
+
 use crate::CliError;
 use crate::display::{self, references};
 
@@ -15,6 +18,9 @@ pub type Texts = BTreeMap<String, String>;
 pub trait Source: Send {
     /// Returns the texts that the member may read, asking as a member of one of `groups`. It must not print a reference.
     fn read(&mut self, groups: &[String], references: BTreeSet<String>) -> Result<Texts, CliError>;
+
+    /// Returns the result of the joint decision that one of a group's votes is part of, if the member may read it.
+    fn joint_result(&mut self, group: &str, vote: ProposalId) -> Option<JointResult>;
 }
 
 /// How much the user has asked for.
@@ -66,6 +72,14 @@ pub fn look_in(group: &str) {
 /// Keeps a reference in the output, because it is an ID that the user passes to another command.
 pub fn keep_as_id(reference: &str) {
     cache().texts.insert(reference.to_owned(), None);
+}
+
+/// Asks the source for the result of a joint decision on another site.
+pub fn joint_result(group: &str, vote: ProposalId) -> Option<JointResult> {
+    let (mut source, demand) = cache().source.take()?;
+    let result = source.joint_result(group, vote);
+    cache().source = Some((source, demand));
+    result
 }
 
 /// Fails if the texts were required, and couldn't be read.

@@ -5,6 +5,7 @@ mod call_off;
 mod context;
 mod create;
 mod create_private;
+mod joint_result;
 mod let_go;
 mod list;
 mod member_list;

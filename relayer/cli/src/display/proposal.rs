@@ -71,6 +71,9 @@ pub fn status(view: &ProposalView, now: u64) -> String {
             };
             say!(words, "cli-status-failed", reason = reason, id = id)
         }
+        Status::Passed if matches!(view.origin, Origin::Mirror { .. }) => {
+            say!(words, "cli-own-vote-for")
+        }
         Status::Passed if view.origin.is_mirror() => outcome(Outcome::Passed),
         Status::Passed | Status::Executed | Status::Expired | Status::Vetoed | Status::Lapsed => {
             words.term("cli-status", view.status.as_str())

@@ -3,6 +3,9 @@
 use std::collections::BTreeSet;
 
 use folkmoot_protocol::site_api::texts::{MAX_REFERENCES, READ, References};
+use folkmoot_rules::ProposalId;
+use folkmoot_services::groups::routes::PROPOSAL;
+use folkmoot_services::groups::types::JointResult;
 
 use super::site_login::{SiteLogin, SiteSession, in_time, on_own_thread};
 use super::web_app::WebApp;
@@ -86,6 +89,19 @@ async fn read_in_any(
 impl Source for SiteTexts {
     fn read(&mut self, groups: &[String], references: BTreeSet<String>) -> Result<Texts, CliError> {
         on_own_thread(|| self.read_blocking(groups, references))
+    }
+
+    fn joint_result(&mut self, group: &str, vote: ProposalId) -> Option<JointResult> {
+        let details = on_own_thread(|| {
+            let session = self.session.take().map_or_else(|| self.connect(), Ok)?;
+            let SiteSession { runtime, app } = self.session.insert(session);
+            runtime.block_on(in_time(app.call(
+                &PROPOSAL,
+                &[group, &vote.to_string()],
+                &(),
+            )))
+        });
+        details.ok()?.summary.joint
     }
 }
 

@@ -7,10 +7,12 @@ use folkmoot_api::msg::{
 };
 use folkmoot_journal::{BoxBallotSummary, Notice};
 use folkmoot_rules::{SeatId, Status, visible};
+use folkmoot_services::groups::types::JointResult;
 use folkmoot_words::{Names, Words};
 use serde::Serialize;
 
 use super::context::GroupContext;
+use super::joint_result;
 use super::viewer::{VoterStatus, box_choice};
 use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
@@ -45,6 +47,8 @@ pub struct ProposalReport {
     around: GroupContext,
     #[serde(skip_serializing_if = "Option::is_none")]
     you: Option<VoterStatus>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    joint: Option<JointResult>,
 }
 
 #[derive(Debug, Serialize)]
@@ -64,6 +68,7 @@ pub async fn read(
         Some(seat) => Some(VoterStatus::of(reader, &proposal, progress.as_ref(), seat).await?),
         None => None,
     };
+    let joint = joint_result::read(reader, &proposal).await;
     let address = reader.address();
     let around = GroupContext::read(reader, Some(number)).await?;
     let (model, named) = (&around.model, around.words(address));
@@ -107,6 +112,7 @@ pub async fn read(
         group: address.to_owned(),
         around,
         you,
+        joint,
     })
 }
 
@@ -296,6 +302,8 @@ impl Report for ProposalReport {
             self.progress.as_ref(),
             self.now,
         )];
+        let joint = self.joint.as_ref().map(joint_result::describe);
+        lines.extend(joint.as_deref().map(indent));
         lines.extend(self.you.iter().map(|you| indent(&you.words())));
         match &self.original.as_ref().unwrap_or(&self.content).text {
             TextView::None {} => {}

@@ -7,9 +7,11 @@ use folkmoot_api::msg::{
 };
 use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
+use folkmoot_services::groups::types::JointResult;
 use serde::Serialize;
 
 use super::context::GroupContext;
+use super::joint_result;
 use super::proposal;
 use super::viewer::{ViewerArgs, VoterStatus};
 use crate::args::ChainArgs;
@@ -106,6 +108,8 @@ struct ProposalEntry {
     progress: Option<Progress>,
     #[serde(skip_serializing_if = "Option::is_none")]
     you: Option<VoterStatus>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    joint: Option<JointResult>,
 }
 
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
@@ -171,6 +175,7 @@ async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, Cl
             None => None,
         };
         proposals.push(ProposalEntry {
+            joint: joint_result::read(reader, &view).await,
             view,
             progress,
             you,
@@ -336,6 +341,9 @@ impl Proposals {
             .map(|listed| {
                 let mut text =
                     proposal::summary(&named, &listed.view, listed.progress.as_ref(), self.now);
+                if let Some(joint) = &listed.joint {
+                    text.push_str(&format!("\n{}", indent(&joint_result::describe(joint))));
+                }
                 if let Some(you) = &listed.you {
                     text.push_str(&format!("\n{}", indent(&you.words())));
                 }

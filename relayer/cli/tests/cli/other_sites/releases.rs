@@ -99,6 +99,10 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     swimmers.agree();
     pay(&swimmers, "30000", "The Reeds");
     wait_for_text(&hikers, &format!("books export {venture}"), "TX-30000");
+    let votes = "group show CLUB --proposals --all --show-private";
+    for club in [&hikers, &swimmers] {
+        wait_for_text(club, votes, "Joint result");
+    }
     wait_until_in_step(sites.each_ref());
     for (club, group) in [(&hikers, &venture), (&swimmers, &copy)] {
         assert_eq!(club.balance(group), "28000");

@@ -411,6 +411,7 @@ fn event(req: &RequestContext, one: &Aggregate) -> Option<CalendarEvent> {
         until: Some(until),
         status: Some(status),
         revision: one.head.version.saturating_sub(1),
+        place: String::new(),
         summary: one.head.title.clone(),
         url: format!("{}{}", req.site.settings.origin, path(id)),
     })

@@ -51,6 +51,7 @@ async fn meeting_dates(req: &RequestContext, group: &Group) -> Result<Vec<Calend
     let events = all.into_iter().map(|meeting| CalendarEvent {
         key: format!("{}/meeting/{}", group.address(), meeting.id),
         at: meeting.at,
+        revision: meeting.revision(),
         until: Some(meeting.ends_at()),
         status: meeting.is_cancelled.then_some(EventStatus::Cancelled),
         summary: req
@@ -60,7 +61,7 @@ async fn meeting_dates(req: &RequestContext, group: &Group) -> Result<Vec<Calend
             true => req.site.settings.origin.clone() + &paths::meeting(group.address(), meeting.id),
             false => meeting.link,
         },
-        ..CalendarEvent::default()
+        place: meeting.place,
     });
     Ok(events.collect())
 }

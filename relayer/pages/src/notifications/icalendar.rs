@@ -18,6 +18,8 @@ pub(crate) struct CalendarEvent {
     pub at: u64,
     pub summary: String,
     pub url: String,
+    /// May be empty.
+    pub place: String,
     /// The end time, if the event has a duration.
     pub until: Option<u64>,
     /// `None` means confirmed.
@@ -49,6 +51,9 @@ fn event(date: &CalendarEvent, now: u64) -> String {
         .summary(&one_line(&date.summary))
         .description(&date.url)
         .url(&date.url);
+    if !date.place.is_empty() {
+        event.location(&one_line(&date.place));
+    }
     if let Some(until) = date.until {
         event.ends(time(until));
     }

@@ -25,3 +25,38 @@ async fn a_calendar_without_dates_has_a_name_and_a_component() {
         assert!(!eve.html.contains("VEVENT"), "{}", eve.html);
     }
 }
+
+#[tokio::test]
+async fn a_meeting_has_its_place_and_each_move_raises_its_sequence() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let mut fields = [
+        ("when", "2026-02-05T19:30"),
+        ("title", "Assembly"),
+        ("meeting-place", "Mill Hall"),
+    ];
+    eve.sign_in(&club.at("talk")).await;
+    eve.send("meeting", &fields).await;
+    eve.open(&club.at("talk")).await;
+    let meeting = club.at(&format!(
+        "meetings/{}",
+        between(&eve.html, "/meetings/", "\"")
+    ));
+    eve.open("/notifications").await.send("calendar", &[]).await;
+    let (_, section) = eve.html.split_once("<h2>Calendar").unwrap();
+    let calendar = format!("/members/{}", between(section, "/members/", "?"));
+    for (when, sequence) in [
+        ("2026-02-07T19:30", "SEQUENCE:1"),
+        ("2026-02-03T19:30", "SEQUENCE:2"),
+    ] {
+        fields[0] = ("when", when);
+        eve.open(&meeting)
+            .await
+            .send("change-meeting", &fields)
+            .await;
+        eve.open(&calendar)
+            .await
+            .shows(200, "LOCATION:Mill Hall")
+            .shows(200, sequence);
+    }
+}

@@ -37,6 +37,9 @@ pub(super) struct Plan {
     pub after_proposal: ProposalId,
     /// How often the notice has been sent again.
     pub notices: u32,
+    /// The number for calendars after the last edit, if there has been one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub revision: Option<u32>,
     pub is_cancelled: bool,
     /// Shown only once the meeting is cancelled.
     pub reason: String,
@@ -88,6 +91,15 @@ pub struct Meeting {
 }
 
 impl Meeting {
+    /// Returns a number that rises with every edit, postponement and cancellation, as calendars require.
+    pub fn revision(&self) -> u32 {
+        let postponed_minutes = self.at.saturating_sub(self.plan.at) / 60;
+        let edits = self.plan.revision.unwrap_or_default();
+        edits
+            .saturating_add(postponed_minutes.try_into().unwrap_or_default())
+            .saturating_add(self.is_cancelled.into())
+    }
+
     /// Returns `None` if the post isn't an announcement, or was deleted.
     pub(super) fn of(group: &Group, post: Post) -> Option<Self> {
         let is_shared = post.thread == SHARED_MEETINGS;

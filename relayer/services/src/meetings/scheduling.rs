@@ -84,6 +84,7 @@ pub async fn change(
 ) -> Result<Option<ExecuteMsg>, Error> {
     let (meeting, _) = changeable(cx, group, id).await?;
     let mut plan = meeting.plan.clone();
+    plan.revision = Some(meeting.revision().saturating_add(1));
     plan.link = checked_link(change.link.as_deref().unwrap_or(&meeting.link))?;
     plan.place = checked_place(change.place.as_deref().unwrap_or(&meeting.place))?;
     plan.minutes = change.minutes.unwrap_or(plan.minutes);

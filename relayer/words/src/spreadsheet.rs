@@ -60,9 +60,9 @@ pub fn csv_with_columns(
     columns: Vec<String>,
     rows: impl IntoIterator<Item = Vec<String>>,
 ) -> String {
-    // The byte order mark signals UTF-8. The quotes keep a cell whole in locales that split on semicolons.
+    // The byte order mark signals UTF-8.
     let mut file = WriterBuilder::new()
-        .quote_style(QuoteStyle::NonNumeric)
+        .quote_style(QuoteStyle::Never)
         .from_writer(Vec::from("\u{feff}"));
     let harmless = |cell: String| {
         let is_negative = cell.starts_with('-') && cell.parse().is_ok_and(f64::is_finite);
@@ -75,10 +75,34 @@ pub fn csv_with_columns(
     let written = [columns]
         .into_iter()
         .chain(rows)
-        .try_for_each(|row| file.write_record(row.into_iter().map(harmless)));
+        .try_for_each(|row| file.write_record(row.into_iter().map(harmless).map(quoted)));
     // Writing text to memory can't fail.
     written
         .ok()
         .and_then(|()| String::from_utf8(file.into_inner().ok()?).ok())
         .unwrap_or_default()
+}
+
+/// Quotes every cell but a number, which keeps it whole in locales that split on semicolons. A reference such as
+/// `000123` or `12E4` is text.
+fn quoted(cell: String) -> String {
+    let size = cell.strip_prefix('-').unwrap_or(&cell);
+    let (whole, fraction) = size.split_once('.').unwrap_or((size, "0"));
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    match is_digits(whole) && is_digits(fraction) && (whole == "0" || !whole.starts_with('0')) {
+        true => cell,
+        false => format!("\"{}\"", cell.replace('"', "\"\"")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_plain_numbers_are_written_without_quotes() {
+        let file = super::csv(["000123", "12E4", "", "a\"b", "0", "-0.50"], []);
+        assert_eq!(
+            file,
+            "\u{feff}\"000123\",\"12E4\",\"\",\"a\"\"b\",0,-0.50\n"
+        );
+    }
 }

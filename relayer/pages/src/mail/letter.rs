@@ -1,5 +1,7 @@
 //! One message, before it has a sender.
 
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
 use folkmoot_words::{Words, say};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, SinglePart};
@@ -51,7 +53,7 @@ impl Letter {
     pub(super) fn encode(&self, from: &Mailbox) -> Option<(Address, Vec<u8>)> {
         let to = public_address(&self.to)?;
         let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
-        let mut message = Message::builder().subject(self.subject.as_str());
+        let mut message = Message::builder().raw_header(subject_header(&self.subject));
         if let Some(url) = &self.unsubscribe_url {
             let one_click = "List-Unsubscribe=One-Click".to_owned();
             message = message
@@ -64,5 +66,40 @@ impl Letter {
             .to(to.clone().into())
             .singlepart(SinglePart::plain(self.body.clone()));
         Some((to, message.ok()?.formatted()))
+    }
+}
+
+/// The library leaves ASCII as it is, but a mail program would decode a title such as `=?utf-8?q?Hi?=`.
+fn subject_header(subject: &str) -> HeaderValue {
+    /// Keeps a line within the 76 characters of RFC 2047.
+    const CHARACTERS_A_LINE: usize = 9;
+    let name = HeaderName::new_from_ascii_str("Subject");
+    if !subject.contains("=?") {
+        return HeaderValue::new(name, subject.to_owned());
+    }
+    let characters = Vec::from_iter(subject.chars());
+    let lines = characters.chunks(CHARACTERS_A_LINE).map(|part| {
+        format!(
+            "=?utf-8?b?{}?=",
+            BASE64_STANDARD.encode(String::from_iter(part))
+        )
+    });
+    HeaderValue::dangerous_new_pre_encoded(
+        name,
+        subject.to_owned(),
+        Vec::from_iter(lines).join("\r\n "),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use lettre::message::header::Headers;
+
+    #[test]
+    fn a_subject_that_looks_encoded_is_encoded() {
+        let mut headers = Headers::new();
+        headers.insert_raw(super::subject_header("=?utf-8?q?Hi?="));
+        let expected = "Subject: =?utf-8?b?PT91dGYtOD9x?=\r\n =?utf-8?b?P0hpPz0=?=\r\n";
+        assert_eq!(headers.to_string(), expected);
     }
 }

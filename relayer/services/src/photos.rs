@@ -9,6 +9,8 @@ use crate::error::Error;
 const ORIENTATION: u16 = 0x0112;
 /// The brands of HEIF and AVIF files, whose metadata can't be removed here.
 const UNSUPPORTED_BRANDS: [&[u8]; 6] = [b"heic", b"heix", b"hevc", b"mif1", b"msf1", b"avif"];
+/// The first bytes of TIFF files and of most raw photos, which have the same problem.
+const TIFF_STARTS: [&[u8]; 4] = [b"II*\0", b"MM\0*", b"II+\0", b"MM\0+"];
 /// The PNG chunks that hold EXIF, XMP or other text.
 const PNG_METADATA: [[u8; 4]; 4] = [*b"eXIf", *b"iTXt", *b"tEXt", *b"zTXt"];
 
@@ -17,7 +19,8 @@ pub(crate) fn without_location(file: &[u8]) -> Result<Vec<u8>, Error> {
     let brand = file
         .get(8..12)
         .filter(|_| file.get(4..8) == Some(b"ftyp".as_slice()));
-    if brand.is_some_and(|brand| UNSUPPORTED_BRANDS.contains(&brand)) {
+    let is_tiff = TIFF_STARTS.iter().any(|start| file.starts_with(start));
+    if is_tiff || brand.is_some_and(|brand| UNSUPPORTED_BRANDS.contains(&brand)) {
         return Err(Error::new(422, "photo-format"));
     }
     let parsed = DynImage::from_bytes(Bytes::copy_from_slice(file));

@@ -20,11 +20,19 @@ use crate::ui::{Control, Form, People};
 /// The currencies that the wizard offers first.
 const COMMON_CURRENCIES: [&str; 3] = ["EUR", "USD", "GBP"];
 
-/// Returns the code and the label of every ISO 4217 currency. Metals and other codes without a smallest unit aren't money
-/// that books can count. The standard has names only in English.
-pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
+/// Returns every ISO 4217 currency. Metals and other codes without a smallest unit aren't money that books can count.
+fn all_currencies() -> impl Iterator<Item = Currency> {
     let all = (1..1_000).filter_map(Currency::from_numeric);
-    let mut all = Vec::from_iter(all.filter(|currency| currency.exponent().is_some()));
+    all.filter(|currency| currency.exponent().is_some())
+}
+
+/// Returns the code and the label of each currency that a bank account can have. The standard has names only in English.
+pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
+    let mut all = Vec::from_iter(
+        all_currencies().filter(|currency| !currency.is_fund() && !currency.is_special()),
+    );
+    // Venezuela uses both of its codes.
+    all.retain(|currency| currency.is_superseded().is_none() || *currency == Currency::VES);
     all.sort_by_key(|currency| {
         let place = COMMON_CURRENCIES
             .iter()
@@ -49,9 +57,7 @@ pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
 pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
     let name = form.line("name", MAX_NAME);
     let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
-    let codes = currencies(&form.req.words)
-        .into_iter()
-        .map(|(code, _)| code);
+    let codes = all_currencies().map(|currency| currency.code());
     let currency = form.optional(|form| form.name_among("currency", codes));
     let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
     let denom = currency.as_deref().map(books::denom);

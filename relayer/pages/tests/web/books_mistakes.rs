@@ -349,6 +349,9 @@ async fn a_charge_can_be_taken_back_and_bad_bank_details_and_photos_are_refused(
     for details in [
         "Bo Marsh, DE89 3704 0044 0532 0130 01",
         "IBAN de89370400440532013 00",
+        "IBANDE89370400440532013001",
+        "DE89\u{202f}3704\u{202f}0044\u{202f}0532\u{202f}0130\u{202f}01",
+        "NO93 8601 1117 94",
         "Bo Marsh GB29 NWBK 6016 1331 9268 18 BIC NWBKGB2L",
     ] {
         books
@@ -370,14 +373,12 @@ async fn a_charge_can_be_taken_back_and_bad_bank_details_and_photos_are_refused(
         .refused("Ada", "books/payments", body, "wrong-iban")
         .await;
     assert!(problem.contains("NL91 ABNA 0417 1643 01"), "{problem}");
-    books
-        .refused(
-            "Ada",
-            "books/payments",
-            request("Tea", b"\0\0\0\x18ftypheic\0\0\0\0"),
-            "photo-format",
-        )
-        .await;
+    for photo in [b"\0\0\0\x18ftypheic", b"II*\0\x08\0\0\0\0\0\0\0"] {
+        let body = request("Tea", photo);
+        books
+            .refused("Ada", "books/payments", body, "photo-format")
+            .await;
+    }
     books
         .refused(
             "Ada",

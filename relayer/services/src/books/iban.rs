@@ -11,11 +11,13 @@ const MIN_DIGITS: usize = 10;
 /// Returns the first text that looks like an IBAN, but has wrong check digits or the wrong form for its country.
 pub(super) fn wrong_iban(details: &str) -> Option<String> {
     let ends_number = |character: char| {
-        !(character.is_alphanumeric() || matches!(character, ' ' | '\u{a0}' | '-' | '.'))
+        let is_space = character.is_whitespace() && !character.is_control();
+        !(character.is_alphanumeric() || is_space || matches!(character, '-' | '.'))
     };
     details.split(ends_number).find_map(|part| {
         let part = part.to_uppercase();
         let groups = part.split(|character: char| !character.is_alphanumeric());
+        let groups = groups.map(|group| group.strip_prefix("IBAN").unwrap_or(group));
         let groups = Vec::from_iter(groups.filter(|group| !group.is_empty()));
         let mut rest = groups.as_slice();
         while !rest.is_empty() {
@@ -52,8 +54,14 @@ fn lookalike(groups: &[&str]) -> Option<String> {
         .get(1)
         .is_some_and(|group| matches!(group.as_bytes(), [b'0'..=b'9', b'A'..=b'Z', b'A'..=b'Z']));
     let is_creditor_id = joined.get(4..7) == Some("ZZZ");
+    // Only these countries' IBANs fall below the minimum when digits are missing. Others' VAT numbers are that short.
+    let missing = if matches!(joined.get(..2)?, "NO" | "BE") {
+        2
+    } else {
+        0
+    };
     let looks_like_one = has_check_digits
-        && joined.len() >= MIN_LENGTH
+        && joined.len() + missing >= MIN_LENGTH
         && digits >= MIN_DIGITS
         && !is_postcode
         && !is_creditor_id

@@ -79,9 +79,9 @@ impl<'a> Host<'a> {
     fn storage_call(&mut self, wasm: &mut Instance, import: &Import) -> StdResult<Option<i32>> {
         let found = match (import.name.as_str(), import.arguments.as_slice()) {
             ("db_write", &[key, value]) => {
-                self.access
-                    .writable()?
-                    .set(&wasm.read(key)?, &wasm.read(value)?);
+                let value = wasm.read(value)?;
+                debug_assert!(value.len() <= 128 * 1024, "wasmd stores at most 128 KiB");
+                self.access.writable()?.set(&wasm.read(key)?, &value);
                 return Ok(None);
             }
             ("db_remove", &[key]) => {

@@ -5,7 +5,6 @@ use std::path::Path;
 
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_input::document::{Document, DocumentError, Format};
-use folkmoot_input::members::{MemberList, decode_list};
 use folkmoot_input::{Decoded, clean, read_file};
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
@@ -26,17 +25,8 @@ pub fn read_exact(path: &Path) -> Result<String, CliError> {
     Ok(checked_text(path, file))
 }
 
-/// Reads a list of people from a text file or a workbook.
-pub fn read_list(path: &Path) -> Result<MemberList, CliError> {
-    let bytes = std::fs::read(path).map_err(CliError::file(path))?;
-    let file =
-        decode_list(&bytes).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error));
-    let text = checked_text(path, file.map_err(CliError::file(path))?);
-    Ok(MemberList::parse(&text))
-}
-
 /// Warns if the file's encoding was guessed.
-fn checked_text(path: &Path, file: Decoded) -> String {
+pub fn checked_text(path: &Path, file: Decoded) -> String {
     if file.is_guessed {
         let mut words = file
             .text

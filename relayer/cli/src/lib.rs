@@ -16,6 +16,7 @@ mod former_names;
 mod help;
 mod input;
 mod keystore;
+mod list_file;
 mod names;
 mod output;
 mod parse;

@@ -8,6 +8,7 @@ mod clean;
 pub mod document;
 mod file;
 mod fold;
+mod hidden;
 pub mod members;
 pub mod statement;
 mod workbook;

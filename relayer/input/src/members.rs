@@ -12,43 +12,55 @@ mod lapse;
 mod lines;
 mod list;
 mod problem;
+mod question;
+mod statuses;
 mod table;
 mod values;
 
 use crate::clean;
 /// Internal.
 #[doc(hidden)]
-pub use file::{ListFileError, decode_list};
+pub use file::{ListFileError, decode_list, sheets_in};
 use headings::Headings;
 pub use list::{Member, MemberList};
 pub use problem::{Column, Fault, Notice, Problem};
+/// Internal.
+#[doc(hidden)]
+pub use question::{Need, StatusAnswer, StatusQuestion};
 pub use values::{has_email, has_full_email, split_wallets};
 
 impl MemberList {
     /// Reads a list. Problems are reported when the rows are asked for.
     pub fn parse(text: &str) -> Self {
         let text = clean(text).replace("\r\n", "\n");
+        let (text, hidden_lines) = file::without_hidden_marks(&text);
+        let mut list = Self::read(&text);
+        list.mark_lapsed(&hidden_lines, file::HIDDEN_MARK.trim_start());
+        list
+    }
+
+    fn read(text: &str) -> Self {
         let mut list = Self::default();
-        if contacts::read(&text, &mut list) {
+        if contacts::read(text, &mut list) {
             return list;
         }
-        let is_pairs = lines::is_pairs(&text);
+        let is_pairs = lines::is_pairs(text);
         // A list of wallets needs known headings, because its other cells could become a public name.
-        let has_wallets = values::has_wallet_cell(&text);
-        let by_content = || Headings::above_addresses(&text).filter(|_| !has_wallets);
-        match Headings::find(&text)
+        let has_wallets = values::has_wallet_cell(text);
+        let by_content = || Headings::above_addresses(text).filter(|_| !has_wallets);
+        match Headings::find(text)
             .or_else(by_content)
             .filter(|_| !is_pairs)
         {
-            Some(headings) => table::read(&text, &headings, &mut list),
-            None => lines::read(&text, is_pairs, &mut list),
+            Some(headings) => table::read(text, &headings, &mut list),
+            None => lines::read(text, is_pairs, &mut list),
         }
         if !has_wallets
             && list.unclear_rows() * 2 > list.row_count()
-            && let Some(headings) = Headings::absent(&text)
+            && let Some(headings) = Headings::absent(text)
         {
             list = Self::default();
-            table::read(&text, &headings, &mut list);
+            table::read(text, &headings, &mut list);
         }
         list
     }

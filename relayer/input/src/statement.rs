@@ -2,6 +2,7 @@
 //!
 //! A reading is checked against the running balance, the currency and the order of dates.
 
+mod account_rows;
 mod accounts;
 mod balance;
 mod camt;
@@ -15,23 +16,28 @@ mod money;
 mod mt940;
 mod ofx;
 mod outcome;
+mod pending;
 mod profile;
 mod reader;
 mod rows;
+mod selection;
+mod settled;
 mod signs;
 mod table;
 mod tabular;
 mod vocabulary;
+mod zipped;
 
 pub use compat::{Statement, StatementError};
 /// Internal.
 #[doc(hidden)]
-pub use layout::{DateOrder, Layout, Meaning, Role, Signs};
+pub use layout::{DateOrder, Fees, Layout, Meaning, Role, Signs};
 pub use outcome::Transaction;
 /// Internal.
 #[doc(hidden)]
 pub use outcome::{
-    Column, Doubt, Format, LeftOut, Outcome, Question, ReadError, Reading, Reason, UnsignedRow,
+    Column, Doubt, Format, LeftOut, Outcome, Question, REFERENCE_LABEL, ReadError, Reading, Reason,
+    Settled, UnsignedRow,
 };
 /// Internal.
 #[doc(hidden)]

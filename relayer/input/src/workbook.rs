@@ -2,6 +2,7 @@
 //!
 //! `calamine` reads `.xlsx`. It would expand the repeated cells of a tiny `.ods` file to gigabytes, so those are read here.
 
+use std::collections::BTreeSet;
 use std::io::{self, Cursor, Read};
 
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
@@ -9,7 +10,7 @@ use roxmltree::Node;
 use thiserror::Error;
 use zip::ZipArchive;
 
-use crate::{clean, xml};
+use crate::{clean, hidden, xml};
 
 /// Applies to the unpacked files, and again to the cells that they describe.
 const LIMIT_MB: usize = 32;
@@ -34,6 +35,8 @@ pub struct Sheet {
     pub name: String,
     /// Includes empty rows, so that positions match the spreadsheet's row numbers.
     pub rows: Vec<Vec<String>>,
+    /// The indexes of the rows that are hidden, by hand or by a filter.
+    pub hidden_rows: BTreeSet<usize>,
 }
 
 /// The bytes that may still be used.
@@ -76,12 +79,41 @@ impl Budget {
     }
 }
 
-pub fn is_workbook(file: &[u8]) -> bool {
+pub fn is_zip(file: &[u8]) -> bool {
     file.starts_with(b"PK\x03\x04")
 }
 
-/// Returns the visible sheets that have any content.
-pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, WorkbookError> {
+/// Whether a file is a ZIP archive of other files. Office documents are ZIP archives too, and list their own parts.
+pub fn is_plain_zip(file: &[u8]) -> bool {
+    let parts = ["content.xml", "_rels/.rels", "xl/workbook.xml"];
+    is_zip(file)
+        && ZipArchive::new(Cursor::new(file)).is_ok_and(|archive| {
+            parts
+                .iter()
+                .all(|part| archive.index_for_name(part).is_none())
+        })
+}
+
+/// Returns the path and the content of each file in an archive.
+pub fn unpack(file: &[u8]) -> Result<Vec<(String, Vec<u8>)>, WorkbookError> {
+    let mut archive = open(file)?;
+    let mut files = Vec::new();
+    for index in 0..archive.len() {
+        let mut entry = archive.by_index(index).map_err(damaged)?;
+        if entry.is_file() {
+            let mut content = Vec::new();
+            entry.read_to_end(&mut content).map_err(damaged)?;
+            files.push((
+                String::from_utf8_lossy(entry.name_raw()).into_owned(),
+                content,
+            ));
+        }
+    }
+    Ok(files)
+}
+
+/// Opens an archive whose files are within the size limit together.
+fn open(file: &[u8]) -> Result<ZipArchive<Cursor<&[u8]>>, WorkbookError> {
     let mut archive = ZipArchive::new(Cursor::new(file)).map_err(damaged)?;
     // The sizes that an archive declares can be false.
     let mut budget = Budget::new();
@@ -90,6 +122,12 @@ pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, WorkbookError> {
         let size = io::copy(&mut entry.take(budget.0 as u64 + 1), &mut io::sink());
         budget.spend(size.map_err(damaged)?.try_into().unwrap_or(usize::MAX))?;
     }
+    Ok(archive)
+}
+
+/// Returns the visible sheets that have any content.
+pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, WorkbookError> {
+    let mut archive = open(file)?;
     let mut sheets = match archive.by_name("content.xml") {
         Ok(content) => ods(&io::read_to_string(content).map_err(damaged)?)?,
         Err(_) => xlsx(file)?,
@@ -119,7 +157,12 @@ fn xlsx(file: &[u8]) -> Result<Vec<Sheet>, WorkbookError> {
             let text = xlsx_text(cell.get_value());
             budget.put(&mut rows, (row as usize, column as usize), &text)?;
         }
-        sheets.push(Sheet { name, rows });
+        let hidden_rows = hidden::xlsx_rows(file, &name).unwrap_or_default();
+        sheets.push(Sheet {
+            name,
+            rows,
+            hidden_rows,
+        });
     }
     Ok(sheets)
 }
@@ -159,7 +202,12 @@ fn ods(content: &str) -> Result<Vec<Sheet>, WorkbookError> {
     let spreadsheet = xml::find(document.root_element(), "body/spreadsheet");
     let mut budget = Budget::new();
     let mut sheets = Vec::new();
+    let hiding_styles = hidden::ods_styles(document.root_element());
     for table in xml::children(spreadsheet.ok_or(WorkbookError::Damaged)?, "table") {
+        if xml::attribute(table, "style-name").is_some_and(|style| hiding_styles.contains(style)) {
+            continue;
+        }
+        let mut hidden_rows = BTreeSet::new();
         let mut rows: Vec<Vec<String>> = Vec::new();
         let mut first = 0_usize;
         for row in (table.descendants()).filter(|node| node.tag_name().name() == "table-row") {
@@ -173,11 +221,21 @@ fn ods(content: &str) -> Result<Vec<Sheet>, WorkbookError> {
                         .sum(),
                 )?;
                 budget.reach(&mut rows, number)?.clone_from(&cells);
+                if matches!(
+                    xml::attribute(row, "visibility"),
+                    Some("collapse" | "filter")
+                ) {
+                    hidden_rows.insert(number);
+                }
             }
             first = end;
         }
         let name = xml::attribute(table, "name").unwrap_or_default().to_owned();
-        sheets.push(Sheet { name, rows });
+        sheets.push(Sheet {
+            name,
+            rows,
+            hidden_rows,
+        });
     }
     Ok(sheets)
 }

@@ -6,7 +6,9 @@ mod input {
     mod blt;
     mod documents;
     mod exports;
+    mod member_questions;
     mod members;
+    mod statement_answers;
     mod statement_evidence;
     mod statement_formats;
     mod statements;

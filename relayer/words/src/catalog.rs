@@ -31,6 +31,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/health.ftl")),
             include_str!(concat!("../locales/", $code, "/host.ftl")),
             include_str!(concat!("../locales/", $code, "/input.ftl")),
+            include_str!(concat!("../locales/", $code, "/reading.ftl")),
             include_str!(concat!("../locales/", $code, "/commons.ftl")),
             include_str!(concat!("../locales/", $code, "/reasons.ftl")),
             include_str!(concat!("../locales/", $code, "/commons-reasons.ftl")),

@@ -1,7 +1,7 @@
 //! Explains the problems and notices of a member list.
 
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
-use folkmoot_input::members::{Column, Fault, Member, Notice, Problem};
+use folkmoot_input::members::{Column, Fault, Member, Notice, Problem, StatusQuestion};
 
 use crate::say;
 use crate::words::Words;
@@ -33,12 +33,7 @@ impl Words {
     /// Explains what the parser skipped or assumed.
     pub fn list_notice(&self, notice: &Notice) -> String {
         let rows = |lines: &[usize]| self.abridged(lines, usize::to_string);
-        let columns = |all: &[Column]| {
-            self.abridged(all, |column| match column {
-                Column::Heading(heading) => self.quoted(heading),
-                Column::Number(number) => say!(self, "list-column", number = number),
-            })
-        };
+        let columns = |all: &[Column]| self.abridged(all, |column| self.list_column(column));
         match notice {
             Notice::SkippedLines(lines) => say!(self, "list-skipped-lines", rows = rows(lines)),
             Notice::JoinedNames(lines) => say!(self, "list-joined-names", rows = rows(lines)),
@@ -84,6 +79,34 @@ impl Words {
     #[doc(hidden)]
     pub fn list_row(&self, row: usize, name: &str, note: &str) -> String {
         say!(self, "list-row", row = row, name = name, note = note)
+    }
+
+    /// Internal. Asks what a value in a list means.
+    #[doc(hidden)]
+    pub fn list_question(&self, question: &StatusQuestion) -> String {
+        let column = self.list_column(&question.column);
+        match question.value.as_str() {
+            "" => say!(self, "list-ask-blank", column = column),
+            value => say!(
+                self,
+                "list-ask-value",
+                value = self.quoted(value),
+                column = column
+            ),
+        }
+    }
+
+    /// Internal. Lists the first names, and counts the others.
+    #[doc(hidden)]
+    pub fn list_names(&self, names: &[&str]) -> String {
+        self.abridged(names, |name| self.foreign(name))
+    }
+
+    fn list_column(&self, column: &Column) -> String {
+        match column {
+            Column::Heading(heading) => self.quoted(heading),
+            Column::Number(number) => say!(self, "list-column", number = number),
+        }
     }
 
     fn list_fault(&self, fault: &Fault) -> String {

@@ -67,6 +67,9 @@ enum Command {
         /// Invite the people in these rows although they look repeated or lapsed
         #[arg(long, value_name = "ROW", value_delimiter = ',')]
         include: Vec<usize>,
+        /// What a value in the list means, as in Status:Junior=observer: voter, contributor, observer or leave-out
+        #[arg(long, value_name = "ANSWER")]
+        status: Vec<String>,
         #[command(flatten)]
         sign: Box<ActingArgs>,
     },
@@ -210,8 +213,9 @@ pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliErr
             group,
             file,
             include,
+            status,
             sign,
-        } => output.print(&hosted::upload(&group, &file, &include, &sign).await?),
+        } => output.print(&hosted::upload(&group, &file, &include, &status, &sign).await?),
         Command::Send(args) => hosted::send(&args, output).await,
         Command::Requests { site, link } => {
             let work = async |app: &WebApp| requests::list(app, &site.group, link.as_deref()).await;

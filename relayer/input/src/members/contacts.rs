@@ -96,6 +96,15 @@ impl Property {
         name.rsplit('.').next().unwrap_or_default()
     }
 
+    /// The lowest is preferred. Only vCard 4 gives a number.
+    fn preference(&self) -> u8 {
+        let Some((_, rest)) = self.head.split_once("PREF") else {
+            return u8::MAX;
+        };
+        let number = rest.split(';').next().unwrap_or_default();
+        number.trim_matches(['=', '"']).parse().unwrap_or(1)
+    }
+
     fn is_quoted_printable(&self) -> bool {
         self.head.contains("QUOTED-PRINTABLE")
     }
@@ -179,7 +188,7 @@ fn vcards(text: &str, list: &mut MemberList) {
         };
         let name = whole.filter(|name| !name.trim().is_empty()).or_else(joined);
         let addresses = named("EMAIL").filter(|email| !email.value.trim().is_empty());
-        let email = addresses.min_by_key(|email| !email.head.contains("PREF"));
+        let email = addresses.min_by_key(|email| email.preference());
         let member = Member {
             line: card[0].line,
             name: name.unwrap_or_default(),

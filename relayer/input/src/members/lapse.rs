@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
+
 use super::cells::Row;
 use super::headings::Headings;
 use super::list::Member;
@@ -13,22 +15,49 @@ const LAPSED: &str = "expired lapsed deceased died dead resigned cancelled cance
     vencido vencida inactivo inactiva exsocio exsocia ausgetreten verstorben abgelaufen gekundigt inaktiv ehemalig \
     expire expiree decede decedee demissionnaire radie radiee inactif overleden opgezegd verlopen scaduto deceduto";
 /// In a column with such a heading, one word is enough, as in `Resigned in May`.
-const STATUS: &str = "status state membership estado situacion statut note notes comment remark bemerkung observaciones";
+const STATUS: &str = "status membership estado situacion statut";
+/// Like `STATUS`, but most values in such a column say nothing about membership.
+const NOTES: &str = "state note notes comment remark bemerkung observaciones";
 /// `No` in such a column means that the person has lapsed.
-const ACTIVE: &str = "active isactive current currentmember activemember member ismember renewed activo activa aktiv actif";
+pub const ACTIVE: &str = "active isactive current currentmember activemember member ismember renewed activo activa aktiv actif";
 /// Such a column holds the last day of the membership.
 const LAST_DAY: &str = "expir enddate membershipend validuntil paiduntil paidthrough memberuntil renewaldue dateleft \
     lefton leavingdate resigned baja caducidad vencimiento austritt";
-const YES: &str = "yes y true x 1 si ja oui";
-const NO: &str = "no n false 0 nein non nee";
+pub const YES: &str = "yes y true x 1 si ja oui";
+pub const NO: &str = "no n false 0 nein non nee";
 
-#[derive(Clone, Copy)]
-enum Kind {
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
     Status,
+    Notes,
     Active,
     /// The heading is a word such as `Deceased`.
     Lapsed,
     Other,
+}
+
+impl Kind {
+    pub fn of(heading: &[String]) -> Self {
+        if heading.iter().any(|word| is_listed(LAPSED, word)) {
+            Self::Lapsed
+        } else if is_listed(ACTIVE, &heading.concat()) {
+            Self::Active
+        } else if mentions(heading, STATUS) {
+            Self::Status
+        } else if mentions(heading, NOTES) {
+            Self::Notes
+        } else {
+            Self::Other
+        }
+    }
+}
+
+/// Reads a date, or a year as its last day.
+fn last_day(cell: &str) -> Option<Date> {
+    match cell.parse() {
+        Ok(year @ 1900..=2200) => Date::new(year, 12, 31).ok(),
+        _ => Written::parse(cell).and_then(Written::latest),
+    }
 }
 
 struct Column<'a> {
@@ -46,15 +75,7 @@ impl<'a> Lapses<'a> {
         let column = |&index: &usize| {
             let heading = headings.cells.get(index).map_or("", String::as_str);
             let words = words(heading);
-            let kind = if words.iter().any(|word| is_listed(LAPSED, word)) {
-                Kind::Lapsed
-            } else if is_listed(ACTIVE, &words.concat()) {
-                Kind::Active
-            } else if mentions(&words, STATUS) {
-                Kind::Status
-            } else {
-                Kind::Other
-            };
+            let kind = Kind::of(&words);
             Column {
                 index,
                 heading,
@@ -72,7 +93,7 @@ impl<'a> Lapses<'a> {
             };
             let is_lapsed = match column.kind {
                 _ if is_listed(LAPSED, &key(cell)) => true,
-                Kind::Status => words(cell)
+                Kind::Status | Kind::Notes => words(cell)
                     .first()
                     .is_some_and(|word| is_listed(LAPSED, word)),
                 Kind::Active => is_listed(NO, &key(cell)),
@@ -82,14 +103,12 @@ impl<'a> Lapses<'a> {
             if is_lapsed && member.lapsed.is_none() {
                 let text = match column.kind {
                     Kind::Active | Kind::Lapsed => format!("{}: {cell}", column.heading),
-                    Kind::Status | Kind::Other => cell.to_owned(),
+                    Kind::Status | Kind::Notes | Kind::Other => cell.to_owned(),
                 };
                 member.lapsed = Some(text.chars().take(60).collect());
             }
             if column.has_last_day {
-                member.last_day = member
-                    .last_day
-                    .max(Written::parse(cell).and_then(Written::latest));
+                member.last_day = member.last_day.max(last_day(cell));
             }
         }
         member

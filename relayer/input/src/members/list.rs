@@ -11,6 +11,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::problem::{Fault, Notice, Problem};
+use super::question::{StatusAnswer, StatusQuestion};
 use super::values::{self, has_email, has_full_email};
 use crate::fold;
 
@@ -22,6 +23,7 @@ pub struct MemberList {
     /// The rows of a table of email addresses whose only problem is an empty address.
     without_email: Vec<Member>,
     pub(super) notices: Vec<Notice>,
+    pub(super) questions: Vec<StatusQuestion>,
 }
 
 /// One row of a list. It has a wallet, an email address or both, unless it comes from
@@ -121,6 +123,57 @@ impl MemberList {
         let address = |member: &Member| member.email.as_deref().map(str::to_lowercase);
         list.note(Notice::SharedAddresses, repeated(&invitees, address));
         list.notices
+    }
+
+    /// Internal. Removes and returns the questions about values that may decide who votes, column by column.
+    #[doc(hidden)]
+    pub fn take_questions(&mut self) -> Vec<StatusQuestion> {
+        std::mem::take(&mut self.questions)
+    }
+
+    /// Internal. Returns the rows that have a valid name, with or without an address.
+    #[doc(hidden)]
+    pub fn people(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().chain(&self.without_email)
+    }
+
+    /// Internal. Applies an answer to the rows on these lines, which must be in order.
+    #[doc(hidden)]
+    pub fn answer(&mut self, lines: &[usize], answer: StatusAnswer) {
+        let is_other = |line: &usize| lines.binary_search(line).is_err();
+        if answer == StatusAnswer::Voter {
+            return;
+        }
+        self.notices
+            .retain(|notice| !matches!(notice, Notice::IgnoredStanding { .. }));
+        if answer == StatusAnswer::LeaveOut {
+            self.members.retain(|member| is_other(&member.line));
+            self.without_email.retain(|member| is_other(&member.line));
+            // A broken quotation may have swallowed other people's rows.
+            self.problems
+                .retain(|problem| is_other(&problem.line) || problem.fault == Fault::OpenQuote);
+        }
+        for member in self.on_lines(lines) {
+            member.standing = answer.limit(member.standing);
+            member.weight = None;
+        }
+    }
+
+    fn on_lines(&mut self, lines: &[usize]) -> impl Iterator<Item = &mut Member> {
+        let all = self.members.iter_mut().chain(&mut self.without_email);
+        all.filter(|member| lines.binary_search(&member.line).is_ok())
+    }
+
+    pub(super) fn mark_lapsed(&mut self, lines: &[usize], reason: &str) {
+        let mut marked = Vec::new();
+        for member in self
+            .on_lines(lines)
+            .filter(|member| member.lapsed.is_none())
+        {
+            member.lapsed = Some(reason.to_owned());
+            marked.push(member.line);
+        }
+        self.note(Notice::Lapsed, marked);
     }
 
     /// Counts the rows whose name can't be told from their other cells.

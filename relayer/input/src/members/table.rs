@@ -13,7 +13,11 @@ use super::headings::{
 use super::lapse::Lapses;
 use super::list::{Member, MemberList};
 use super::problem::{Column, Fault, Notice};
+use super::statuses;
 use super::values::{self, emails, has_wallet, is_wallet};
+
+/// The most unused columns that are searched for statuses.
+const MAX_ASKED_COLUMNS: usize = 200;
 
 /// The position of each column that is read.
 struct Columns {
@@ -78,6 +82,17 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
             list.keep_without_email(member.clone());
         }
         list.add(row.line, member);
+    }
+    let current = Vec::from_iter(
+        rows.iter()
+            .filter(|row| lapsed.binary_search(&row.line).is_err()),
+    );
+    for &column in ignored.iter().take(MAX_ASKED_COLUMNS) {
+        list.questions.extend(statuses::questions(
+            &name_column(headings, column),
+            column,
+            &current,
+        ));
     }
     list.note(Notice::Lapsed, lapsed);
 }

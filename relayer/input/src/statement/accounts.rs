@@ -25,6 +25,15 @@ pub struct Part {
 }
 
 impl Part {
+    /// Whether it is a second download of the same statement.
+    fn repeats(&self, other: &Self) -> bool {
+        let balances = |part: &Self| Some((part.opening?.1, part.closing?.1));
+        balances(self).is_some()
+            && balances(self) == balances(other)
+            && self.last_day == other.last_day
+            && self.transactions == other.transactions
+    }
+
     pub fn note_currency(&mut self, code: &str, books: Books<'_>) {
         if !code.is_empty() && !code.eq_ignore_ascii_case(books.currency) {
             self.foreign_currency
@@ -76,7 +85,11 @@ pub fn read(mut parts: Vec<Part>, format: Format, layout: &Layout) -> Result<Rea
     if let Some(found) = parts.iter().find_map(|part| part.foreign_currency.clone()) {
         return Err(ReadError::Currency { found }.into());
     }
-    parts.sort_by_key(|part| part.last_day);
+    parts.sort_by_cached_key(|part| {
+        part.last_day
+            .or_else(|| part.transactions.iter().map(|one| one.date).max())
+    });
+    parts.dedup_by(|part, previous| part.repeats(previous));
     let mut opening = None;
     let mut moved = 0_i64;
     let mut balances = 0;

@@ -135,15 +135,7 @@ fn transaction(day: Date, amount: i64, detail: Option<Node<'_, '_>>, remark: &st
     let Some(detail) = detail else {
         return Transaction::new(day, amount, "", &[remark]);
     };
-    let side = find(
-        detail,
-        if amount > 0 {
-            "RltdPties/Dbtr"
-        } else {
-            "RltdPties/Cdtr"
-        },
-    );
-    let party = side.and_then(|side| text(side, &["Nm", "Pty/Nm"]));
+    let party = other_party(detail, amount);
     let remittance = children(detail, "RmtInf").flat_map(|all| all.descendants());
     let is_text =
         |node: &Node<'_, '_>| matches!(node.tag_name().name(), "Ustrd" | "Ref" | "AddtlRmtInf");
@@ -153,4 +145,28 @@ fn transaction(day: Date, amount: i64, detail: Option<Node<'_, '_>>, remark: &st
         texts.push(remark);
     }
     Transaction::new(day, amount, party.unwrap_or_default(), &texts)
+        .with_reference(text(detail, &["Refs/EndToEndId"]).unwrap_or_default())
+}
+
+/// A returned payment keeps the parties of the original, unless the bank shows that it has swapped them.
+fn other_party<'a>(detail: Node<'a, '_>, amount: i64) -> Option<&'a str> {
+    let parties = find(detail, "RltdPties")?;
+    let above = |path| detail.ancestors().find_map(|node| text(node, &[path]));
+    let name = |side| text(find(parties, side)?, &["Nm", "Pty/Nm"]);
+    let (usual, original, account) = match amount > 0 {
+        true => ("Dbtr", "Cdtr", "CdtrAcct/Id/IBAN"),
+        false => ("Cdtr", "Dbtr", "DbtrAcct/Id/IBAN"),
+    };
+    let entry = detail.parent()?.parent()?;
+    let is_return =
+        find(detail, "RtrInf").is_some() || matches!(text(entry, &["RvslInd"]), Some("true" | "1"));
+    let is_swapped = || {
+        text(parties, &[account]).is_some_and(|iban| above("Acct/Id/IBAN") == Some(iban))
+            || name(original).is_none_or(|name| above("Acct/Ownr/Nm") == Some(name))
+    };
+    name(if is_return && !is_swapped() {
+        original
+    } else {
+        usual
+    })
 }

@@ -321,7 +321,7 @@ impl<'a> Guess<'a> {
         let is_possible = |column: &&Profile<'_>| {
             column.filled().next().is_some()
                 && !matches!(column.kind, Kind::Dates | Kind::Currencies)
-                && (!column.mentions(known::NOT_TEXT) || column.mentions("code"))
+                && (!column.is_identifier() || column.mentions("code"))
         };
         let is_receipts = self.column(Role::Fee).is_some()
             && self
@@ -361,8 +361,7 @@ impl<'a> Guess<'a> {
 
     fn texts(&mut self) {
         let is_text = |column: &&Profile<'_>| {
-            !matches!(column.kind, Kind::Dates | Kind::Currencies)
-                && !column.mentions(known::NOT_TEXT)
+            !matches!(column.kind, Kind::Dates | Kind::Currencies) && !column.is_identifier()
         };
         let columns = Vec::from_iter(self.unused().filter(is_text));
         // Beside `Counterparty name`, a plain `Name` is the account's owner.

@@ -4,10 +4,10 @@ use jiff::civil::Date;
 use thiserror::Error;
 
 use super::context::{Books, Stop};
-use super::layout::{DateOrder, Layout, Role, Signs};
+use super::layout::{DateOrder, Fees, Layout, Meaning, Role, Signs};
 use super::outcome::{Doubt, Format, ReadError, Transaction};
+use super::selection;
 use super::table::Table;
-use super::tabular;
 
 /// The most questions that get a default answer.
 const MAX_ANSWERS: usize = 100;
@@ -56,7 +56,7 @@ impl Statement {
         let table = Table::of_text(text).ok_or(StatementError::Headings)?;
         let mut layout = Layout::default();
         for _ in 0..MAX_ANSWERS {
-            match tabular::read(&table, Format::Csv, books, &mut layout) {
+            match selection::read(&table, Format::Csv, books, &mut layout, &mut Vec::new()) {
                 Ok(reading) => {
                     let transactions = reading.transactions;
                     return Ok(Self { transactions });
@@ -88,13 +88,11 @@ fn assume(doubt: Doubt, currency: &str, layout: &mut Layout) -> Result<(), State
                 .words
                 .extend(choices.first().map(|meaning| (word, *meaning)));
         }
-        Doubt::Balance { .. } => {
-            let balances = layout.roles.iter_mut();
-            balances
-                .filter(|role| **role == Role::Balance)
-                .for_each(|role| *role = Role::Ignored);
-        }
-        Doubt::Columns | Doubt::Account { .. } | Doubt::Directions { .. } => {
+        Doubt::Balance { .. } => layout.ignore_balance(),
+        Doubt::Account { .. } => layout.reads_all_accounts = true,
+        Doubt::Fees { .. } => layout.fees = Some(Fees::Additional),
+        Doubt::Undated { .. } => layout.undated = Some(Meaning::Booked),
+        Doubt::Columns | Doubt::Sheet { .. } | Doubt::Directions { .. } => {
             return Err(StatementError::Headings);
         }
     }

@@ -33,6 +33,46 @@ pub struct Layout {
     pub words: BTreeMap<String, Meaning>,
     /// The account to read from a file that has several.
     pub account: Option<String>,
+    /// Whether every row of a table is the group's, although the rows name several accounts.
+    pub reads_all_accounts: bool,
+    /// The sheet to read from a workbook that has several. The other settings are about that sheet.
+    pub sheet: Option<String>,
+    /// Applies where the balance doesn't show it.
+    pub fees: Option<Fees>,
+    /// Whether a row counts if it lacks the second date that other rows have.
+    pub undated: Option<Meaning>,
+}
+
+impl Layout {
+    /// Returns the layout for the same files without any answers.
+    #[must_use]
+    pub fn forgotten(&self) -> Self {
+        Self {
+            id: self.id.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// Stops checking this file against its balances. The bank's next file is checked again.
+    pub fn ignore_balance(&mut self) {
+        for role in self.roles.iter_mut().filter(|role| **role == Role::Balance) {
+            *role = Role::Ignored;
+        }
+    }
+
+    pub(super) fn column(&self, role: Role) -> Option<usize> {
+        self.roles.iter().position(|other| *other == role)
+    }
+}
+
+/// Internal. How the fee column relates to the amounts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Fees {
+    /// Each fee is part of its row's amount, or has a row of its own.
+    Included,
+    /// The bank took each fee as well, so it becomes a transaction of its own.
+    Additional,
 }
 
 /// Internal. What a column holds. Only `Description` and `Party` can be given to several columns.
@@ -51,7 +91,7 @@ pub enum Role {
     MoneyOut,
     /// Words such as `Debit` and `Credit`.
     Direction,
-    /// A charge that the amount doesn't include. It becomes a transaction of its own.
+    /// A charge, which the amounts may or may not include.
     Fee,
     /// The balance after the row.
     Balance,
@@ -63,11 +103,13 @@ pub enum Role {
     Party,
     /// A reference or other text.
     Description,
+    /// The account that the row belongs to, in a file with several.
+    Account,
 }
 
 impl Role {
     /// Every role, in the order in which a form offers them.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Ignored,
         Self::Date,
         Self::Amount,
@@ -80,6 +122,7 @@ impl Role {
         Self::Status,
         Self::Party,
         Self::Description,
+        Self::Account,
     ];
 
     pub(super) const MONEY: [Self; 5] = [
@@ -105,6 +148,7 @@ impl Role {
             Self::Status => "status",
             Self::Party => "party",
             Self::Description => "description",
+            Self::Account => "account",
         }
     }
 }

@@ -158,7 +158,7 @@ fn transaction(
     let mut marks = [("RC", -1), ("RD", 1), ("C", 1), ("D", -1)].into_iter();
     let marked = marks.find_map(|(mark, sign)| Some((rest.strip_prefix(mark)?, sign)));
     let (rest, sign) = marked.ok_or_else(damaged)?;
-    let (amount, _) = split_amount(rest.strip_prefix(char::is_alphabetic).unwrap_or(rest));
+    let (amount, references) = split_amount(rest.strip_prefix(char::is_alphabetic).unwrap_or(rest));
     let amount = sign * part.amount(line, amount, books)?;
     let (party, mut text) = describe(details);
     if text.trim().is_empty() {
@@ -168,7 +168,16 @@ fn transaction(
             .unwrap_or_default()
             .replace("NONREF", " ");
     }
-    Ok(Transaction::new(day, amount, &party, &[&text]))
+    // The customer's reference follows the type, and ends with its line or at the bank's own reference.
+    let continued = value.len() - field.lines[0].len();
+    let references = references
+        .get(4..references.len().saturating_sub(continued))
+        .unwrap_or_default();
+    let reference = references.split("//").next().unwrap_or_default();
+    let end_to_end = keyed_value(&details.concat(), "EREF").join("/");
+    Ok(Transaction::new(day, amount, &party, &[&text])
+        .with_reference(end_to_end.trim_end_matches('/'))
+        .with_reference(reference))
 }
 
 /// Returns the party and the text of a transaction's details.
@@ -224,12 +233,13 @@ fn numbered_details(details: &str, separator: char) -> (String, String) {
     (party, text.replace("SVWZ+", " "))
 }
 
+fn keyed_value<'a>(details: &'a str, key: &str) -> Vec<&'a str> {
+    let after = details.split('/').skip_while(|part| *part != key).skip(1);
+    after.take_while(|part| !KEYS.contains(part)).collect()
+}
+
 fn keyed_details(details: &str) -> (String, String) {
-    let parts = Vec::from_iter(details.split('/'));
-    let value = |key: &str| {
-        let after = parts.iter().skip_while(|part| **part != key).skip(1);
-        Vec::from_iter(after.take_while(|part| !KEYS.contains(part)).copied())
-    };
+    let value = |key: &str| keyed_value(details, key);
     // `CNTP` has the account, the bank and then the name.
     let party = value("NAME")
         .first()

@@ -1,6 +1,6 @@
 //! Reads OFX. Version 1 leaves out the closing tags of values, so both versions are read as a series of tags.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use jiff::civil::Date;
 
@@ -122,7 +122,7 @@ fn date(text: &str) -> Option<Date> {
     Date::strptime("%Y%m%d", text.replace('-', "").get(..8)?).ok()
 }
 
-/// A statement, and the lines and indexes of its debits that have positive amounts.
+/// A statement, and the lines and indexes of its debits if no amount is negative.
 pub type Parsed = (Part, Vec<(usize, usize)>);
 
 pub fn parse(text: &str, books: Books<'_>) -> Result<Vec<Parsed>, ReadError> {
@@ -132,6 +132,39 @@ pub fn parse(text: &str, books: Books<'_>) -> Result<Vec<Parsed>, ReadError> {
         .into_iter()
         .map(|tags| statement(tags, books))
         .collect()
+}
+
+/// The IDs of a statement's transactions, and of those that other transactions replace or delete.
+struct Corrections<'a> {
+    present: HashSet<&'a str>,
+    corrected: HashSet<&'a str>,
+}
+
+impl<'a> Corrections<'a> {
+    fn new(tags: &'a [Tag]) -> Self {
+        let ids = |name: &str| {
+            let named = tags.iter().filter(|tag| tag.name == name);
+            named.map(|tag| tag.value.trim()).collect()
+        };
+        Self {
+            present: ids("FITID"),
+            corrected: ids("CORRECTFITID"),
+        }
+    }
+
+    /// Returns why the transaction with these fields doesn't count.
+    fn reason(&self, fields: &HashMap<&str, (usize, &str)>) -> Option<Reason> {
+        let field = |name: &str| fields.get(name).map(|(_, value)| *value);
+        let target = field("CORRECTFITID");
+        if target.is_some_and(|id| !self.present.contains(id)) {
+            return Some(Reason::CorrectsEarlier);
+        }
+        let is_replaced =
+            field("FITID").is_some_and(|id| self.corrected.contains(id) && Some(id) != target);
+        let is_deletion =
+            field("CORRECTACTION").is_some_and(|action| action.eq_ignore_ascii_case("DELETE"));
+        (is_replaced || is_deletion).then_some(Reason::Corrected)
+    }
 }
 
 fn statement(tags: &[Tag], books: Books<'_>) -> Result<Parsed, ReadError> {
@@ -145,14 +178,16 @@ fn statement(tags: &[Tag], books: Books<'_>) -> Result<Parsed, ReadError> {
     };
     part.note_currency(value("CURDEF"), books);
     let mut positive_debits = Vec::new();
+    let corrections = Corrections::new(tags);
     for element in elements(tags, "STMTTRN STMTTRNP")? {
         let fields = values(element);
         let field = |name| fields.get(name).copied().unwrap_or((element[0].line, ""));
         let (line, amount) = field("TRNAMT");
-        if element[0].name == "STMTTRNP" {
+        let pending = (element[0].name == "STMTTRNP").then_some(Reason::NotBooked);
+        if let Some(reason) = pending.or_else(|| corrections.reason(&fields)) {
             let text = [field("NAME").1, amount].join(" ");
             part.left_out
-                .push(LeftOut::new(element[0].line, Reason::NotBooked, &text));
+                .push(LeftOut::new(element[0].line, reason, &text));
             continue;
         }
         // Under `ORIGCURRENCY`, the amount has already been converted.
@@ -169,6 +204,7 @@ fn statement(tags: &[Tag], books: Books<'_>) -> Result<Parsed, ReadError> {
         part.transactions.push(Transaction {
             bank_id: field("FITID").1.to_owned(),
             ..Transaction::new(day, amount, field("NAME").1, &texts)
+                .with_reference(field("REFNUM").1)
         });
     }
     // Many banks give the balance on the day of the download, which isn't the balance after these transactions.
@@ -182,26 +218,34 @@ fn statement(tags: &[Tag], books: Books<'_>) -> Result<Parsed, ReadError> {
     {
         part.closing = Some((*line, part.amount(*line, amount, books)?));
     }
+    if part.transactions.iter().any(|one| one.amount < 0) {
+        positive_debits.clear();
+    }
     Ok((part, positive_debits))
 }
 
 /// Asks about a statement that has no negative amount, although it has debits.
+pub fn doubt(parsed: &[Parsed]) -> Option<Doubt> {
+    parsed.iter().find_map(|(part, positive_debits)| {
+        let &(line, index) = positive_debits.first()?;
+        let transaction = &part.transactions[index];
+        Some(Doubt::Signs {
+            line,
+            description: transaction.description.clone(),
+            amount: transaction.amount,
+        })
+    })
+}
+
 pub fn settle_signs(parsed: Vec<Parsed>, layout: &Layout) -> Result<Vec<Part>, Stop> {
+    if let (Some(doubt), Some(Signs::Mixed) | None) = (doubt(&parsed), layout.signs) {
+        return Err(doubt.into());
+    }
     let mut parts = Vec::new();
     for (mut part, positive_debits) in parsed {
-        let is_unsigned = part.transactions.iter().all(|one| one.amount >= 0);
-        for (line, index) in positive_debits.into_iter().filter(|_| is_unsigned) {
-            let transaction = &mut part.transactions[index];
-            match layout.signs {
-                Some(Signs::PositiveIsIn) => {}
-                Some(Signs::PositiveIsOut) => transaction.amount = -transaction.amount,
-                Some(Signs::Mixed) | None => {
-                    return Err(Stop::Ask(Doubt::Signs {
-                        line,
-                        description: transaction.description.clone(),
-                        amount: transaction.amount,
-                    }));
-                }
+        if layout.signs == Some(Signs::PositiveIsOut) {
+            for (_, index) in positive_debits {
+                part.transactions[index].amount *= -1;
             }
         }
         parts.push(part);

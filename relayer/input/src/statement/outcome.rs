@@ -8,7 +8,11 @@ use thiserror::Error;
 
 use super::layout::{DateOrder, Layout, Meaning};
 use crate::file::DecodeError;
+use crate::fold::{is_listed, key};
 use crate::workbook::WorkbookError;
+
+/// Internal. Introduces a reference that the file has apart from the description.
+pub const REFERENCE_LABEL: &str = "Ref.";
 
 /// One row of a statement. Amounts are in the currency's smallest unit.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -88,6 +92,8 @@ pub struct Reading {
     pub to_confirm: Option<Doubt>,
     /// The lines before which the balance shows that transactions are missing. The balances are then dropped.
     pub gaps: Vec<usize>,
+    /// The answers that were used, and that can be changed.
+    pub settled: Vec<Settled>,
 }
 
 impl Reading {
@@ -117,6 +123,7 @@ impl Reading {
             is_balance_checked: false,
             to_confirm: None,
             gaps: Vec::new(),
+            settled: Vec::new(),
         };
         for transaction in &mut transactions {
             let amount = transaction.amount;
@@ -155,6 +162,19 @@ impl Transaction {
             is_fee: false,
             bank_id: String::new(),
         }
+    }
+
+    /// Adds a reference to the description, unless it is there already or only says that there is none.
+    pub(super) fn with_reference(mut self, reference: &str) -> Self {
+        let reference = Vec::from_iter(reference.split_whitespace()).join(" ");
+        let letters = key(&reference);
+        if !is_listed("notprovided nonref eref kref marf pref", &letters)
+            && !key(&self.description).contains(&letters)
+        {
+            let joined = format!("{} {REFERENCE_LABEL} {reference}", self.description);
+            joined.trim_start().clone_into(&mut self.description);
+        }
+        self
     }
 }
 
@@ -203,6 +223,10 @@ pub enum Reason {
     Total,
     /// It has no amount, or an amount of zero.
     NoAmount,
+    /// The bank has replaced or deleted it.
+    Corrected,
+    /// It replaces or deletes a transaction that the file lacks.
+    CorrectsEarlier,
 }
 
 /// Internal. A question for the treasurer. Change `layout` to answer it, and read the file again with that layout.
@@ -215,6 +239,26 @@ pub struct Question {
     pub columns: Vec<Column>,
     /// What the reader has understood so far, including earlier answers.
     pub layout: Layout,
+    /// The earlier answers, of which a wrong one may have led to this question.
+    pub settled: Vec<Settled>,
+}
+
+/// Internal. A question that has an answer. It can be answered again like an open one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Settled {
+    /// The layout has the answer, unless `assumed` does.
+    pub doubt: Doubt,
+    /// The usual meaning of a word that the treasurer hasn't explained.
+    pub assumed: Option<Meaning>,
+}
+
+impl From<Doubt> for Settled {
+    fn from(doubt: Doubt) -> Self {
+        Self {
+            doubt,
+            assumed: None,
+        }
+    }
 }
 
 /// Internal. A row whose direction only the treasurer knows.
@@ -270,14 +314,20 @@ pub enum Doubt {
         choices: Vec<Meaning>,
     },
     /// The amounts lead to the balance `expected`, but this line has `found`. Correct `roles`. If the file leaves out
-    /// transactions, set the balance column to `Ignored`.
+    /// transactions, call [`Layout::ignore_balance`].
     Balance {
         line: usize,
         expected: i64,
         found: i64,
     },
-    /// Which of these accounts is the group's? Set `account`.
+    /// Which of these accounts is the group's? Set `account`, or `reads_all_accounts` for a table.
     Account { choices: Vec<String> },
+    /// Which of these sheets is the statement? Set `sheet` in [`Layout::forgotten`].
+    Sheet { choices: Vec<String> },
+    /// Do the amounts include the fees in this column? Set `fees`.
+    Fees { column: usize },
+    /// Are the rows without a date in this column booked? Set `undated`.
+    Undated { column: usize },
 }
 
 /// Internal. Why a statement can't be read, whatever the treasurer answers.
@@ -288,6 +338,10 @@ pub enum ReadError {
     Decode(#[from] DecodeError),
     #[error(transparent)]
     Workbook(#[from] WorkbookError),
+    #[error("{name:?} isn't a CAMT file of the same kind as the archive's other files")]
+    MixedArchive { name: String },
+    #[error("in {name:?}: {error}")]
+    InArchive { name: String, error: Box<Self> },
     #[error("no row has a date and an amount")]
     NotAStatement,
     #[error("it has no transactions")]

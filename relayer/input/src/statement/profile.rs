@@ -104,6 +104,10 @@ impl<'a> Profile<'a> {
             || known::LETTER_PAIRS.iter().any(is_pair)
     }
 
+    pub fn is_identifier(&self) -> bool {
+        self.mentions(known::NOT_TEXT) || self.mentions(known::ACCOUNT)
+    }
+
     pub fn is_prose(&self) -> bool {
         [known::DESCRIPTION, known::PARTY, known::NAME]
             .iter()

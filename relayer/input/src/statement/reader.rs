@@ -3,15 +3,16 @@
 use encoding_rs::Encoding;
 use jiff::civil::Date;
 
+use super::accounts::{self, Part};
 use super::context::{Books, Stop, layout_id};
 use super::layout::Layout;
-use super::outcome::{Column, Doubt, Format, Outcome, Question, ReadError, Reading};
+use super::outcome::{Column, Doubt, Format, Outcome, Question, ReadError, Reading, Settled};
 use super::table::Table;
-use super::{accounts, camt, mt940, ofx, tabular};
+use super::{camt, mt940, ofx, selection, zipped};
 use crate::clean;
 use crate::file::{DecodeError, decode};
 use crate::fold::is_listed;
-use crate::workbook::{self, is_workbook};
+use crate::workbook::{self, is_plain_zip, is_zip};
 
 /// The encodings that banks use in place of Unicode, where that isn't Windows-1252.
 const LEGACY_ENCODINGS: [(&str, &str); 9] = [
@@ -26,7 +27,7 @@ const LEGACY_ENCODINGS: [(&str, &str); 9] = [
     ("KRW", "euc-kr"),
 ];
 
-/// Internal. Reads statements in CSV, `.xlsx`, `.ods`, OFX, CAMT.053 and MT940.
+/// Internal. Reads statements in CSV, `.xlsx`, `.ods`, OFX, CAMT.053 and MT940, and ZIP archives of CAMT files.
 #[derive(Debug, Clone, Copy)]
 pub struct Reader<'a> {
     books: Books<'a>,
@@ -38,6 +39,7 @@ struct Progress<'a> {
     layout: Layout,
     is_remembered: bool,
     columns: Vec<Column>,
+    settled: Vec<Settled>,
 }
 
 impl Progress<'_> {
@@ -47,6 +49,31 @@ impl Progress<'_> {
         self.layout = saved.cloned().unwrap_or_default();
         self.layout.id = id;
     }
+
+    fn read_table(
+        &mut self,
+        table: &Table,
+        format: Format,
+        books: Books<'_>,
+    ) -> Result<Reading, Stop> {
+        self.columns = table.columns();
+        selection::read(table, format, books, &mut self.layout, &mut self.settled)
+    }
+
+    fn read_parts(&mut self, parts: Vec<Part>, format: Format) -> Result<Reading, Stop> {
+        let choices = accounts::names(&parts);
+        if format != Format::Ofx {
+            self.recognise(accounts_id(&choices));
+        }
+        if choices.len() > 1 && self.layout.account.is_some() {
+            self.settled.push(Doubt::Account { choices }.into());
+        }
+        accounts::read(parts, format, &self.layout)
+    }
+}
+
+fn accounts_id(accounts: &[String]) -> String {
+    layout_id(&format!("accounts {}", accounts.join("|")))
 }
 
 impl<'a> Reader<'a> {
@@ -78,8 +105,10 @@ impl<'a> Reader<'a> {
             layout: Layout::default(),
             is_remembered: false,
             columns: Vec::new(),
+            settled: Vec::new(),
         };
-        let result = match is_workbook(file) {
+        let result = match is_zip(file) {
+            true if is_plain_zip(file) => self.read_archive(file, &mut progress),
             true => self.read_workbook(file, &mut progress),
             false => self.read_text(&self.decode(file)?, &mut progress),
         };
@@ -88,10 +117,12 @@ impl<'a> Reader<'a> {
                 columns: progress.columns,
                 layout: progress.layout,
                 is_remembered: progress.is_remembered,
+                settled: progress.settled,
                 ..reading
             })),
             Err(Stop::Ask(doubt)) => Ok(Outcome::Ask(Question {
                 doubt,
+                settled: progress.settled,
                 columns: progress.columns,
                 layout: progress.layout,
             })),
@@ -126,13 +157,15 @@ impl<'a> Reader<'a> {
 
     fn read_text(self, text: &str, progress: &mut Progress<'_>) -> Result<Reading, Stop> {
         let text = clean(text);
-        let id = |accounts: Vec<String>| layout_id(&format!("accounts {}", accounts.join("|")));
         let (format, parts) = if ofx::is_ofx(&text) {
             let parsed = ofx::parse(&text, self.books)?;
-            progress.recognise(id(parsed
-                .iter()
-                .map(|(part, _)| part.account.clone())
-                .collect()));
+            let accounts = Vec::from_iter(parsed.iter().map(|(part, _)| part.account.clone()));
+            progress.recognise(accounts_id(&accounts));
+            if progress.layout.signs.is_some() {
+                progress
+                    .settled
+                    .extend(ofx::doubt(&parsed).map(Settled::from));
+            }
             (Format::Ofx, ofx::settle_signs(parsed, &progress.layout)?)
         } else if camt::is_camt(&text) {
             (Format::Camt, camt::parse(&text, self.books)?)
@@ -141,16 +174,21 @@ impl<'a> Reader<'a> {
         } else {
             let table = Table::of_text(&text).ok_or(ReadError::NotAStatement)?;
             progress.recognise(table.id());
-            progress.columns = table.columns();
-            return tabular::read(&table, Format::Csv, self.books, &mut progress.layout);
+            return progress.read_table(&table, Format::Csv, self.books);
         };
-        if format != Format::Ofx {
-            progress.recognise(id(accounts::names(&parts)));
-        }
-        accounts::read(parts, format, &progress.layout)
+        progress.read_parts(parts, format)
     }
 
-    /// If several sheets look like statements, the treasurer chooses one as she would an account.
+    fn read_archive(self, file: &[u8], progress: &mut Progress<'_>) -> Result<Reading, Stop> {
+        match zipped::files(file)?.as_slice() {
+            [(_, only)] if !is_zip(only) => {
+                self.read_text(&self.decode(only).map_err(ReadError::from)?, progress)
+            }
+            files => progress.read_parts(zipped::parse(files, self.books)?, Format::Camt),
+        }
+    }
+
+    /// If several sheets look like statements, the treasurer chooses one.
     fn read_workbook(self, file: &[u8], progress: &mut Progress<'_>) -> Result<Reading, Stop> {
         let sheets = workbook::sheets(file).map_err(ReadError::from)?;
         let tables = sheets
@@ -170,14 +208,20 @@ impl<'a> Reader<'a> {
                         .map(|(name, table)| format!("{name} {}", table.id())),
                 );
                 progress.recognise(layout_id(&ids.join("|")));
+                let layout = &mut progress.layout;
+                // Release 0.1.1 stored the sheet as the account.
+                layout.sheet = layout.sheet.take().or_else(|| layout.account.take());
                 let chosen = tables
                     .iter()
-                    .find(|(name, _)| progress.layout.account.as_ref() == Some(name));
+                    .find(|(name, _)| layout.sheet.as_ref() == Some(name));
                 let choices = tables.iter().map(|(name, _)| name.clone()).collect();
-                &chosen.ok_or(Doubt::Account { choices })?.1
+                let Some((_, table)) = chosen else {
+                    return Err(Doubt::Sheet { choices }.into());
+                };
+                progress.settled.push(Doubt::Sheet { choices }.into());
+                table
             }
         };
-        progress.columns = table.columns();
-        tabular::read(table, Format::Workbook, self.books, &mut progress.layout)
+        progress.read_table(table, Format::Workbook, self.books)
     }
 }

@@ -8,6 +8,7 @@ use super::dates::{self, Written, is_date};
 use super::layout::{Layout, Meaning, Role};
 use super::money::{Mark, Money, is_unit};
 use super::outcome::{Doubt, LeftOut, ReadError, Reason, Transaction};
+use super::pending;
 use super::table::{Row, SAMPLE, Table};
 use super::vocabulary as known;
 use crate::fold::{is_listed, key, mentions, words};
@@ -57,6 +58,8 @@ struct Cells<'a> {
     /// PayPal's column, which says `Memo` for a completed row that moved no money.
     impact: Option<usize>,
     bank_id: Option<usize>,
+    /// A second column of dates, which a pending row may leave empty.
+    booking_date: Option<usize>,
 }
 
 /// Returns the transactions and stated balances, and the rows that are left out.
@@ -69,6 +72,7 @@ pub fn read<'a>(
     let cells = Cells {
         table,
         roles: layout.roles.clone(),
+        booking_date: pending::booking_column(table, layout),
         minor_units: (0..table.headings.len()).filter(is_minor).collect(),
         impact: table
             .headings
@@ -293,17 +297,30 @@ impl<'a> Cells<'a> {
 
     fn is_booked(&self, row: &'a Row, layout: &Layout) -> Result<bool, Doubt> {
         let word = self.cell(row, Role::Status).to_lowercase();
-        match layout.words.get(&word) {
+        let answer = layout.words.get(&word).copied();
+        match answer.or_else(|| pending::usual_meaning(&word)) {
             _ if self.impact.is_some_and(|column| row.cell(column) == "Memo") => Ok(false),
-            _ if word.is_empty() => Ok(true),
-            Some(meaning) => Ok(*meaning != Meaning::NotBooked),
-            None if is_listed(known::BOOKED, &key(&word)) => Ok(true),
-            None if is_listed(known::NOT_BOOKED, &key(&word)) => Ok(false),
+            _ if word.is_empty() => self.is_booked_by_date(row, layout),
+            Some(meaning) => Ok(meaning != Meaning::NotBooked),
             None => Err(Doubt::Word {
                 column: self.columns(Role::Status).next().unwrap_or_default(),
                 word,
                 choices: vec![Meaning::Booked, Meaning::NotBooked],
             }),
+        }
+    }
+
+    /// Asks about a row that has neither a booking date nor a balance.
+    fn is_booked_by_date(&self, row: &'a Row, layout: &Layout) -> Result<bool, Doubt> {
+        match self.booking_date {
+            Some(column)
+                if !is_date(row.cell(column))
+                    && is_date(self.cell(row, Role::Date))
+                    && self.cell(row, Role::Balance).is_empty() =>
+            {
+                Ok(layout.undated.ok_or(Doubt::Undated { column })? == Meaning::Booked)
+            }
+            _ => Ok(true),
         }
     }
 

@@ -53,15 +53,22 @@ pub fn meaning(word: &str, layout: &Layout) -> Option<Meaning> {
     }
 }
 
-fn column(layout: &Layout, role: Role) -> Option<usize> {
-    layout.roles.iter().position(|other| *other == role)
-}
-
-fn ask_word(column: usize, word: &str) -> Doubt {
+pub fn ask_word(column: usize, word: &str) -> Doubt {
     Doubt::Word {
         column,
         word: word.to_owned(),
         choices: vec![Meaning::In, Meaning::Out],
+    }
+}
+
+/// A word in the direction column may also mark rows that moved no money.
+pub fn ask_direction(column: usize, word: &str) -> Doubt {
+    let mut choices = vec![Meaning::In, Meaning::Out];
+    choices.extend((!word.is_empty()).then_some(Meaning::NotBooked));
+    Doubt::Word {
+        column,
+        word: word.to_owned(),
+        choices,
     }
 }
 
@@ -77,11 +84,11 @@ impl Signer<'_> {
         if let Some(amounts) = self.by_rows(layout)? {
             return Ok(Options::certain(amounts));
         }
-        let Some(amount_column) = column(layout, Role::Amount) else {
+        let Some(amount_column) = layout.column(Role::Amount) else {
             let money_out = Vec::from_iter(self.entries.iter().map(|entry| entry.money_out));
             return Ok(self.two_sides(&written, &money_out, layout));
         };
-        if let Some(direction) = column(layout, Role::Direction) {
+        if let Some(direction) = layout.column(Role::Direction) {
             return self.by_words(direction, &written, layout);
         }
         let count = |marks: &[Mark]| {
@@ -228,7 +235,7 @@ impl Signer<'_> {
 
     /// Whether something besides the booked amounts shows that a positive one is income, such as a pending payment's minus.
     fn shows_signs(&self, amount_column: usize, layout: &Layout) -> bool {
-        let status = column(layout, Role::Status);
+        let status = layout.column(Role::Status);
         let is_signed = |row: &Row| {
             status.is_some_and(|status| !row.cell(status).is_empty())
                 && Money::parse(row.cell(amount_column)).is_some_and(Money::is_negative)
@@ -280,7 +287,7 @@ impl Signer<'_> {
             }
         }
         let mut in_factor = 1;
-        let in_column = column(layout, Role::MoneyIn).or(column(layout, Role::Amount));
+        let in_column = layout.column(Role::MoneyIn).or(layout.column(Role::Amount));
         let has_both_sides =
             layout.roles.contains(&Role::MoneyOut) || layout.roles.contains(&Role::Direction);
         if has_both_sides && out_factor == -1 && count(money_in, -1) > count(money_in, 1) {
@@ -317,7 +324,7 @@ impl Signer<'_> {
             match meaning(&entry.word, layout) {
                 Some(Meaning::In) => money_in[index] = written[index],
                 Some(Meaning::Out) => money_out[index] = written[index],
-                _ => return Err(ask_word(column, &entry.word)),
+                _ => return Err(ask_direction(column, &entry.word)),
             }
         }
         Ok(self.two_sides(&money_in, &money_out, layout))
@@ -439,8 +446,9 @@ impl Signer<'_> {
                 .iter()
                 .any(|cell| is_listed(known::OUT, &key(cell)))
         };
-        let heading =
-            column(layout, Role::Amount).map(|column| words(&self.table.headings[column]));
+        let heading = layout
+            .column(Role::Amount)
+            .map(|column| words(&self.table.headings[column]));
         let is_named = heading.is_some_and(|heading| mentions(&heading, known::AMOUNT));
         let has_unread_words = |entry: &Entry<'_>| {
             let mut cells = entry.row.cells.iter().zip(&layout.roles);

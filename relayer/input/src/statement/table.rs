@@ -21,7 +21,7 @@ pub struct Row {
     pub is_broken: bool,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Table {
     /// The rows above the headings.
     pub titles: Vec<Row>,

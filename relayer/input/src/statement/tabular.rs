@@ -3,15 +3,14 @@
 use std::collections::BTreeSet;
 
 use super::balance::{self, Fit, Mismatch, Stated};
-use super::columns;
 use super::context::{Books, Stop, sum};
-use super::layout::{Layout, Meaning, Role, Signs};
+use super::layout::{Fees, Layout, Meaning, Role, Signs};
 use super::money::{Mark, Money};
 use super::outcome::{Doubt, Format, LeftOut, ReadError, Reading, Reason, Transaction};
 use super::rows::{self, Entry, Label};
 use super::signs::{Signer, meaning};
 use super::table::Table;
-use super::vocabulary::BALANCE_LABEL;
+use super::vocabulary::{BALANCE_LABEL, GROSS};
 use crate::fold::{mentions, words};
 
 /// Signed amounts and fees for every entry, which agree with the balances.
@@ -30,7 +29,6 @@ pub fn read(
     books: Books<'_>,
     layout: &mut Layout,
 ) -> Result<Reading, Stop> {
-    settle_roles(table, books, layout)?;
     let (all, mut left_out) = rows::read(table, books, layout)?;
     let mut leave_out = |entry: &Entry<'_>, reason| {
         left_out.push(LeftOut::new(entry.row.line, reason, &entry.row.text()));
@@ -59,7 +57,7 @@ pub fn read(
     };
     let without_totals =
         (!totals.is_empty() && !others.is_empty()).then(|| solve(&without_totals, layout));
-    let (entries, solution) = match without_totals {
+    let (entries, mut solution) = match without_totals {
         Some(Ok(solution))
             if totals
                 .iter()
@@ -75,6 +73,7 @@ pub fn read(
         }
         _ => (&entries, solve(&signer, layout)?),
     };
+    settle_fees(&Signer { entries, ..signer }, &mut solution, layout)?;
     if !solution.fit.is_checked {
         let has_dropped_one = all.iter().filter(|entry| is_dropped(entry, layout)).count() == 1;
         ask_about_ends(entries, &solution.amounts, has_dropped_one, layout)?;
@@ -91,18 +90,34 @@ pub fn read(
     Ok(reading)
 }
 
-fn settle_roles(table: &Table, books: Books<'_>, layout: &mut Layout) -> Result<(), Stop> {
-    if table.rows.is_empty() {
-        return Err(ReadError::Empty.into());
+/// Asks whether the amounts include the fees, unless the balance shows it or the amounts are called gross.
+fn settle_fees(
+    signer: &Signer<'_>,
+    solution: &mut Solution,
+    layout: &mut Layout,
+) -> Result<(), Doubt> {
+    let has_fees = signer.entries.iter().any(|entry| entry.fee != 0);
+    let Some(column) = layout.column(Role::Fee).filter(|_| has_fees) else {
+        return Ok(());
+    };
+    let fits_with_fees = solution.fees.iter().any(|fee| *fee != 0);
+    let without_fees = balance::fit(&signer.steps(&solution.amounts), signer.stated);
+    let Some(fit) = without_fees.ok().filter(|_| fits_with_fees) else {
+        // The balance has decided, so no answer applies.
+        layout.fees = None;
+        return Ok(());
+    };
+    let heading = layout
+        .column(Role::Amount)
+        .map(|amount| words(&signer.table.headings[amount]));
+    if heading.is_some_and(|heading| mentions(&heading, GROSS)) {
+        layout.fees.get_or_insert(Fees::Additional);
     }
-    let mut is_sure = true;
-    if layout.roles.len() != table.headings.len() {
-        (layout.roles, is_sure) = columns::infer(table, books);
+    if layout.fees.ok_or(Doubt::Fees { column })? == Fees::Included {
+        solution.fees.fill(0);
+        solution.fit = fit;
     }
-    match is_sure && columns::is_complete(&layout.roles) {
-        true => Ok(()),
-        false => Err(Doubt::Columns.into()),
-    }
+    Ok(())
 }
 
 /// Returns why a row that has been read isn't a transaction.
@@ -111,6 +126,11 @@ fn reason(entry: &Entry<'_>, layout: &Layout) -> Option<Reason> {
     match entry.label {
         Some(Label::Opening | Label::Closing | Label::Balance) => Some(Reason::Balance),
         _ if is_zero => Some(Reason::NoAmount),
+        _ if !entry.word.is_empty()
+            && layout.words.get(&entry.word) == Some(&Meaning::NotBooked) =>
+        {
+            Some(Reason::NotBooked)
+        }
         _ => is_dropped(entry, layout).then_some(Reason::Total),
     }
 }
@@ -277,7 +297,7 @@ fn with_gaps(signer: &Signer<'_>, amounts: &[i64]) -> Option<Solution> {
 }
 
 /// Checks amounts against the balances. Fees may or may not be part of the amounts.
-fn check(signer: &Signer<'_>, amounts: &[i64], layout: &mut Layout) -> Result<Solution, Mismatch> {
+fn check(signer: &Signer<'_>, amounts: &[i64], layout: &Layout) -> Result<Solution, Mismatch> {
     // Banks write fees with either sign. The rarer sign is a refund.
     let written = Vec::from_iter(signer.entries.iter().map(|entry| entry.fee));
     let factor = if sum(written.iter().map(|fee| fee.signum())) < 0 {
@@ -300,8 +320,6 @@ fn check(signer: &Signer<'_>, amounts: &[i64], layout: &mut Layout) -> Result<So
         Err(mismatch) => mismatch,
     };
     if let Ok(fit) = balance::fit(&signer.steps(amounts), signer.stated) {
-        let columns = layout.roles.iter_mut().filter(|role| **role == Role::Fee);
-        columns.for_each(|role| *role = Role::Ignored);
         return Ok(solution(vec![0; fees.len()], fit));
     }
     let mut stated = signer.stated;

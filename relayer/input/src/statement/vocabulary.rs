@@ -47,9 +47,10 @@ pub const DESCRIPTION: &str = "description desc descr details detail narrati mem
     vwz buchungstext beschreibung omschrijving mededeling toelichting libelle communication motif causale historico \
     tekst beskriv meddelande opis tytul zprava poznamka popis kozlemeny reszletek viesti aciklama описание назначение \
     摘要 内容";
-/// A column with one of these names no payer and describes nothing.
-pub const NOT_TEXT: &str = "iban bic swift blz account konto rekening cuenta compte szamlaszam cislo bank address adres \
-    id code url email card category seller mandate";
+pub const ACCOUNT: &str = "iban account konto rekening cuenta compte szamlaszam";
+/// A column with one of these, or of `ACCOUNT`, names no payer and describes nothing.
+pub const NOT_TEXT: &str =
+    "bic swift blz cislo bank address adres id code url email card category seller mandate";
 /// Card statements have these headings, and often show a purchase as a positive amount.
 pub const CARD: &str = "merchant cardmember cardholder cardno cardnumber cardused creditcard kreditkarte kredietkaart \
     tarjeta comercio order";

@@ -15,7 +15,7 @@ fn the_same_people_are_read_from_every_export() {
         "17,Ida Roß,ida@example.org,0161 496 0000\n18,Seán O'Neil,s.o'neil+x@example.org,0161 496 0001",
         "To: \"Ida Roß\" <ida@example.org>; Seán\n O'Neil <s.o'neil+x@example.org>",
         "Ida Roß <ida@example.org>, Seán O'Neil <s.o'neil+x@example.org>",
-        "BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Ida\r\n  Roß\r\nEMAIL:old@example.org\r\nitem1.EMAIL;PREF=1:ida@example.org\r\nEND:VCARD\r\n\
+        "BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Ida\r\n  Roß\r\nEMAIL;PREF=2:old@example.org\r\nitem1.EMAIL;PREF=1:ida@example.org\r\nEND:VCARD\r\n\
          BEGIN:VCARD\r\nVERSION:2.1\r\nN;ENCODING=QUOTED-PRINTABLE:O'Neil;Se=C3=\r\n=A1n;;;\r\nEMAIL;INTERNET:s.o'neil+x@example.org\r\nEND:VCARD",
     ] {
         let read = MemberList::parse(list).members();

@@ -1,8 +1,10 @@
 //! Statements in OFX, CAMT.053 and MT940.
 
+use folkmoot_input::WorkbookError;
 use folkmoot_input::statement::{Doubt, Outcome, ReadError, Reason};
 
 use super::statements::{USUAL, outcome, question, read, read_with, summary};
+use super::workbooks::archive;
 
 const OFX_1: &str = "OFXHEADER:100\nDATA:OFXSGML\n\n<OFX><BANKMSGSRSV1><STMTTRNRS><STMTRS><CURDEF>EUR\n\
     <BANKACCTFROM><ACCTID>77</BANKACCTFROM><BANKTRANLIST><DTSTART>20260301<DTEND>20260331\n\
@@ -120,4 +122,104 @@ fn several_accounts_and_unsigned_debits_are_asked_about() {
     );
     let unsigned = question(OFX_1.replace("-120", "120"));
     assert!(matches!(unsigned.doubt, Doubt::Signs { amount: 12000, .. }));
+}
+
+#[test]
+fn zipped_camt_files_are_one_statement() {
+    let april = CAMT
+        .replace("-03-", "-04-")
+        .replace(">625.00<", ">550<")
+        .replace(">700<", ">625<");
+    let again = format!("{CAMT}\n");
+    let zipped = archive(&[
+        ("a.xml", &april),
+        ("b.xml", CAMT),
+        ("b (1).xml", &again),
+        ("__MACOSX/._a.xml", "\0"),
+        ("a.pdf", "%PDF-1.4"),
+    ]);
+    assert_eq!(
+        summary(&read(zipped)),
+        format!("{USUAL}, 04-17 4500, 04-18 -12000; 70000 to 55000")
+    );
+    assert_eq!(read(archive(&[("a.sta", MT940)])), read(MT940));
+
+    let refusal = |second: &str| {
+        outcome(archive(&[("a.xml", CAMT), ("b.xml", second)]), "EUR", &[]).unwrap_err()
+    };
+    let after_a_gap = CAMT.replace("-03-", "-05-");
+    assert!(matches!(
+        refusal(&after_a_gap),
+        ReadError::Unbalanced { .. }
+    ));
+    assert!(matches!(refusal(&april[..400]), ReadError::InArchive { name, .. } if name == "b.xml"));
+    for other in ["", MT940, &CAMT.replace("Stmt", "Ntfctn")] {
+        assert!(matches!(refusal(other), ReadError::MixedArchive { name } if name == "b.xml"));
+    }
+    assert_eq!(
+        refusal(&" ".repeat(32_000_000)),
+        WorkbookError::TooLarge { limit_mb: 32 }.into()
+    );
+}
+
+#[test]
+fn a_reference_outside_the_description_is_kept() {
+    for (reference, ending) in [("RF18 5390", "tea Ref. RF18 5390"), ("NOTPROVIDED", "tea")] {
+        for file in [
+            CAMT.replace(
+                "<TxDtls>",
+                &format!("<TxDtls><Refs><EndToEndId>{reference}</EndToEndId></Refs>"),
+            ),
+            MT940.replacen("NONREF", &format!("{reference}//B77\nmore"), 1),
+            MT940.replace(
+                "166?00GUTSCHRIFT?20SVWZ+dues &?21tea?32",
+                &format!("/EREF/{reference}//REMI/dues & tea/NAME/"),
+            ),
+            OFX_1.replace("<MEMO>", &format!("<REFNUM>{reference}<MEMO>")),
+        ] {
+            assert_eq!(
+                read(&file).transactions[0].description,
+                format!("Ida Ross dues & {ending}"),
+                "{file}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_returned_debit_names_the_member() {
+    for parties in [
+        "<Dbtr><Nm>Al Bell</Nm></Dbtr><Cdtr><Nm>Us</Nm></Cdtr>",
+        "<Dbtr><Nm>Us</Nm></Dbtr><DbtrAcct><Id><IBAN>77</IBAN></Id></DbtrAcct><Cdtr><Nm>Al Bell</Nm></Cdtr>",
+    ] {
+        let details = format!(
+            "</DtTm></BookgDt><NtryDtls><TxDtls><RltdPties>{parties}</RltdPties><RtrInf/></TxDtls></NtryDtls>"
+        );
+        assert_eq!(
+            read(CAMT.replace("</DtTm></BookgDt>", &details)).transactions[1].party,
+            "Al Bell"
+        );
+    }
+}
+
+#[test]
+fn a_corrected_transaction_counts_once() {
+    for (target, action, money_in, reason) in [
+        ("A", "REPLACE", 4000, Reason::Corrected),
+        ("A", "DELETE", 0, Reason::Corrected),
+        ("Z", "REPLACE", 4500, Reason::CorrectsEarlier),
+    ] {
+        let correction = format!(
+            "<STMTTRN><DTPOSTED>20260319<TRNAMT>40<FITID>B<CORRECTFITID>{target}<CORRECTACTION>{action}</STMTTRN></BANKTRANLIST>"
+        );
+        let reading = read(
+            OFX_1
+                .replace("<MEMO>", "<FITID>A<MEMO>")
+                .replace("</BANKTRANLIST>", &correction),
+        );
+        assert_eq!(
+            (reading.money_in, reading.left_out[0].reason),
+            (money_in, reason)
+        );
+    }
 }

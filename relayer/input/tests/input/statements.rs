@@ -1,8 +1,8 @@
 //! Statements in CSV: what is read, what is asked and what is refused.
 
 use folkmoot_input::statement::{
-    DateOrder, Doubt, Layout, Meaning, Outcome, Question, ReadError, Reader, Reading, Reason, Role,
-    Signs,
+    DateOrder, Doubt, Fees, Layout, Meaning, Outcome, Question, ReadError, Reader, Reading, Reason,
+    Role, Signs,
 };
 use jiff::civil::date;
 
@@ -361,7 +361,10 @@ fn doubtful_columns_statuses_and_balances_are_asked_about() {
     check_answer(
         charges,
         |doubt| *doubt == Doubt::Columns,
-        |layout| layout.roles[3] = Role::Fee,
+        |layout| {
+            layout.roles[3] = Role::Fee;
+            layout.fees = Some(Fees::Additional);
+        },
     );
     let gap = "Date,Text,Amount,Balance\n2026-03-17,Ida,45,745\n2026-03-18,Van,-120,600";
     let is_gap = |doubt: &Doubt| {
@@ -374,7 +377,12 @@ fn doubtful_columns_statuses_and_balances_are_asked_about() {
             }
         )
     };
-    check_answer(gap, is_gap, |layout| layout.roles[3] = Role::Ignored);
+    let mut asked = question(gap);
+    assert!(is_gap(&asked.doubt), "{asked:?}");
+    asked.layout.ignore_balance();
+    let reader = Reader::new("EUR", 2, date(2026, 12, 31)).correcting();
+    let found = reader.read(gap.as_bytes(), &[asked.layout]);
+    assert!(matches!(found, Ok(Outcome::Read(reading)) if summary(&reading) == USUAL));
     let thousands = "Date;Text;Amount\n2026-03-17;Ida;45.000\n2026-03-18;Van;-120.000";
     check_answer(
         thousands,

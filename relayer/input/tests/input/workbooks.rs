@@ -3,14 +3,14 @@
 use std::io::{Cursor, Write};
 
 use folkmoot_input::WorkbookError;
-use folkmoot_input::members::{ListFileError, MemberList, decode_list};
-use folkmoot_input::statement::ReadError;
+use folkmoot_input::members::{ListFileError, MemberList, decode_list, sheets_in};
+use folkmoot_input::statement::{Doubt, ReadError};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use super::statements::{USUAL, outcome, read, summary};
+use super::statements::{USUAL, outcome, question, read, read_with, summary};
 
-fn archive(files: &[(&str, &str)]) -> Vec<u8> {
+pub fn archive(files: &[(&str, &str)]) -> Vec<u8> {
     let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in files {
         let options = SimpleFileOptions::default().compression_level(Some(1));
@@ -144,4 +144,83 @@ fn a_small_file_that_unpacks_to_a_huge_one_is_refused() {
         outcome(b"PK\x03\x04", "EUR", &[]),
         Err(ReadError::Workbook(WorkbookError::Damaged))
     );
+}
+
+/// Each sheet has its attributes, and its rows as CSV.
+fn ods_sheets(sheets: &[(&str, &str)]) -> Vec<u8> {
+    let mut content = r#"<document><automatic-styles><style name="off"><table-properties display="false"/></style></automatic-styles><body><spreadsheet>"#.to_owned();
+    for (attributes, rows) in sheets {
+        let rows = Vec::from_iter(
+            rows.lines()
+                .map(|row| ods_texts(&Vec::from_iter(row.split(',')))),
+        );
+        let rows = rows.join("</table-row><table-row>");
+        content = format!("{content}<table {attributes}><table-row>{rows}</table-row></table>");
+    }
+    archive(&[(
+        "content.xml",
+        &(content + "</spreadsheet></body></document>"),
+    )])
+}
+
+#[test]
+fn every_visible_sheet_of_people_is_offered() {
+    let file = ods_sheets(&[
+        ("name='Rates'", "Adult,40"),
+        (
+            "name='Spring'",
+            "Name,Email\nIda,ida@example.org\nAl,al@example.org",
+        ),
+        (
+            "name='Old' style-name='off'",
+            "Name,Email\nMo,mo@example.org",
+        ),
+        ("name='Autumn'", "Name,Email\nJo,jo@example.org"),
+    ]);
+    let text = decode_list(&file).unwrap().text;
+    let sizes = sheets_in(&text)
+        .into_iter()
+        .map(|(name, list)| (name, MemberList::parse(list).members().unwrap().0.len()));
+    assert_eq!(Vec::from_iter(sizes), [("Spring", 2), ("Autumn", 1)]);
+}
+
+#[test]
+fn a_hidden_row_looks_lapsed() {
+    let rows = [
+        ["Email", "Name"],
+        ["ida@example.org", "Ida"],
+        ["al@example.org", "Al"],
+    ];
+    let [headings, ida, al] = rows.map(|row| xlsx_texts(&row));
+    let excel = xlsx(&format!(
+        r#"<row>{headings}</row><row r="3" hidden="1">{ida}</row><row hidden="false">{al}</row>"#
+    ));
+    let [headings, ida, al] = rows.map(|row| ods_texts(&row));
+    let open_document = ods(&format!(
+        "<table-row>{headings}</table-row><table-row visibility='filter'>{ida}</table-row><table-row>{al}</table-row>"
+    ));
+    for file in [excel, open_document] {
+        let list = MemberList::parse(&decode_list(&file).unwrap().text);
+        let read = list
+            .people()
+            .map(|person| (&*person.name, person.lapsed.is_some()));
+        assert_eq!(Vec::from_iter(read), [("Ida", true), ("Al", false)]);
+    }
+}
+
+#[test]
+fn a_sheet_that_was_stored_as_the_account_is_still_read_and_can_be_changed() {
+    let file = ods_sheets(&[
+        ("name='Cash'", "Amount,Date\n-3,2026-03-01"),
+        ("name='Bank'", "Date,Amount\n2026-03-17,45\n2026-03-18,-120"),
+    ]);
+    let mut asked = question(&file);
+    assert!(matches!(asked.doubt, Doubt::Sheet { .. }));
+    asked.layout.account = Some("Cash".to_owned());
+    let cash = read_with(&file, "EUR", &[asked.layout]);
+    assert_eq!(summary(&cash), "03-01 -300");
+    assert_eq!(cash.settled, [asked.doubt.into()]);
+    let mut layout = cash.layout.forgotten();
+    layout.sheet = Some("Bank".to_owned());
+    assert_eq!(summary(&read_with(&file, "EUR", &[layout])), USUAL);
 }

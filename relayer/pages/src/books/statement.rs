@@ -15,7 +15,7 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Pager};
 
 /// The roles that a column can be given, and the other choices of the form that corrects a reading.
-const ROLES: [&str; 12] = [
+const ROLES: [&str; 13] = [
     "ignored",
     "date",
     "amount",
@@ -28,6 +28,7 @@ const ROLES: [&str; 12] = [
     "status",
     "party",
     "description",
+    "account",
 ];
 const DATE_ORDERS: [&str; 3] = ["day-first", "month-first", "year-first"];
 const SIGNS: [&str; 3] = ["positive-is-in", "positive-is-out", "mixed"];
@@ -252,6 +253,8 @@ fn correction(req: &RequestContext) -> Correction {
     let roles = Vec::from_iter((0..).map_while(|place| given(&format!("role-{place}"))));
     Correction {
         answer: given("answer"),
+        question: given("question"),
+        forget: req.form_value("form") == "forget-answers",
         roles: Some(roles).filter(|roles| !roles.is_empty()),
         date_order: given("date-order"),
         signs: given("signs"),
@@ -275,7 +278,7 @@ async fn handle(req: &RequestContext, group: &Group) -> Outcome {
             selection.charges = true;
             return actions::record_rows(req, group, &selection).await;
         }
-        "correct-reading" | "answer-reader" | "answer-directions" => {
+        "correct-reading" | "answer-reader" | "answer-directions" | "forget-answers" => {
             books::correct_reading(cx, group, &correction(req)).await?
         }
         "answer-row" => {

@@ -1,6 +1,7 @@
 //! The kinds of field that a form can have.
 
 use super::components::MemberSearch;
+use super::list_questions::ListQuestions;
 
 /// How a field is shown.
 pub(crate) enum Layout {
@@ -15,6 +16,8 @@ pub(crate) enum Layout {
     SizeLimit(u64),
     /// Like `SizeLimit`, but a large photo is shrunk instead of being refused.
     Photo(u64),
+    /// A list of people, followed by the questions about it.
+    List(ListQuestions),
 }
 
 /// The HTML control of a field.

@@ -12,7 +12,7 @@ use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
 
-use super::{Form, Page};
+use super::{AnsweredList, Form, LIST_ANSWER, Layout, ListQuestions, Page};
 use crate::invitations::Person;
 use crate::mail::public_address;
 use crate::request::{RequestContext, Submission};
@@ -58,7 +58,13 @@ impl Form<'_> {
     /// Adds a list in which rows may have an email address instead of a wallet. It can also be uploaded as a file.
     pub(crate) fn people(&mut self) -> Option<People> {
         let req = self.req;
-        let people = self.cells(FIELD, |text| read_people(req, text));
+        let mut questions = ListQuestions::default();
+        let people = self.cells(FIELD, |text| {
+            let mut answered = AnsweredList::new(req, text);
+            questions = std::mem::take(&mut answered.questions);
+            read_people(req, answered)
+        });
+        self.lay_out(Layout::List(questions));
         if let Err(error) = decode_list(&req.file) {
             let fault = match error {
                 ListFileError::Workbook(WorkbookError::TooLarge { limit_mb }) => {
@@ -118,7 +124,7 @@ impl Page<'_> {
     /// Warns of anything that was left out of the posted list of members, or assumed about it.
     pub(crate) fn member_notices(&mut self) {
         let text = self.req.form_value(FIELD).trim_start_matches(['\r', '\n']);
-        let people = read_people(self.req, text).unwrap_or_default();
+        let people = read_people(self.req, AnsweredList::new(self.req, text)).unwrap_or_default();
         let notices = people.notices.into_iter().chain(people.repeats);
         notices.for_each(|notice| self.warning(notice));
     }
@@ -149,8 +155,13 @@ fn read(req: &RequestContext, text: &str) -> Result<(Vec<SeatSpec>, Vec<String>)
     }
 }
 
-fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
-    let (words, mut list) = (&req.words, MemberList::parse(text));
+fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<People, String> {
+    if answered.needs_answer {
+        return Err(req.t("list-needs-answers"));
+    }
+    let words = &req.words;
+    let text = answered.text;
+    let mut list = answered.list;
     match list.row_count() {
         0 => return Err(req.t("list-empty")),
         count if count > MAX_INVITATIONS as usize => {
@@ -166,6 +177,7 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
     let repeats = list.repeated_invitees();
     let (mut rows, on_paper) = (list.take_invitees(), list.take_without_email());
     let (seats, mut notices) = seats(req, text, list, "list-no-email")?;
+    notices.extend(answered.notices);
     if !on_paper.is_empty() {
         notices.push(words.list_without_email(&on_paper));
     }
@@ -271,6 +283,9 @@ impl Submission {
     /// Like [`Submission::of`], for a form that is stored where others can read it. A list of members loses its private columns.
     pub(crate) fn shared(req: &RequestContext) -> Self {
         let mut submission = Self::of(req);
+        submission
+            .values
+            .retain(|name, _| !name.starts_with(LIST_ANSWER));
         if req.form_value("form") == "invite" {
             // The list is stored once, with its invitations. See [`crate::invitations::restore_list`].
             submission.values.remove(FIELD);

@@ -10,6 +10,7 @@ mod form;
 mod form_screen;
 mod group_field;
 mod layout;
+mod list_questions;
 mod members;
 mod meter;
 mod notice;
@@ -29,6 +30,7 @@ pub(crate) use components::{
 };
 pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY, Layout};
 pub(crate) use form_screen::FormScreen;
+pub(crate) use list_questions::{AnsweredList, LIST_ANSWER, ListQuestions};
 pub(crate) use members::People;
 pub(crate) use meter::Meter;
 pub(crate) use notice::{Alert, Notice};

@@ -20,7 +20,7 @@ use crate::founding;
 use crate::invitations::founded;
 use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Form, Page, Rules};
+use crate::ui::{AnsweredList, Form, LIST_ANSWER, ListQuestions, Page, Rules};
 
 /// The name and the fields of each step.
 const STEPS: [(&str, &[&str]); 4] = [
@@ -41,6 +41,7 @@ const STEPS: [(&str, &[&str]); 4] = [
     ("members", &["own-name", "own-email", "members", "privacy"]),
     ("summary", &[]),
 ];
+const MEMBERS: usize = 2;
 const SUMMARY: usize = STEPS.len() - 1;
 /// The most members that the summary names.
 const MAX_NAMED: usize = 8;
@@ -270,16 +271,24 @@ impl Screen<'_> {
     }
 
     /// Returns the answers to the other steps.
-    fn hidden_fields(&self) -> Vec<(&'static str, &str)> {
+    fn hidden_fields(&self) -> Vec<(&str, &str)> {
         let others = STEPS.iter().enumerate();
         let others = others.filter(|(step, _)| *step != self.step);
         let names = others.flat_map(|(_, (_, fields))| fields.iter().copied());
         let fields = names.map(|name| (name, self.value(name)));
         let id = ("form", form_id(self.is_partner));
-        fields
-            .filter(|(_, value)| !value.is_empty())
-            .chain([id])
-            .collect()
+        let mut all: Vec<(&str, &str)> = fields.chain([id]).collect();
+        for (name, value) in &self.req.posted {
+            if name.starts_with(LIST_ANSWER) && self.step != MEMBERS {
+                all.push((name.as_str(), value.as_str()));
+            }
+        }
+        all.retain(|(_, value)| !value.is_empty());
+        all
+    }
+
+    fn list_questions(&self) -> ListQuestions {
+        AnsweredList::new(self.req, self.value("members")).questions
     }
 
     fn currencies(&self) -> Vec<(&'static str, String)> {

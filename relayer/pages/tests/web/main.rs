@@ -78,6 +78,7 @@ mod privacy;
 mod private_names;
 mod proposal_page;
 mod public_fields;
+mod reader_answers;
 mod recovery;
 mod remote_books;
 mod remote_decisions;

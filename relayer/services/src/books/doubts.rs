@@ -1,12 +1,13 @@
 //! Words the questions and errors of the statement reader, and applies the treasurer's answers.
 
 use folkmoot_input::statement::{
-    Column, DateOrder, Doubt, Layout, LeftOut, Meaning, ReadError, Reason, Role, Signs,
+    Column, DateOrder, Doubt, Fees, Layout, LeftOut, Meaning, ReadError, Reason, Role, Signs,
 };
 use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_words::{Words, say};
 
-use super::statement_types::{AnswerOption, QuestionRow, ReaderQuestion};
+use super::statement::{Understood, short_id};
+use super::statement_types::{AnswerOption, QuestionRow, ReaderAnswer, ReaderQuestion};
 
 pub(super) fn price(words: &Words, denom: &str, units: i64) -> String {
     words.price(units, words.decimals(denom), &words.denomination(denom))
@@ -44,62 +45,130 @@ pub(super) fn answers(
     doubt: &Doubt,
     layout: &Layout,
 ) -> Vec<(AnswerOption, Layout)> {
-    let answer = |id: &str, label: String, change: &dyn Fn(&mut Layout)| {
-        let mut answered = layout.clone();
-        change(&mut answered);
-        (
-            AnswerOption {
-                id: id.to_owned(),
-                label,
-            },
-            answered,
-        )
+    let mut answers = Answers {
+        words,
+        layout,
+        all: Vec::new(),
     };
     match doubt {
-        Doubt::Columns | Doubt::Balance { .. } | Doubt::Directions { .. } => Vec::new(),
-        Doubt::DateOrder { choices, .. } => Vec::from_iter(choices.iter().map(|(order, day)| {
-            let label = words.full_date(words.read_date(day).unwrap_or_default());
-            answer(name_in(&DATE_ORDERS, order), label, &|layout| {
-                layout.date_order = Some(*order)
-            })
-        })),
-        Doubt::Income { count: 2.., .. } => Vec::from(SIGNS.map(|(signs, id)| {
-            let label = match signs {
-                Signs::PositiveIsIn => say!(words, "answer-all-in"),
-                Signs::PositiveIsOut => say!(words, "answer-all-out"),
-                Signs::Mixed => say!(words, "answer-mixed"),
-            };
-            answer(id, label, &|layout| layout.signs = Some(signs))
-        })),
+        Doubt::Columns | Doubt::Directions { .. } => {}
+        Doubt::Balance { .. } => answers.add("ignore-balance").ignore_balance(),
+        Doubt::DateOrder { choices, .. } => {
+            for (order, day) in choices {
+                let label = words.full_date(words.read_date(day).unwrap_or_default());
+                answers
+                    .labelled(name_in(&DATE_ORDERS, order), label)
+                    .date_order = Some(*order);
+            }
+        }
+        Doubt::Income { count: 2.., .. } => {
+            let labels = ["answer-all-in", "answer-all-out", "answer-mixed"];
+            for ((signs, id), key) in SIGNS.into_iter().zip(labels) {
+                answers.labelled(id, say!(words, key)).signs = Some(signs);
+            }
+        }
         Doubt::Signs { .. } | Doubt::Income { .. } => {
-            let uniform = SIGNS
-                .into_iter()
-                .filter(|(signs, _)| *signs != Signs::Mixed);
-            Vec::from_iter(uniform.map(|(signs, id)| {
-                answer(id, words.term("answer", id), &|layout| {
-                    layout.signs = Some(signs)
-                })
-            }))
+            for (signs, id) in &SIGNS[..2] {
+                answers.add(id).signs = Some(*signs);
+            }
         }
         Doubt::DecimalMark { .. } => {
-            Vec::from([('.', "point"), (',', "comma")].map(|(mark, id)| {
-                answer(id, words.term("answer", id), &|layout| {
-                    layout.decimal_mark = Some(mark)
-                })
-            }))
+            answers.add("point").decimal_mark = Some('.');
+            answers.add("comma").decimal_mark = Some(',');
         }
-        Doubt::Word { word, choices, .. } => Vec::from_iter(choices.iter().map(|meaning| {
-            let id = meaning_name(*meaning);
-            answer(id, words.term("answer", id), &|layout| {
-                layout.words.insert(word.clone(), *meaning);
-            })
-        })),
-        Doubt::Account { choices } => Vec::from_iter(choices.iter().map(|account| {
-            answer(account, words.foreign(account), &|layout| {
-                layout.account = Some(account.clone())
-            })
-        })),
+        Doubt::Word { word, choices, .. } => answers.add_meanings(word, choices),
+        Doubt::Account { choices } => answers.add_accounts(choices),
+        Doubt::Sheet { choices } => {
+            for sheet in choices {
+                let answered = answers.labelled(sheet, words.foreign(sheet));
+                if answered.sheet.as_ref() != Some(sheet) {
+                    *answered = layout.forgotten();
+                    answered.sheet = Some(sheet.clone());
+                }
+            }
+        }
+        Doubt::Fees { .. } => {
+            answers.add("fees-included").fees = Some(Fees::Included);
+            answers.add("fees-additional").fees = Some(Fees::Additional);
+        }
+        Doubt::Undated { .. } => {
+            for meaning in [Meaning::Booked, Meaning::NotBooked] {
+                answers.add(meaning_name(meaning)).undated = Some(meaning);
+            }
+        }
     }
+    answers.all
+}
+
+struct Answers<'a> {
+    words: &'a Words,
+    layout: &'a Layout,
+    all: Vec<(AnswerOption, Layout)>,
+}
+
+impl Answers<'_> {
+    /// Adds an answer, and returns its own copy of the layout.
+    fn labelled(&mut self, id: &str, label: String) -> &mut Layout {
+        let place = self.all.len();
+        let id = id.to_owned();
+        self.all
+            .push((AnswerOption { id, label }, self.layout.clone()));
+        &mut self.all[place].1
+    }
+
+    fn add(&mut self, id: &str) -> &mut Layout {
+        self.labelled(id, self.words.term("answer", id))
+    }
+
+    fn add_meanings(&mut self, word: &str, choices: &[Meaning]) {
+        for meaning in choices {
+            let id = meaning_name(*meaning);
+            let label = match meaning {
+                Meaning::NotBooked if choices.contains(&Meaning::In) => {
+                    say!(self.words, "answer-no-money")
+                }
+                _ => self.words.term("answer", id),
+            };
+            self.labelled(id, label)
+                .words
+                .insert(word.to_owned(), *meaning);
+        }
+    }
+
+    fn add_accounts(&mut self, choices: &[String]) {
+        for account in choices {
+            let answered = self.labelled(account, self.words.foreign(account));
+            answered.account = Some(account.clone());
+            answered.reads_all_accounts = false;
+        }
+        // A table's column may have the payers' accounts instead.
+        if !self.layout.roles.is_empty() {
+            self.add("all-accounts").reads_all_accounts = true;
+        }
+    }
+}
+
+/// Identifies a question by its content, so that an outdated page can't answer another one.
+pub(super) fn question_id(doubt: &Doubt) -> String {
+    short_id(&serde_json::json!(doubt).to_string())
+}
+
+pub(super) fn settled(words: &Words, denom: &str, understood: &Understood) -> Vec<ReaderAnswer> {
+    let layout = &understood.layout;
+    let all = understood.settled.iter().map(|settled| {
+        let options = answers(words, &settled.doubt, layout);
+        let given = options.iter().find(|(_, answered)| answered == layout);
+        let chosen = given
+            .map(|(option, _)| option.id.as_str())
+            .or(settled.assumed.map(meaning_name));
+        ReaderAnswer {
+            id: question_id(&settled.doubt),
+            text: question_text(words, denom, &settled.doubt, &understood.columns, layout),
+            chosen: chosen.unwrap_or_default().to_owned(),
+            options: options.into_iter().map(|(option, _)| option).collect(),
+        }
+    });
+    all.collect()
 }
 
 /// Names a column by its heading, or else by its position.
@@ -121,6 +190,7 @@ fn question_text(
     layout: &Layout,
 ) -> String {
     let money = |units: &i64| price(words, denom, *units);
+    let name = |column: &usize| column_name(words, columns, *column);
     match doubt {
         Doubt::Columns => say!(words, "doubt-columns"),
         Doubt::DateOrder { cell, .. } => say!(words, "doubt-date", cell = words.quoted(cell)),
@@ -154,17 +224,12 @@ fn question_text(
         {
             say!(words, "doubt-direction", row = words.quoted(word))
         }
+        Doubt::Word { column, word, .. } if word.is_empty() => {
+            say!(words, "doubt-blank", column = name(column))
+        }
         Doubt::Word { column, word, .. } => {
-            let column = column_name(words, columns, *column);
-            match word.is_empty() {
-                true => say!(words, "doubt-blank", column = column),
-                false => say!(
-                    words,
-                    "doubt-word",
-                    word = words.quoted(word),
-                    column = column
-                ),
-            }
+            let word = words.quoted(word);
+            say!(words, "doubt-word", word = word, column = name(column))
         }
         Doubt::Balance {
             line,
@@ -180,6 +245,9 @@ fn question_text(
             )
         }
         Doubt::Account { .. } => say!(words, "doubt-account"),
+        Doubt::Sheet { .. } => say!(words, "doubt-sheet"),
+        Doubt::Fees { column } => say!(words, "doubt-fees", column = name(column)),
+        Doubt::Undated { column } => say!(words, "doubt-undated", column = name(column)),
     }
 }
 
@@ -215,6 +283,8 @@ pub(super) fn left_out(words: &Words, row: &LeftOut) -> String {
         Reason::Balance => "left-out-balance",
         Reason::Total => "left-out-total",
         Reason::NoAmount => "left-out-no-amount",
+        Reason::Corrected => "left-out-corrected",
+        Reason::CorrectsEarlier => "left-out-corrects-earlier",
     };
     say!(words, key, line = row.line, text = words.quoted(&row.text))
 }
@@ -228,6 +298,15 @@ pub(super) fn fault(words: &Words, denom: &str, error: &ReadError) -> String {
             say!(words, "fault-statement-unpacked", limit = limit_mb)
         }
         ReadError::Workbook(_) => say!(words, "fault-statement-workbook"),
+        ReadError::MixedArchive { name } => {
+            say!(words, "fault-statement-archive", name = words.quoted(name))
+        }
+        ReadError::InArchive { name, error } => say!(
+            words,
+            "fault-statement-in-archive",
+            name = words.quoted(name),
+            fault = fault(words, denom, error)
+        ),
         ReadError::NotAStatement => say!(words, "fault-statement-format"),
         ReadError::Empty => say!(words, "fault-statement-empty"),
         ReadError::Currency { found } => {

@@ -111,6 +111,9 @@ pub async fn correct_reading(
     let statement = Statement::open(cx, group).await?;
     let layout = corrected(cx, &statement.understood, correction)?;
     let outcome = read(cx, &denom, file, Guidance::Corrected(layout)).await?;
+    if correction.forget {
+        remember(cx, group, &statement.understood.layout.forgotten()).await?;
+    }
     save(cx, group, outcome, statement.rows, encoded).await
 }
 
@@ -119,9 +122,12 @@ fn corrected(
     understood: &Understood,
     correction: &Correction,
 ) -> Result<Layout, Error> {
+    if correction.forget {
+        return Ok(understood.layout.forgotten());
+    }
     let mut layout = understood.layout.clone();
     if let Some(answer) = &correction.answer {
-        let doubt = understood.doubt.as_ref();
+        let doubt = answered_doubt(cx, understood, correction.question.as_deref(), answer);
         let doubt = doubt.ok_or_else(|| Error::missing("not-waiting"))?;
         let answers = doubts::answers(cx.words, doubt, &layout);
         let options = answers
@@ -141,7 +147,11 @@ fn corrected(
         }
         let known = Role::ALL.map(|role| (role, role.name()));
         let roles = roles.iter().map(|role| named(cx, known, role));
+        let had_accounts = layout.roles.contains(&Role::Account);
         layout.roles = roles.collect::<Result<_, _>>()?;
+        if had_accounts != layout.roles.contains(&Role::Account) {
+            layout.reads_all_accounts = had_accounts;
+        }
     }
     if let Some(order) = &correction.date_order {
         layout.date_order = Some(named(cx, DATE_ORDERS, order)?);
@@ -162,6 +172,29 @@ fn corrected(
         }
     }
     Ok(layout)
+}
+
+/// Finds the question that an answer is for, whether it is open or was answered before.
+fn answered_doubt<'u>(
+    cx: Context<'_>,
+    understood: &'u Understood,
+    question: Option<&str>,
+    answer: &str,
+) -> Option<&'u Doubt> {
+    let mut earlier = understood.settled.iter().map(|settled| &settled.doubt);
+    if let Some(id) = question {
+        return earlier.find(|doubt| doubts::question_id(doubt) == id);
+    }
+    let offers_it = |doubt: &Doubt| {
+        let options = doubts::answers(cx.words, doubt, &understood.layout);
+        options.iter().any(|(option, _)| option.id == answer)
+    };
+    let open = understood.doubt.as_ref();
+    let offering = Vec::from_iter(earlier.filter(|doubt| offers_it(doubt)));
+    match offering[..] {
+        [only] if !open.is_some_and(offers_it) => Some(only),
+        _ => open,
+    }
 }
 
 fn named<'n, T>(
@@ -208,6 +241,7 @@ async fn save(
             columns: question.columns,
             layout: question.layout,
             doubt: Some(question.doubt),
+            settled: question.settled,
             importer,
             ..Understood::default()
         },
@@ -225,6 +259,7 @@ async fn save(
                 columns: reading.columns,
                 layout: reading.layout,
                 doubt: reading.to_confirm,
+                settled: reading.settled,
                 left_out: reading.left_out,
                 period: Some((reading.first_day.to_string(), reading.last_day.to_string())),
                 is_balance_checked: reading.is_balance_checked,

@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
 
+use folkmoot_input::statement::REFERENCE_LABEL;
+
 use super::expected::Expected;
 use super::payer::words_in_order;
 use super::statement::{Choice, Row};
@@ -69,6 +71,12 @@ pub(super) fn has_other_payer(row: &Row, expected: &Expected) -> bool {
         .is_some_and(|(named, recorded)| named != recorded)
 }
 
+/// Release 0.1.1 imported the same row without the references that a file has apart from the description.
+fn adds_reference(row: &Row, expected: &Expected) -> bool {
+    let added = row.description.strip_prefix(expected.description.as_str());
+    added.is_some_and(|added| added.trim_start().starts_with(REFERENCE_LABEL))
+}
+
 /// `days` are from the transaction to the row.
 fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clues) -> Option<Fit> {
     let is_copy = days == 0 && expected.item.is_some() && expected.description == row.description;
@@ -82,7 +90,7 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
         return None;
     } else if expected.is_imported() {
         // Other words can mean a second transfer on a day that two statements share, so the treasurer is asked.
-        if words_in_order(&expected.description) != words {
+        if words_in_order(&expected.description) != words && !adds_reference(row, expected) {
             return None;
         }
         Evidence::Reformatted

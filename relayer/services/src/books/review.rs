@@ -140,6 +140,7 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
             .doubt
             .as_ref()
             .map(|doubt| doubts::question(words, &denom, doubt, &understood.columns, layout)),
+        answers: doubts::settled(words, &denom, understood),
         columns: columns.collect(),
         date_order: layout
             .date_order

@@ -5,7 +5,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use folkmoot_input::statement::{Column, Doubt, Layout, LeftOut};
+use folkmoot_input::statement::{Column, Doubt, Layout, LeftOut, Settled};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use jiff::civil::Date;
@@ -129,6 +129,7 @@ pub(super) struct Understood {
     pub(super) layout: Layout,
     /// While this is set, the statement has no rows of its own, or none that can be recorded.
     pub(super) doubt: Option<Doubt>,
+    pub(super) settled: Vec<Settled>,
     pub(super) left_out: Vec<LeftOut>,
     /// The first and the last day.
     pub(super) period: Option<(String, String)>,

@@ -14,6 +14,9 @@ pub struct StatementView {
     pub currency: String,
     /// Set while the file can't be read without an answer. Any rows are provisional, and can't be recorded until then.
     pub question: Option<ReaderQuestion>,
+    /// The answers with which the file was read. Each can be changed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub answers: Vec<ReaderAnswer>,
     /// Empty for OFX, CAMT.053 and MT940, which say what each value is.
     pub columns: Vec<StatementColumn>,
     /// `day-first`, `month-first` or `year-first`.
@@ -43,6 +46,17 @@ pub struct ReaderQuestion {
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct ReaderAnswer {
+    /// Send this as `question`, together with another `answer`.
+    pub id: String,
+    /// The question.
+    pub text: String,
+    pub options: Vec<AnswerOption>,
+    /// The ID of the option that applies.
+    pub chosen: String,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct QuestionRow {
     pub id: String,
     pub date: String,
@@ -65,7 +79,7 @@ pub struct StatementColumn {
     pub name: String,
     pub examples: Vec<String>,
     /// One of `ignored`, `date`, `amount`, `money-in`, `money-out`, `direction`, `fee`, `balance`, `currency`, `status`,
-    /// `party` and `description`.
+    /// `party`, `description` and `account`.
     pub role: String,
 }
 
@@ -127,6 +141,13 @@ pub struct OpenEntry {
 pub struct Correction {
     /// The ID of one of the question's options.
     pub answer: Option<String>,
+    /// The ID of the earlier answer to change. By default, `answer` is for the open question, or else for the only
+    /// earlier one that has such an option.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<String>,
+    /// Forgets every answer about such files, and reads the file as if for the first time.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub forget: bool,
     /// The role of every column, from the left.
     pub roles: Option<Vec<String>>,
     pub date_order: Option<String>,

@@ -49,9 +49,15 @@ struct ReadArgs {
     #[command(flatten)]
     site: OnSite,
     /// One of the answers that the question offers
-    #[arg(long, required_unless_present_any = ["columns", "date_order", "signs", "money_out"])]
+    #[arg(long, required_unless_present_any = ["columns", "date_order", "signs", "money_out", "forget"])]
     answer: Option<String>,
-    /// What each column holds, from the left: date, amount, money-in, money-out, direction, fee, balance, currency, status, party, description or ignored
+    /// The earlier answer to change, by the ID that `books statement show` prints
+    #[arg(long, value_name = "ID", requires = "answer")]
+    question: Option<String>,
+    /// Forget every answer about such files, and start again
+    #[arg(long)]
+    forget: bool,
+    /// What each column holds, from the left: date, amount, money-in, money-out, direction, fee, balance, currency, status, party, description, account or ignored
     #[arg(long, value_name = "ROLES", value_delimiter = ',')]
     columns: Option<Vec<String>>,
     /// How to read a date such as 03/04/27
@@ -142,6 +148,8 @@ pub async fn run(args: StatementArgs, output: &mut Output) -> Result<(), CliErro
         Command::Read(ReadArgs {
             site,
             answer,
+            question,
+            forget,
             columns,
             date_order,
             signs,
@@ -149,6 +157,8 @@ pub async fn run(args: StatementArgs, output: &mut Output) -> Result<(), CliErro
         }) => {
             let correction = Correction {
                 answer,
+                question,
+                forget,
                 roles: columns,
                 date_order,
                 signs,
@@ -224,6 +234,16 @@ pub fn reading(view: &StatementView) -> Vec<String> {
             .iter()
             .map(|column| format!("{} ({})", column.name, column.role));
         lines.push(format!("Columns: {}", Vec::from_iter(columns).join(", ")));
+    }
+    for answer in &view.answers {
+        let options = Vec::from_iter(answer.options.iter().map(|option| option.id.as_str()));
+        lines.push(format!(
+            "{} {} (change it with --question {} --answer {})",
+            answer.text,
+            answer.chosen,
+            answer.id,
+            options.join("|")
+        ));
     }
     lines.extend(view.left_out.iter().chain(&view.warnings).cloned());
     if let Some(question) = &view.question {

@@ -51,6 +51,9 @@ pub struct CreateArgs {
     /// CSV with the columns name and wallet, or on a site name and email; or NAME=WALLET on each line
     #[arg(long, value_name = "FILE")]
     members_file: Option<PathBuf>,
+    /// What a value in the list means, as in Status:Junior=observer: voter, contributor, observer or leave-out
+    #[arg(long, value_name = "ANSWER", requires = "members_file")]
+    status: Vec<String>,
     /// Invite more founding members from CSV with the columns name and email; see `folkmoot invitation`
     #[arg(long, value_name = "FILE")]
     invite: Option<PathBuf>,
@@ -109,7 +112,12 @@ struct Created {
 pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
     let prefix = &args.sign.chain.prefix;
     let People { seats, invitees } = match &args.members_file {
-        Some(path) if args.site.is_given() => read_people(path, prefix)?,
+        Some(path) if args.site.is_given() => read_people(path, prefix, &args.status)?,
+        Some(_) if !args.status.is_empty() => {
+            return Err(CliError::refused(
+                "--status needs a site: add a column “standing” instead",
+            ));
+        }
         Some(path) => People {
             seats: read_members(path, Some(prefix))?,
             invitees: Vec::new(),

@@ -8,7 +8,7 @@ use folkmoot_input::members::{Fault, Member, MemberList};
 use folkmoot_words::{say, spreadsheet_time};
 
 use crate::private_texts::csv;
-use crate::{CliError, display, input, parse};
+use crate::{CliError, display, input, list_file, parse};
 
 /// The exported columns. An import needs only `name` and `wallet`. It ignores `pay_out`, which only the member can set.
 const COLUMNS: [&str; 8] = [
@@ -24,7 +24,7 @@ const COLUMNS: [&str; 8] = [
 
 /// Reads a list of members, and prints its notices as warnings. With a `prefix`, addresses of other chains are refused.
 pub fn read_members(path: &Path, prefix: Option<&str>) -> Result<Vec<SeatSpec>, CliError> {
-    let list = input::read_list(path)?;
+    let list = list_file::read(path)?;
     if list.row_count() == 0 {
         input::warn(path, &say!(display::locale(), "list-empty"));
     }
@@ -40,9 +40,9 @@ pub struct People {
 }
 
 /// Like [`read_members`], for a site, which can invite the people who have no wallet.
-pub fn read_people(path: &Path, prefix: &str) -> Result<People, CliError> {
+pub fn read_people(path: &Path, prefix: &str, statuses: &[String]) -> Result<People, CliError> {
     let words = display::locale();
-    let mut list = input::read_list(path)?;
+    let mut list = list_file::read_with_statuses(path, statuses)?;
     if list.row_count() == 0 {
         input::warn(path, &say!(words, "list-empty"));
     }

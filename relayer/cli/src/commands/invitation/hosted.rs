@@ -103,9 +103,10 @@ pub async fn upload(
     group: &str,
     file: &Path,
     include: &[usize],
+    statuses: &[String],
     sign: &ActingArgs,
 ) -> Result<Created, CliError> {
-    let mut rows = read_rows(file)?;
+    let mut rows = read_rows(file, statuses)?;
     let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
     let own = reader.require_seat(&session.address).await?;

@@ -9,7 +9,7 @@ use folkmoot_api::msg::Standing;
 use folkmoot_input::members::{Fault, Member, MemberList};
 use serde::{Deserialize, Serialize};
 
-use crate::{CliError, display, input};
+use crate::{CliError, display, input, list_file};
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Person {
@@ -28,7 +28,7 @@ pub struct Row {
 
 /// Reads a list that no site will review. Prints the file's notices as warnings.
 pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
-    let list = input::read_list(path)?;
+    let list = list_file::read(path)?;
     let repeats = list.repeated_invitees();
     let rows = rows_of(list, Vec::new(), path)?;
     for notice in &repeats {
@@ -38,8 +38,8 @@ pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
 }
 
 /// Reads a list for a site, which can print the link of somebody whose address is empty.
-pub fn read_rows(path: &Path) -> Result<Vec<Row>, CliError> {
-    let mut list = input::read_list(path)?;
+pub fn read_rows(path: &Path, statuses: &[String]) -> Result<Vec<Row>, CliError> {
+    let mut list = list_file::read_with_statuses(path, statuses)?;
     let on_paper = list.take_without_email();
     if !on_paper.is_empty() {
         input::warn(path, &display::locale().list_without_email(&on_paper));

@@ -55,6 +55,11 @@ fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
             "Row 5, Flo Reyes",
         ],
     );
+    let guests = "Name,Email,Status\nHal Roy,hal@example.org,Active\nIvy Lam,ivy@example.org,Guest";
+    assert_has(&run(guests, &upload).error(), &["Status:Guest=MEANING"]);
+    let explained = format!("{upload} --status status:guest=leave-out --dry-run --json");
+    assert_eq!(run(guests, &explained).json()["count"], 1);
+
     let uploaded = run(whole, &format!("{upload} --include 4 --json")).json();
     assert_eq!(uploaded["count"], 3);
     assert_eq!(uploaded["review"][3]["finding"], "lapsed");

@@ -1,5 +1,6 @@
 // Asks for a voting card, by camera or by keyboard. The code is only ever in this dialog, which is removed as soon as it closes.
 // Its field has no name and no form, so no browser posts it, restores it or offers to save it.
+import { isCanvasReadable } from './canvas.js';
 import { QR_PREFIX, readCard } from './card-code.js';
 
 const FRAME_MILLISECONDS = 150;
@@ -115,6 +116,7 @@ export function askForCard(say, isExpected = () => true) {
       else show(card ? 'card-other' : 'card-mistyped', 'warning');
     }
     camera.addEventListener('click', async () => {
+      if (!isCanvasReadable()) return show('card-scrambled', 'warning');
       camera.hidden = true;
       show('card-aim', 'muted');
       await scan(video, closing.signal, check).catch(() => show('card-no-camera', 'warning'));

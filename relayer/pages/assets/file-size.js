@@ -1,6 +1,8 @@
 // Refuses a file that is too large as soon as it is chosen, so that the rest of the form isn't lost.
 // Where the input has `data-shrinking`, a large photo is shrunk first.
 
+import { isCanvasReadable } from './canvas.js';
+
 /** A smaller photo is sent as it is, and the server removes its location. */
 const SMALL_BYTES = 1_000_000;
 /** The longer side of a shrunk photo, in pixels. Small print stays legible. */
@@ -21,7 +23,9 @@ function check(input) {
   const size = input.files?.[0]?.size ?? 0;
   const limit = Number(input.dataset.maxBytes);
   const message = (input.dataset.tooLarge ?? '').replace('{size}', format(size)).replace('{limit}', format(limit));
-  input.setCustomValidity(size > limit ? message : '');
+  const isLargePhoto = size > limit && input.dataset.scrambled && input.files?.[0]?.type.startsWith('image/');
+  const reason = isLargePhoto && !isCanvasReadable() ? ` ${input.dataset.scrambled}` : '';
+  input.setCustomValidity(size > limit ? message + reason : '');
   if (size > limit) input.reportValidity();
 }
 
@@ -56,6 +60,7 @@ async function replacePhoto(input) {
   const file = input.files?.[0];
   if (!file?.type.startsWith('image/')) return;
   if (file.size <= SMALL_BYTES && /^image\/(jpeg|png|webp)$/.test(file.type)) return;
+  if (!isCanvasReadable()) return;
   input.setCustomValidity(input.dataset.shrinking ?? '');
   // A browser that can't decode the format sends the file, and the server explains.
   const shrunk = await shrink(file, Number(input.dataset.maxBytes)).catch(() => file);

@@ -79,6 +79,7 @@ const ASSETS: &[Asset] = &[
     },
     asset!("picker.js", SCRIPT),
     asset!("file-size.js", SCRIPT),
+    asset!("canvas.js", SCRIPT),
     asset!("copy.js", SCRIPT),
     asset!("print.js", SCRIPT),
     asset!("typed-text.js", SCRIPT),

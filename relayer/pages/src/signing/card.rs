@@ -10,13 +10,14 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 
 /// The messages `card-{key}` that asking for a card can show.
-const PROMPT: [&str; 14] = [
+const PROMPT: [&str; 15] = [
     "use",
     "sign",
     "heading",
     "scan",
     "aim",
     "no-camera",
+    "scrambled",
     "code",
     "code-hint",
     "continue",

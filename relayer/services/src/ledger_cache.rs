@@ -7,6 +7,7 @@ use cosmwasm_std::Uint256;
 use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
+use crate::books::dated::DatedLedgers;
 use crate::books::key::PaymentPosition;
 use crate::books::transfers::Transfers;
 use crate::dues_cache::DuesCache;
@@ -16,6 +17,7 @@ pub struct LedgerCache {
     pub(crate) transfers: MovementCache<Mutex<Option<Arc<Transfers>>>>,
     /// The payments from the books, sorted by payee and then by age.
     pub(crate) by_payee: MovementCache<Vec<PaymentPosition>>,
+    pub(crate) dated: DatedLedgers,
     /// By denomination.
     pub balances: MovementCache<HashMap<String, BalanceHistory>>,
     pub dues: DuesCache,

@@ -10,6 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::access::require_statement;
+use super::dated::ALL_TIMES;
 use super::expected::{self, Expected};
 use super::names::named;
 use super::records::Party;
@@ -63,7 +64,10 @@ async fn with_cursors(
 ) -> Result<Vec<(String, BankLedgerRow)>, Error> {
     let denom = require_statement(cx, bank)?;
     let mut all = Vec::new();
-    for mut transaction in expected::in_account(cx, bank, &denom).await? {
+    for mut transaction in expected::in_account(cx, bank, &denom, ALL_TIMES)
+        .await?
+        .transactions
+    {
         if transaction.is_confirmed {
             transaction.anonymise(cx, bank);
             let cursor = format!("{}-{}", transaction.date, transaction.id());

@@ -18,6 +18,7 @@ use super::key::PaymentPosition;
 use super::movements::{is_cancellable, is_cancelled};
 use super::obligation::{Obligation, payment_id};
 use super::obligation_types::Role;
+use super::payment_selection::Selection;
 use super::payments::{self, Due};
 use super::records::{EntryKind, Income, IncomeItem};
 use super::transfer_cache::transfers_of;
@@ -148,7 +149,14 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
             continue;
         };
         let transfers = transfers_of(cx, payer).await?;
-        let cancelled = transfers.unfinished.iter().filter_map(|position| {
+        let mut positions = Selection::default().of_payer(cx, payer, &transfers);
+        positions.retain(|open| {
+            transfers
+                .unfinished
+                .binary_search_by_key(&open.index, |position| position.index)
+                .is_ok()
+        });
+        let cancelled = positions.iter().filter_map(|position| {
             let obligation = Obligation::of_payment(cx, payer, *position, &transfers);
             let is_returnable = obligation.is_cancelled
                 && is_cancellable(cx, payer, &payer.history.movements[position.index]);

@@ -79,6 +79,8 @@ struct Evidence {
     consents: Vec<Consent>,
     /// The amount that has left the bank, by the payment's key. The other site may no longer list the payment.
     paid: HashMap<String, Uint256>,
+    /// The keys of the payments that ended without a transfer.
+    ended: Vec<String>,
 }
 
 /// A transfer that another site asks a group on this site to make.
@@ -220,6 +222,7 @@ impl<'a> Checks<'a> {
                     || holder_evidence::is_known_holder(cx, holder, payer).await?,
                 consents,
                 paid: paid(cx, holder, payer).await?,
+                ended: ended_unpaid(cx, payer).await?,
             };
             self.by_payer.insert(payer.address().to_owned(), evidence);
         }
@@ -308,8 +311,7 @@ impl Evidence {
                 others.insert(key(earlier, place));
             }
         }
-        let ended = ended_unpaid(cx, payer).await?;
-        for other in self.paid.keys().chain(&ended) {
+        for other in self.paid.keys().chain(&self.ended) {
             if payee_and_amount(other) == Some((payment.other.as_str(), payment.coin.amount)) {
                 others.insert(other.clone());
             }

@@ -12,13 +12,16 @@ use jiff::civil::Date;
 
 use super::amounts::units;
 use super::custody::{bank_for, bank_of, is_same, with_held};
+use super::dated::Times;
 use super::input::date_of;
 use super::key::Key;
-use super::lines::{self, Line, Source, in_force, itemise};
+use super::ledger_index;
+use super::lines::{self, Line, Source};
 use super::movements::is_payment;
 use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::obligations;
+use super::payment_selection::Selection;
 use super::records::{EntryKind, Income, IncomeItem};
 use super::side::Side;
 use super::statement::{day_number, short_id};
@@ -127,23 +130,34 @@ impl Expected {
     }
 }
 
-/// Returns the confirmed transactions first, because a debt that may not have been paid yet mustn't take the row of one
-/// that is certain.
+/// What a bank account should show up to the end of a period.
+pub(super) struct Expectations {
+    /// All of the period's transactions, and perhaps others. The confirmed ones come first, because a debt that may
+    /// not have been paid yet mustn't take the row of one that is certain.
+    pub(super) transactions: Vec<Expected>,
+    /// The total of the confirmed transactions before the period that aren't listed, if there are any.
+    pub(super) earlier: Option<i64>,
+}
+
 pub(super) async fn in_account(
     cx: Context<'_>,
     bank: &Group,
     denom: &str,
-) -> Result<Vec<Expected>, Error> {
+    times: Times,
+) -> Result<Expectations, Error> {
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
+    let mut selection = Selection::for_account(times.clone(), bank, denom);
+    let obligations = obligations::list(cx, bank, &mut selection).await?;
     let mut account = Account {
         cx,
         bank,
         denom,
-        covered: HashSet::new(),
+        times,
+        covered: selection.skipped_entries.drain(..).collect(),
     };
     let mut expected = Vec::new();
-    for obligation in obligations::all(cx, bank).await? {
+    for obligation in obligations {
         for side in &obligation.sides {
             account.cover(&obligation, side);
             if is_same(side.bank, bank) && obligation.amount.denom == denom {
@@ -152,10 +166,13 @@ pub(super) async fn in_account(
         }
     }
     for group in with_held(cx.chain, bank) {
-        expected.extend(account.expected_of(group));
+        expected.extend(account.expected_of(group, &mut selection));
     }
     expected.sort_by_key(|transaction| (!transaction.is_confirmed, transaction.item.is_none()));
-    Ok(expected)
+    Ok(Expectations {
+        transactions: expected,
+        earlier: selection.earlier,
+    })
 }
 
 /// One group's bank account.
@@ -163,6 +180,7 @@ struct Account<'a> {
     cx: Context<'a>,
     bank: &'a Group,
     denom: &'a str,
+    times: Times,
     /// The address and the reference of each entry whose money an obligation's transfers account for.
     covered: HashSet<(String, String)>,
 }
@@ -187,17 +205,27 @@ impl Account<'_> {
             .contains(&(group.address().to_owned(), reference.to_owned()))
     }
 
-    /// Returns the transactions that one group's entries expect in this account.
-    fn expected_of(&self, group: &Group) -> Vec<Expected> {
+    /// Returns the transactions that one group's entries expect in this account. Earlier ones are added to `selection`.
+    fn expected_of(&self, group: &Group, selection: &mut Selection<'_>) -> Vec<Expected> {
         let cx = self.cx;
         let mut all = Vec::new();
-        for line in in_force(itemise(cx, group)) {
-            let index = line.position.index;
-            if line.movement.coin.denom == self.denom
-                && is_same(bank_for(cx.chain, group, index), self.bank)
-                && !self.is_covered(group, &group.history.movements[index].other)
+        let ledger = ledger_index::of(cx, group);
+        for (dated, movement) in ledger.movements.iter().zip(group.history.movements.iter()) {
+            if is_payment(movement)
+                || movement.coin.denom != self.denom
+                || dated.times.start() > self.times.end()
+                || !is_same(bank_for(cx.chain, group, dated.position.index), self.bank)
+                || self.is_covered(group, &movement.other)
             {
-                all.extend(self.of_line(group, line));
+                continue;
+            }
+            let is_at_bank = movement.cause == Movement::STAKE_RECEIVED
+                || dated.entry.as_ref().is_some_and(|entry| !entry.is_return);
+            if !is_at_bank || dated.times.end() >= self.times.start() {
+                let lines = ledger.lines(cx, group, dated).into_iter();
+                all.extend(lines.filter_map(|line| self.of_line(group, line)));
+            } else if dated.amount != 0 {
+                selection.add_earlier(dated.amount);
             }
         }
         if is_same(bank_of(cx.chain, group), self.bank) {

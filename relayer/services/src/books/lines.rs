@@ -118,21 +118,28 @@ pub(super) fn lines_from<'a>(
 }
 
 fn lines_of<'a>(cx: Context<'_>, group: &'a Group, blocks: Range<usize>) -> Vec<Line<'a>> {
-    let mut lines = Vec::with_capacity(blocks.len());
-    for (movement, position) in positioned(&group.history.movements, blocks) {
-        if !is_booked(&movement.coin) {
-            lines.push(Line::plain(group, position));
-        } else if is_payment(movement) {
-            lines.push(payment(cx, group, position));
-        } else if let Some(line) = funding(cx, group, position) {
-            lines.push(line);
-        } else if let Some(items) = items(cx, group, position) {
-            lines.extend(items);
-        } else {
-            lines.push(without_record(cx, group, position));
-        }
+    let positions = positioned(&group.history.movements, blocks);
+    positions
+        .flat_map(|(_, position)| lines_at(cx, group, position))
+        .collect()
+}
+
+/// Returns one movement's line, or a line for each item of an entry.
+pub(super) fn lines_at<'a>(
+    cx: Context<'_>,
+    group: &'a Group,
+    position: PaymentPosition,
+) -> Vec<Line<'a>> {
+    let movement = &group.history.movements[position.index];
+    if !is_booked(&movement.coin) {
+        vec![Line::plain(group, position)]
+    } else if is_payment(movement) {
+        vec![payment(cx, group, position)]
+    } else if let Some(line) = funding(cx, group, position) {
+        vec![line]
+    } else {
+        items(cx, group, position).unwrap_or_else(|| vec![without_record(cx, group, position)])
     }
-    lines
 }
 
 pub(super) fn payment<'a>(

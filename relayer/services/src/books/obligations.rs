@@ -7,9 +7,11 @@ use folkmoot_journal::Group;
 use super::bank_account;
 use super::confirmation::{Check, Checks};
 use super::custody::{is_same, with_held};
-use super::movements::{all_payments, positions_to};
+use super::dated::ALL_TIMES;
+use super::movements::positions_to;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
+use super::payment_selection::Selection;
 use super::second_member::Endorsements;
 use super::transfer_cache::transfers_of;
 use super::transfers::{self, Transfer, TransferKind, Transfers};
@@ -22,7 +24,7 @@ pub(super) async fn all<'a>(
     cx: Context<'a>,
     group: &'a Group,
 ) -> Result<Vec<Obligation<'a>>, Error> {
-    list(cx, group, true).await
+    list(cx, group, &mut Selection::during(ALL_TIMES)).await
 }
 
 /// Returns the obligations that need a transfer, an entry or a decision. It doesn't read the payments that were simply
@@ -31,7 +33,7 @@ pub(super) async fn open<'a>(
     cx: Context<'a>,
     group: &'a Group,
 ) -> Result<Vec<Obligation<'a>>, Error> {
-    let mut found = list(cx, group, false).await?;
+    let mut found = list(cx, group, &mut Selection::default()).await?;
     found.retain(|obligation| obligation.is_open() && !obligation.is_over_for(group));
     Ok(found)
 }
@@ -49,23 +51,24 @@ pub(super) fn find<'l, 'a>(
     found.ok_or_else(|| Error::missing("not-waiting"))
 }
 
-async fn list<'a>(
+/// Returns the obligations of the selected payments, and all obligations of other kinds.
+pub(super) async fn list<'a>(
     cx: Context<'a>,
     group: &'a Group,
-    includes_paid: bool,
+    selection: &mut Selection<'_>,
 ) -> Result<Vec<Obligation<'a>>, Error> {
     let held = with_held(cx.chain, group);
     let mut found = Vec::new();
     for payer in &held {
         let payer = cx.model.group(payer.address()).unwrap_or(payer);
         let transfers = transfers_of(cx, payer).await?;
-        found.extend(owed_by(cx, payer, &transfers, includes_paid));
+        found.extend(owed_by(cx, payer, &transfers, selection));
     }
     for payer in other_payers(cx, &held).await? {
         let transfers = transfers_of(cx, payer).await?;
         let mut own = Vec::from_iter(claims::of_leaver(cx, payer, &transfers));
         for payee in &held {
-            for position in positions_to(cx, payer, payee.address()) {
+            for position in selection.between(cx, payer, payee.address(), &transfers) {
                 own.push(Obligation::of_payment(cx, payer, position, &transfers));
             }
         }
@@ -93,19 +96,10 @@ fn owed_by<'a>(
     cx: Context<'a>,
     payer: &'a Group,
     transfers: &Transfers,
-    includes_paid: bool,
+    selection: &mut Selection<'_>,
 ) -> Vec<Obligation<'a>> {
-    let mut positions = transfers.unfinished.clone();
-    if includes_paid {
-        positions.extend(all_payments(&payer.history.movements).map(|(_, position)| position));
-    }
-    for payee in cx.chain.groups.values() {
-        positions.extend(positions_to(cx, payer, payee.address()));
-    }
-    positions.sort_by_key(|position| position.index);
-    positions.dedup_by_key(|position| position.index);
     let mut found = Vec::new();
-    for position in positions {
+    for position in selection.of_payer(cx, payer, transfers) {
         found.push(Obligation::of_payment(cx, payer, position, transfers));
     }
     for handover in handovers::of(cx.chain, payer) {

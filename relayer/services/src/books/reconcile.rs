@@ -5,10 +5,13 @@ use std::collections::HashSet;
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;
+use jiff::ToSpan;
+use jiff::civil::Date;
 
 use super::access::keeper;
 use super::doubts::{self, price};
-use super::expected::{self, Expected, TOLERANCE};
+use super::expected::{self, Expectations, Expected, TOLERANCE};
+use super::ledger_index::around;
 use super::matching::Pairing;
 use super::records::IncomeItem;
 use super::statement::{Choice, Row, Statement, parse_day};
@@ -38,6 +41,8 @@ pub(super) struct Comparison<'a> {
     denom: &'a str,
     pub(super) rows: Vec<Checked>,
     pub(super) expected: Vec<Expected>,
+    /// The total of the transactions that are too old to be in `expected`.
+    earlier: Option<i64>,
     /// For each transaction, whether a row of this statement accounts for it, or one of another statement.
     seen: Vec<Option<Seen>>,
     last_day: String,
@@ -94,6 +99,26 @@ pub(super) async fn report(
     Ok(Some(report))
 }
 
+/// Returns the transactions that any of the stored rows could be matched with, as the importer may see them.
+async fn expected_near(
+    cx: Context<'_>,
+    bank: &Group,
+    denom: &str,
+    statement: &Statement,
+    first_day: &str,
+) -> Result<Expectations, Error> {
+    let days = statement.rows.iter().map(|row| row.date.as_str());
+    let oldest: Date = days.fold(first_day, Ord::min).parse().unwrap_or_default();
+    let from = oldest.saturating_sub((MATCHING_MARGIN + TOLERANCE).days());
+    let mut expected = expected::in_account(cx, bank, denom, around(from, Date::MAX)).await?;
+    if statement.understood.importer.is_some() {
+        for transaction in &mut expected.transactions {
+            transaction.anonymise(cx, bank);
+        }
+    }
+    Ok(expected)
+}
+
 impl<'a> Comparison<'a> {
     /// Returns `None` if the statement has no rows.
     pub(super) async fn new(
@@ -105,12 +130,10 @@ impl<'a> Comparison<'a> {
         let Some((first_day, last_day)) = statement.period() else {
             return Ok(None);
         };
-        let mut expected = expected::in_account(cx, bank, denom).await?;
-        if statement.understood.importer.is_some() {
-            for transaction in &mut expected {
-                transaction.anonymise(cx, bank);
-            }
-        }
+        let Expectations {
+            transactions: expected,
+            earlier,
+        } = expected_near(cx, bank, denom, statement, &first_day).await?;
         let start = parse_day(&first_day);
         let covered_from = statement.covered_from(start);
         let known = statement.known_rows();
@@ -153,6 +176,7 @@ impl<'a> Comparison<'a> {
             denom,
             rows: rows.collect(),
             seen: seen.collect(),
+            earlier,
             expected,
             last_day,
             start,
@@ -166,8 +190,8 @@ impl<'a> Comparison<'a> {
     /// Empty books can begin with the balance before the first row.
     fn offer_opening_balance(&mut self) {
         let mut expected = self.expected.iter();
-        let has_begun =
-            expected.any(|transaction| transaction.is_confirmed || transaction.item.is_some());
+        let has_begun = self.earlier.is_some()
+            || expected.any(|transaction| transaction.is_confirmed || transaction.item.is_some());
         let amount = self
             .opening_balance
             .filter(|amount| *amount > 0 && !has_begun);
@@ -251,7 +275,7 @@ impl<'a> Comparison<'a> {
             .iter()
             .flat_map(|checked| &checked.entries)
             .collect();
-        let mut balance = 0_i64;
+        let mut balance = self.earlier.unwrap_or_default();
         let (mut absent, mut unseen) = (Vec::new(), Vec::new());
         for (index, transaction) in self.expected.iter().enumerate() {
             let (seen, day) = (self.seen[index], transaction.day);

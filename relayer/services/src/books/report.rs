@@ -11,9 +11,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::access::require_books;
-use super::amounts::units;
 use super::input::{date_of, invalid};
-use super::lines::{Line, Source, itemise, without_reversed};
+use super::ledger_index::{self, around, signed};
+use super::lines::{Line, Source};
 use super::movements::ENTRY;
 use super::records::EntryKind;
 use crate::context::Context;
@@ -169,18 +169,18 @@ pub fn year_report(
         spending: 0,
     });
     let mut months = Vec::from_iter(months);
-    let (mut opening_balance, mut members_money, mut closing_balance) = (0, 0, 0);
+    let last = after(MONTHS - 1).last_of_month();
+    let (mut opening_balance, lines) =
+        ledger_index::during(cx, group, &denom, &around(first, last));
+    let mut closing_balance = opening_balance;
+    let mut members_money = 0;
     let (mut sources, mut payees) = (BTreeMap::new(), BTreeMap::new());
-    let lines = without_reversed(itemise(cx, group));
-    for line in lines
-        .iter()
-        .filter(|line| line.movement.coin.denom == denom)
-    {
+    for line in &lines {
         let day = date_of(cx, line.movement.at);
-        if day >= after(MONTHS) {
+        if day > last {
             continue;
         }
-        let amount = units(&line.movement.coin) * if line.movement.is_incoming { 1 } else { -1 };
+        let amount = signed(&line.movement);
         add(&mut closing_balance, amount);
         let month =
             &mut months[usize::from((day.month() - first.month()).rem_euclid(12).unsigned_abs())];
@@ -204,7 +204,7 @@ pub fn year_report(
     Ok(YearReport {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         first_day: first.to_string(),
-        last_day: after(MONTHS - 1).last_of_month().to_string(),
+        last_day: last.to_string(),
         opening_balance,
         income: sources.values().copied().fold(0, i64::saturating_add),
         spending: payees.values().copied().fold(0, i64::saturating_add),

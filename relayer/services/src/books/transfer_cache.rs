@@ -6,6 +6,7 @@ use std::sync::Arc;
 use folkmoot_journal::Group;
 
 use super::amounts::units;
+use super::dated::spanning;
 use super::key::key;
 use super::movements::all_payments;
 use super::transfers::{Transfer, Transfers};
@@ -55,6 +56,9 @@ fn indexed(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Transfers {
             matches!(all.rows(&key), [row] if row.receiver.is_empty() && row.moved() == amount);
         if !is_paid || payer.history.is_cancelled(&key) {
             all.unfinished.push(position);
+        } else {
+            let times = spanning(payment.at, all.rows(&key).iter().map(|row| row.at));
+            all.finished.push((position, times, amount));
         }
         unmatched.remove(&key);
     }

@@ -1,12 +1,14 @@
 //! The table of bank transfers. A row is complete without the chain, and only a later row corrects it.
 
 use std::collections::{HashMap, HashSet};
+use std::sync::{Arc, Mutex};
 
 use folkmoot_database::internal::from_row;
 use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
 use super::amounts::total;
+use super::dated::{PaymentsToGroup, Times};
 use super::key::{HANDOVER, Key, PaymentPosition};
 use crate::database::Database;
 
@@ -225,6 +227,10 @@ pub(crate) struct Transfers {
     pub(super) by_key: HashMap<String, Vec<Transfer>>,
     /// All payments except those that were made in one transfer of the right amount.
     pub(super) unfinished: Vec<PaymentPosition>,
+    /// The other payments, each with the times of its approval and its transfer, and its amount.
+    pub(super) finished: Vec<(PaymentPosition, Times, i64)>,
+    /// By the payee's address. It is filled on first use.
+    pub(super) to_groups: Mutex<HashMap<String, Arc<PaymentsToGroup>>>,
     /// The keys that have rows, and belong to no payment in the books.
     pub(super) unmatched: Vec<String>,
 }

@@ -38,6 +38,11 @@ pub(super) struct StoredText {
 }
 
 impl Register {
+    /// Registers with the same result differ only by added and published texts.
+    pub(crate) const fn lineage(&self) -> (i64, Option<u64>) {
+        (self.generation, self.until)
+    }
+
     /// Its version is below that of every stored text.
     pub(super) fn empty(generation: i64) -> Self {
         Self {

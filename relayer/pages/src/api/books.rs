@@ -61,6 +61,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::SET_DUES, set_dues),
         operation!(routes::ARREARS, arrears),
         operation!(routes::REPORT, report),
+        operation!(routes::SET_FINANCIAL_YEAR, set_financial_year),
         operation!(routes::PROPOSE, propose),
         operation!(routes::FUNDING, funding_summary),
         operation!(routes::OWN_MONEY, own_money),
@@ -276,7 +277,15 @@ async fn arrears(req: &RequestContext, query: PageQuery) -> Result<Paged<DuesAcc
 }
 
 async fn report(req: &RequestContext, query: ReportQuery) -> Result<YearReport, Refusal> {
-    Ok(books::year_report(req.services(), req.group()?, &query)?)
+    Ok(books::year_report(req.services(), req.group()?, &query).await?)
+}
+
+async fn set_financial_year(
+    req: &RequestContext,
+    year: books::FinancialYear,
+) -> Result<YearReport, Refusal> {
+    books::set_financial_year(req.services(), req.group()?, &year).await?;
+    report(req, ReportQuery::default()).await
 }
 
 async fn propose(req: &RequestContext, input: BooksProposal) -> Prepared {

@@ -1,10 +1,11 @@
 //! A year's income and spending, on one page that can be printed for the annual meeting.
 
 use askama::Template;
-use folkmoot_services::books::{self, ReportQuery, ReportRow, YearReport};
+use folkmoot_services::books::{self, FinancialYear, ReportQuery, ReportRow, YearReport};
 use folkmoot_words::say;
 
-use crate::request::{Reply, RequestContext};
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page};
 
 /// The chart's height, and the width of one month in it, in the units of its `viewBox`.
@@ -20,12 +21,22 @@ struct Screen<'a> {
     filter: Form<'a>,
     /// The label and the amount of each total.
     tiles: Vec<(String, String)>,
-    members_money: Option<String>,
+    /// A sentence for each kind of money that is neither income nor spending.
+    notes: Vec<String>,
     /// The amount at the top of the chart.
     highest: String,
     months: Vec<Month>,
     /// The heading, the rows and the total of the income and of the spending.
     tables: [Breakdown; 2],
+    bank: Option<Bank>,
+}
+
+/// The steps from the closing balance to the bank's balance.
+struct Bank {
+    table: Breakdown,
+    summary: String,
+    /// The summary's CSS class.
+    tone: &'static str,
 }
 
 struct Month {
@@ -76,22 +87,85 @@ fn months(req: &RequestContext, report: &YearReport, highest: i64) -> Vec<Month>
     months.collect()
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
+    let bank = report.bank.as_ref()?;
+    let price = |amount: i64| req.price(amount, &report.currency);
+    let mut rows = vec![(req.t("closing-balance"), price(report.closing_balance))];
+    for (key, amount) in [
+        ("report-unpaid", bank.unpaid),
+        ("report-held", bank.held),
+        ("report-in-transit", bank.in_transit),
+    ] {
+        if amount != 0 {
+            rows.push((req.t(key), price(amount)));
+        }
+    }
+    let (summary, tone) = match &bank.statement {
+        Some(check) if check.bank_balance == check.expected_balance => {
+            (check.summary.clone(), "success")
+        }
+        Some(check) => (check.summary.clone(), "warning"),
+        None => (req.t("report-no-statement"), "muted"),
+    };
+    let table = Breakdown {
+        heading: req.t("report-bank"),
+        rows,
+        total: price(bank.expected_balance),
+    };
+    Some(Bank {
+        table,
+        summary,
+        tone,
+    })
+}
+
+fn notes(req: &RequestContext, report: &YearReport) -> Vec<String> {
+    let all = [("report-members-money", report.members_money)];
+    let used = all.into_iter().filter(|(_, amount)| *amount != 0);
+    used.map(|(key, amount)| say!(req.words, key, amount = req.price(amount, &report.currency)))
+        .collect()
+}
+
+/// The treasurer's form is posted, because it also sets the first month for everybody.
+async fn choose_year(req: &RequestContext) -> Result<(Form<'_>, ReportQuery), Refusal> {
     let (cx, group) = (req.services(), req.group()?);
-    let mut page = Page::named(req, "report");
-    let this_year = books::date_of(cx, req.now()).year().unsigned_abs();
-    let mut filter = Form::filter(req);
-    filter.preset("year", this_year);
-    filter.preset("first-month", 1);
-    let year = filter.number("year", 1970..=u64::from(this_year));
+    let start = books::current_year_start(cx, group).await?;
+    let mut form = Form::filter(req);
+    let mut query = year_fields(&mut form, (start.year(), start.month()));
+    // Only a filter explains a mistake in the address.
+    if books::may_set_year(cx, group) && !form.has_errors() {
+        form = Form::new(req, "report-year").prefilled();
+        query = year_fields(&mut form, (start.year(), start.month()));
+    }
+    Ok((form, query))
+}
+
+fn year_fields(form: &mut Form<'_>, (year, month): (i16, i8)) -> ReportQuery {
+    let req = form.req;
+    form.preset("year", year);
+    form.preset("first-month", month);
+    let this_year = books::date_of(req.services(), req.now())
+        .year()
+        .unsigned_abs();
+    let year = form.number("year", 1970..=u64::from(this_year));
     let options = (1..=12).map(|number: u32| (number, number.to_string(), month_name(req, number)));
-    let first_month = filter.choice("first-month", options);
-    page.check(&filter);
-    let query = ReportQuery {
+    let first_month = form.choice("first-month", options);
+    ReportQuery {
         year: year.and_then(|year| year.try_into().ok()),
         first_month: first_month.and_then(|month| month.try_into().ok()),
-    };
-    let report = books::year_report(cx, group, &query)?;
+    }
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (cx, group) = (req.services(), req.group()?);
+    let (filter, query) = choose_year(req).await?;
+    if let Some((year, first_month)) = filter.submitted(query.year.zip(query.first_month)) {
+        books::set_financial_year(cx, group, &FinancialYear { first_month }).await?;
+        return Ok(Answer::redirect(format!("{}?year={year}", req.uri.path())));
+    }
+    let report = books::year_report(cx, group, &query).await?;
+    let mut page = Page::named(req, "report");
+    page.check(&filter);
     let price = |amount: i64| req.price(amount, &report.currency);
     let table = |key: &str, rows: &[ReportRow], total: i64| Breakdown {
         heading: req.t(key),
@@ -125,13 +199,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         tiles: totals
             .map(|(key, amount)| (req.t(key), price(amount)))
             .into(),
-        members_money: (report.members_money != 0).then(|| {
-            say!(
-                req.words,
-                "report-members-money",
-                amount = price(report.members_money)
-            )
-        }),
+        notes: notes(req, &report),
+        bank: bank(req, &report),
         highest: price(highest),
         months: months(req, &report, highest.max(1)),
         tables: [

@@ -170,7 +170,7 @@ fn group_routes() -> Router<Pages> {
         .route("/books/former/{id}", page!(books::former::show))
         .route("/statement", page!(books::statement::show, await))
         .route("/statement/{id}", page!(books::statement_row::show, await))
-        .route("/report", page!(books::report::show))
+        .route("/report", page!(books::report::show, await))
         .route("/bank-account", page!(books::bank_account::show, await))
         .route("/bank-details", page!(books::bank_details::show, await))
         .route("/funding/{kind}", page!(books::funding::steps::show, await))

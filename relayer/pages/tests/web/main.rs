@@ -109,6 +109,7 @@ mod unsigned;
 mod updates;
 mod venture;
 mod venture_changes;
+mod year_report;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

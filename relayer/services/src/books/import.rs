@@ -12,6 +12,7 @@ use folkmoot_words::say;
 use serde_json::json;
 
 use super::access::require_statement;
+use super::bank_balances;
 use super::doubts::{self, DATE_ORDERS, SIGNS};
 use super::input::{date_of, invalid};
 use super::payer::Payers;
@@ -91,6 +92,7 @@ pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Re
     if stored.as_ref() == Some(&encoded) && previous.require_reader(cx, group).is_ok() {
         return save(cx, group, outcome, previous.rows, encoded).await;
     }
+    bank_balances::keep(cx, group, &previous).await?;
     let mut earlier = Vec::from_iter(previous.known_rows().into_iter().cloned());
     earlier.sort_by_cached_key(Row::day);
     earlier.iter_mut().for_each(|row| row.is_earlier = true);

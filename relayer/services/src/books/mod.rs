@@ -9,6 +9,7 @@ mod after_restore;
 mod amounts;
 mod announcements;
 pub mod bank_account;
+mod bank_balances;
 pub mod bank_details;
 pub mod bank_ledger;
 mod cancellations;
@@ -57,6 +58,7 @@ mod reconcile;
 mod records;
 mod repeats;
 mod report;
+mod report_bank;
 mod request;
 mod review;
 pub mod routes;
@@ -102,7 +104,11 @@ pub use obligation_views::{obligation_path, obligation_view, obligations_page};
 pub(crate) use payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use records::Payment;
-pub use report::{ReportMonth, ReportQuery, ReportRow, YearReport, year_report};
+pub use report::{
+    FinancialYear, ReportMonth, ReportQuery, ReportRow, YearReport, current_year_start,
+    may_set_year, set_financial_year, year_report,
+};
+pub use report_bank::{BankPosition, StatementCheck};
 pub use request::{
     allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warning,
     request_payment,

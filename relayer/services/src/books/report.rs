@@ -10,12 +10,15 @@ use jiff::civil::Date;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::access::require_books;
+use super::access::{acts_for, has_own_account, not_the_treasurer, recorder, require_books};
+use super::amounts::total;
 use super::input::{date_of, invalid};
 use super::ledger_index::{self, around, signed};
 use super::lines::{Line, Source};
 use super::movements::ENTRY;
 use super::records::EntryKind;
+use super::report_bank::{self, BankPosition};
+use super::store::Setting;
 use crate::context::Context;
 use crate::error::Error;
 
@@ -28,8 +31,16 @@ const MAX_ROWS: usize = 10;
 pub struct ReportQuery {
     /// The year in which the twelve months begin. By default, the months include today.
     pub year: Option<i16>,
-    /// The first month of the group's financial year, from 1 to 12. By default, January.
+    /// The first month of the group's financial year, from 1 to 12. By default, the month that the
+    /// treasurer has set, or else January.
     pub first_month: Option<i8>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FinancialYear {
+    /// From 1 to 12.
+    pub first_month: i8,
 }
 
 /// Amounts are in the currency's smallest unit. The opening balance, the income and members' own money, less the spending,
@@ -51,6 +62,9 @@ pub struct YearReport {
     /// Largest first.
     pub income_by_source: Vec<ReportRow>,
     pub spending_by_payee: Vec<ReportRow>,
+    /// Omitted for a joint group or a committee, whose money is in another group's account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank: Option<BankPosition>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
@@ -134,9 +148,49 @@ fn largest(cx: Context<'_>, totals: BTreeMap<String, i64>) -> Vec<ReportRow> {
     rows
 }
 
-fn first_day(cx: Context<'_>, query: &ReportQuery) -> Result<Date, Error> {
+/// Whether the caller keeps the group's books, or the bank account that has its money.
+pub fn may_set_year(cx: Context<'_>, group: &Group) -> bool {
+    recorder(cx, group).is_some() || acts_for(cx, group)
+}
+
+/// Sets the month in which every member's report begins.
+pub async fn set_financial_year(
+    cx: Context<'_>,
+    group: &Group,
+    year: &FinancialYear,
+) -> Result<(), Error> {
+    require_books(cx, group)?;
+    if !may_set_year(cx, group) {
+        return Err(not_the_treasurer(cx, group));
+    }
+    let month = year.first_month;
+    if !(1..=12).contains(&month) {
+        return Err(invalid(say!(
+            cx.words,
+            "fault-report-month",
+            month = month.to_string()
+        )));
+    }
+    Ok(Setting::FirstMonth
+        .save(cx.db, group.address(), month.into())
+        .await?)
+}
+
+/// Returns the first day of the financial year that includes today.
+pub async fn current_year_start(cx: Context<'_>, group: &Group) -> Result<Date, Error> {
+    require_books(cx, group)?;
+    first_day(cx, group, &ReportQuery::default()).await
+}
+
+async fn first_day(cx: Context<'_>, group: &Group, query: &ReportQuery) -> Result<Date, Error> {
     let today = date_of(cx, cx.now());
-    let month = query.first_month.unwrap_or(1);
+    let month: i8 = match query.first_month {
+        Some(month) => month,
+        None => Setting::FirstMonth
+            .load(cx.db, group.address())
+            .await?
+            .unwrap_or(1),
+    };
     let year = query
         .year
         .unwrap_or(today.year() - i16::from(today.month() < month));
@@ -155,63 +209,90 @@ fn first_day(cx: Context<'_>, query: &ReportQuery) -> Result<Date, Error> {
         })
 }
 
-pub fn year_report(
+/// A year's running totals.
+#[derive(Default)]
+struct Totals {
+    opening_balance: i64,
+    members_money: i64,
+    closing_balance: i64,
+    /// Each calendar month's income and spending, from January.
+    months: [(i64, i64); MONTHS],
+    sources: BTreeMap<String, i64>,
+    payees: BTreeMap<String, i64>,
+}
+
+fn month_index(day: Date) -> usize {
+    usize::from(day.month().unsigned_abs()) - 1
+}
+
+impl Totals {
+    fn count(&mut self, part: Part, day: Date, amount: i64) {
+        add(&mut self.closing_balance, amount);
+        let (income, spending) = &mut self.months[month_index(day)];
+        match part {
+            _ if amount == 0 => {}
+            Part::Opening => add(&mut self.opening_balance, amount),
+            Part::MembersMoney => add(&mut self.members_money, amount),
+            Part::Income(source) => {
+                add(income, amount);
+                add(self.sources.entry(source).or_default(), amount);
+            }
+            Part::Spending(payee) => {
+                add(spending, -amount);
+                add(self.payees.entry(payee).or_default(), -amount);
+            }
+        }
+    }
+}
+
+pub async fn year_report(
     cx: Context<'_>,
     group: &Group,
     query: &ReportQuery,
 ) -> Result<YearReport, Error> {
     let denom = require_books(cx, group)?;
-    let first = first_day(cx, query)?;
+    let first = first_day(cx, group, query).await?;
     let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
-    let months = (0..MONTHS).map(|count| ReportMonth {
-        month: after(count).strftime("%Y-%m").to_string(),
-        income: 0,
-        spending: 0,
-    });
-    let mut months = Vec::from_iter(months);
     let last = after(MONTHS - 1).last_of_month();
-    let (mut opening_balance, lines) =
-        ledger_index::during(cx, group, &denom, &around(first, last));
-    let mut closing_balance = opening_balance;
-    let mut members_money = 0;
-    let (mut sources, mut payees) = (BTreeMap::new(), BTreeMap::new());
-    for line in &lines {
+    let (earlier, lines) = ledger_index::during(cx, group, &denom, &around(first, last));
+    let mut totals = Totals::default();
+    totals.count(Part::Opening, first, earlier);
+    for line in lines {
         let day = date_of(cx, line.movement.at);
-        if day > last {
-            continue;
-        }
         let amount = signed(&line.movement);
-        add(&mut closing_balance, amount);
-        let month =
-            &mut months[usize::from((day.month() - first.month()).rem_euclid(12).unsigned_abs())];
-        match if day < first {
-            Part::Opening
-        } else {
-            part_of(cx, line)
-        } {
-            Part::Opening => add(&mut opening_balance, amount),
-            Part::MembersMoney => add(&mut members_money, amount),
-            Part::Income(source) => {
-                add(&mut month.income, amount);
-                add(sources.entry(source).or_default(), amount);
-            }
-            Part::Spending(payee) => {
-                add(&mut month.spending, -amount);
-                add(payees.entry(payee).or_default(), -amount);
-            }
+        if day < first {
+            totals.count(Part::Opening, day, amount);
+        } else if day <= last {
+            totals.count(part_of(cx, &line), day, amount);
         }
     }
+    let bank = match has_own_account(group) {
+        true => Some(
+            report_bank::position(cx, group, &denom, (first, last), totals.closing_balance).await?,
+        ),
+        false => None,
+    };
+    let months = (0..MONTHS).map(after).map(|start| {
+        let (income, spending) = totals.months[month_index(start)];
+        let month = start.strftime("%Y-%m").to_string();
+        ReportMonth {
+            month,
+            income,
+            spending,
+        }
+    });
     Ok(YearReport {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         first_day: first.to_string(),
         last_day: last.to_string(),
-        opening_balance,
-        income: sources.values().copied().fold(0, i64::saturating_add),
-        spending: payees.values().copied().fold(0, i64::saturating_add),
-        members_money,
-        closing_balance,
-        months,
-        income_by_source: largest(cx, sources),
-        spending_by_payee: largest(cx, payees),
+        opening_balance: totals.opening_balance,
+        income: total(totals.sources.values().copied()),
+        spending: total(totals.payees.values().copied()),
+        members_money: totals.members_money,
+        closing_balance: totals.closing_balance,
+        months: months.collect(),
+        income_by_source: largest(cx, totals.sources),
+        spending_by_payee: largest(cx, totals.payees),
+        bank,
     })
 }

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::dues::{DuesAccount, NewDues, OwnDues};
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
 use super::obligation_types::{ObligationSide, ObligationView, TransferUpdate};
-use super::report::{ReportQuery, YearReport};
+use super::report::{FinancialYear, ReportQuery, YearReport};
 use super::statement_types::{Correction, RowSelection, RowUpdate, StatementView};
 use super::status::Status;
 use super::types::{Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome};
@@ -197,6 +197,12 @@ pub const REPORT: Route<ReportQuery, YearReport> = Route::get(
     "/api/v1/groups/{group}/books/report",
     "yearReport",
     "Get a year's income and spending",
+);
+
+pub const SET_FINANCIAL_YEAR: Route<FinancialYear, YearReport> = Route::post(
+    "/api/v1/groups/{group}/books/financial-year",
+    "setFinancialYear",
+    "Set the month in which the year's report begins",
 );
 
 pub const PROPOSE: Route<BooksProposal, PreparedAct> = Route::post(

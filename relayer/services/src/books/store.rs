@@ -125,6 +125,8 @@ pub(super) async fn update_rows(
 #[derive(Clone, Copy)]
 pub(super) enum Setting {
     Dues,
+    FirstMonth,
+    BankBalances,
     Layouts,
 }
 
@@ -132,6 +134,8 @@ impl Setting {
     const fn name(self) -> &'static str {
         match self {
             Self::Dues => "dues",
+            Self::FirstMonth => "first-month",
+            Self::BankBalances => "bank-balances",
             Self::Layouts => "layouts",
         }
     }

@@ -18,7 +18,7 @@ pub struct ReportArgs {
     /// The year in which the twelve months begin [default: the current one]
     #[arg(long)]
     year: Option<i16>,
-    /// The first month of the financial year, from 1 to 12 [default: 1]
+    /// The first month of the financial year, from 1 to 12 [default: the treasurer's choice, or 1]
     #[arg(long, value_name = "MONTH")]
     first_month: Option<i8>,
 }
@@ -56,6 +56,24 @@ impl Report for YearReport {
             lines.push(line("Members' own money", self.members_money));
         }
         lines.push(line("Closing balance", self.closing_balance));
+        if let Some(bank) = &self.bank {
+            for (label, amount) in [
+                ("Approved but not yet paid", bank.unpaid),
+                ("Held for joint groups and committees", bank.held),
+                (
+                    "Other transfers and corrections in progress",
+                    bank.in_transit,
+                ),
+            ] {
+                lines.extend((amount != 0).then(|| indent(&line(label, amount))));
+            }
+            lines.push(line("The bank should have", bank.expected_balance));
+            lines.extend(
+                bank.statement
+                    .iter()
+                    .map(|check| display::line(&check.summary)),
+            );
+        }
         lines.join("\n")
     }
 }

@@ -9,6 +9,7 @@
 //! - `history [PROPOSALS]`: the web app for a group with a long history.
 //! - `group-size [SMALL LARGE [ROUNDS]]`: the same work in a small and a large private group, on the binary that
 //!   `FOLKMOOT` names.
+//! - `books-age [MONTHS MONTHS]`: the treasurer's pages after one year and after ten.
 //! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
 //!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
 //! - `sites-delay [ROUNDS]`, `sites [SITES VOTERS]`, `sites-cost [SMALL LARGE]`: joint decisions between sites, on
@@ -21,6 +22,7 @@
 //! their own key. Signing and creating the groups aren't timed.
 
 mod ballots;
+mod books_age;
 mod common;
 mod commons;
 mod crowd;
@@ -40,7 +42,7 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 16] = [
+const BENCHMARKS: [(&str, &str); 17] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
@@ -50,6 +52,7 @@ const BENCHMARKS: [(&str, &str); 16] = [
     ("pages", ""),
     ("history", "[PROPOSALS]"),
     ("group-size", "[SMALL LARGE [ROUNDS]]"),
+    ("books-age", "[MONTHS MONTHS]"),
     ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
     ("sites-delay", "[ROUNDS]"),
     ("sites", "[SITES VOTERS]"),
@@ -114,6 +117,8 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         ["group-size", small, large, rounds] => {
             group_size::measure([small.parse()?, large.parse()?], rounds.parse()?).await
         }
+        ["books-age"] => books_age::measure(scale.choose([12, 120], [1, 2])).await,
+        ["books-age", young, old] => books_age::measure([young.parse()?, old.parse()?]).await,
         ["vote-cost"] => vote_cost::measure(scale.choose(Sizes::FULL, Sizes::TINY)).await,
         ["vote-cost", votes, crowd, idle_seconds] => {
             let sizes = Sizes {

@@ -146,15 +146,7 @@ impl Site {
     }
 
     pub fn read(&self) -> Result<Reading, Failure> {
-        let mut threads = HashMap::new();
-        for thread in fs::read_dir(format!("/proc/{}/task", self.process.id()))? {
-            let path = thread?.path();
-            // The thread may have ended.
-            if let Ok(counters) = fs::read_to_string(path.join("schedstat")) {
-                let time = counters.split(' ').next().unwrap_or_default();
-                threads.insert(path, time.parse()?);
-            }
-        }
+        let threads = thread_times(self.pid())?;
         Ok(Reading {
             at: Instant::now(),
             threads,
@@ -199,4 +191,18 @@ pub fn total_cpu(pid: u32) -> Result<Duration, Failure> {
         total += TICK * ticks.parse::<u32>()?;
     }
     Ok(total)
+}
+
+/// Returns the nanoseconds that each of a process's threads has spent on a CPU.
+pub fn thread_times(pid: u32) -> Result<HashMap<PathBuf, u64>, Failure> {
+    let mut threads = HashMap::new();
+    for thread in fs::read_dir(format!("/proc/{pid}/task"))? {
+        let path = thread?.path();
+        // The thread may have ended.
+        if let Ok(counters) = fs::read_to_string(path.join("schedstat")) {
+            let time = counters.split(' ').next().unwrap_or_default();
+            threads.insert(path, time.parse()?);
+        }
+    }
+    Ok(threads)
 }

@@ -1,0 +1,78 @@
+//! Compares the cost of the treasurer's pages in young and old books.
+//!
+//! Both sites run in this process, so that their chains' time can be advanced. Their relayers' clocks stand still, so
+//! only a request uses the CPU.
+
+mod club;
+
+use self::club::Club;
+use crate::common::{Failure, say};
+use crate::group_size::site::thread_times;
+
+const PAGES: [(&str, &str); 3] = [
+    ("Bookkeeping", "books"),
+    ("A statement", "statement"),
+    ("One year's report", "report"),
+];
+const ROUNDS: usize = 9;
+/// How often a round opens a page after its first view.
+const LATER_VIEWS: usize = 3;
+
+/// In milliseconds of CPU time.
+#[derive(Default)]
+struct Samples {
+    after_change: Vec<f64>,
+    later: Vec<f64>,
+}
+
+pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
+    let mut clubs = Vec::new();
+    for count in months {
+        let mut club = Box::pin(Club::found()).await?;
+        for month in 0..count {
+            Box::pin(club.live_month(month)).await?;
+        }
+        say(&format!("after {count} months: {}", club.check().await?));
+        clubs.push(club);
+    }
+    for (place, (label, page)) in PAGES.into_iter().enumerate() {
+        let mut samples = [Samples::default(), Samples::default()];
+        for round in 0..ROUNDS {
+            for (club, samples) in clubs.iter_mut().zip(&mut samples) {
+                club.record_takings(place * ROUNDS + round).await?;
+                samples.after_change.push(view(club, page).await?);
+                for _ in 0..LATER_VIEWS {
+                    samples.later.push(view(club, page).await?);
+                }
+            }
+        }
+        let [young, old] = samples;
+        compare(label, [young.later, old.later]);
+        compare(
+            "  its first view after an entry",
+            [young.after_change, old.after_change],
+        );
+    }
+    Ok(())
+}
+
+async fn view(club: &mut Club, page: &str) -> Result<f64, Failure> {
+    let before = thread_times(std::process::id())?;
+    club.open(page).await;
+    let mut nanoseconds = 0;
+    for (thread, time) in thread_times(std::process::id())? {
+        nanoseconds += time.saturating_sub(before.get(&thread).copied().unwrap_or_default());
+    }
+    Ok(nanoseconds as f64 / 1e6)
+}
+
+fn compare(label: &str, samples: [Vec<f64>; 2]) {
+    let [young, old] = samples.map(|mut times| {
+        times.sort_by(f64::total_cmp);
+        times[times.len() / 2]
+    });
+    say(&format!(
+        "{label}: {young:.1} ms, then {old:.1} ms, or {:.2} times",
+        old / young
+    ));
+}

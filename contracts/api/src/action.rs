@@ -267,7 +267,7 @@ pub enum Action {
         /// In the joint group's currency, and at most the amount that it has asked this group for.
         amount: Coin,
     },
-    /// Starts the books of a joint group.
+    /// Starts the books of a joint group. In running books, terms without shares change the account holder.
     StartBooks(Box<BooksTerms>),
     /// Asks partners to put in more, in place of any earlier request. Each partner decides on its own `pay_share`.
     RequestShares {
@@ -278,7 +278,7 @@ pub enum Action {
     },
     /// Confirms a waiting entry in the books of a joint group that has only one partner left.
     ConfirmEntry(Box<Entry>),
-    /// Ends the links with all partners, at most 20, and divides the unspent money in the joint books by their shares.
+    /// Ends the links with all partners, at most 20, and refunds their parts of the joint books.
     CloseVenture {},
     /// Changes named rules of the charter, and keeps the others as they are when it is executed. The result must be valid.
     ChangeRules {

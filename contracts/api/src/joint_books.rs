@@ -92,7 +92,7 @@ pub enum VentureStage {
     Running {},
     /// A partner refused or the deadline passed, so all shares were cancelled.
     CalledOff {},
-    /// The last partners have left, and the money has been shared out.
+    /// The last partners have left. The money is shared out as soon as no entry, payment or handover is waiting.
     Closed {},
 }
 
@@ -105,7 +105,7 @@ pub struct PartnerShare {
     pub seat: SeatId,
     /// The partner's address.
     pub group: String,
-    /// The total of its confirmed shares. Unspent money is [`split`] in proportion to this.
+    /// The total of its confirmed shares, less any that were reversed.
     pub paid_in: Uint128,
     /// The amount that it has been asked for and has not approved. It can't put in more than this.
     pub requested: Uint128,
@@ -132,7 +132,7 @@ impl PartnerShare {
 pub struct ShareDue {
     /// The partner's address.
     pub group: String,
-    /// The entry to record and confirm once the money has been transferred.
+    /// The entry to record and confirm once the money has been transferred. Its amount is what is still unpaid.
     pub entry: Entry,
 }
 
@@ -145,7 +145,8 @@ impl ShareDue {
     }
 }
 
-/// Money that an account holder must transfer to its successor after leaving. It stays in the joint group's balance.
+/// Money that an account holder must transfer to its successor after leaving. It stays in the joint group's balance,
+/// but can't be spent until the successor accepts it.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
@@ -178,8 +179,8 @@ pub struct JointBooks {
     pub account_holder: String,
     /// Nobody should transfer money before the stage is `running`.
     pub stage: VentureStage,
-    /// The current partners, or the last ones once the group has ended. A group that was admitted later appears at the
-    /// next request for shares, or the next departure.
+    /// The current partners, or the last ones once the group has ended. A group that was admitted later appears when it
+    /// joins, or at the next request for shares.
     pub partners: Vec<PartnerShare>,
     /// Approved shares that are waiting to be transferred or confirmed, oldest first.
     pub due: Vec<ShareDue>,
@@ -214,6 +215,32 @@ impl JointBooks {
     pub fn coin(&self, amount: u128) -> Coin {
         Coin::new(amount, self.denom.as_str())
     }
+
+    /// Internal. Adds up a group's due shares.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unpaid(&self, group: &str) -> Uint128 {
+        let own = self.due.iter().filter(|due| due.group == group);
+        own.fold(Uint128::zero(), |sum, due| {
+            sum.saturating_add(units(&due.entry.amount))
+        })
+    }
+
+    /// Internal. Removes the shares and handovers of which nothing is left to pay.
+    #[doc(hidden)]
+    pub fn drop_paid_debts(&mut self) {
+        self.due.retain(|due| !due.entry.amount.amount.is_zero());
+        self.handovers
+            .retain(|handover| !handover.entry.amount.amount.is_zero());
+    }
+}
+
+/// Internal. Returns an amount in the books, up to the most that an entry can have.
+#[doc(hidden)]
+#[inline(never)]
+#[must_use]
+pub fn units(coin: &Coin) -> Uint128 {
+    Uint128::try_from(coin.amount).unwrap_or(Uint128::MAX)
 }
 
 /// Returns the reference of the entry that confirms a payment between groups. `proposal` is the payer's, if it had one.

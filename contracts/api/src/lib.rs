@@ -3,6 +3,8 @@
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
+#[doc(hidden)]
+pub mod accounts;
 pub mod action;
 pub mod amendment;
 pub mod ballot_box;

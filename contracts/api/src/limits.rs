@@ -136,6 +136,8 @@ pub const BATCH_SECONDS: u64 = 90 * 24 * 60 * 60;
 pub const MAX_PENDING_ENTRIES: usize = 20;
 /// One partner's approved shares that a joint group hasn't confirmed. All partners' shares are in one record.
 pub const MAX_DUE_SHARES: usize = 3;
+/// The most unfinished proposals to pay from a joint group's books.
+pub const MAX_UNFINISHED_PAYMENTS: usize = 100;
 /// Partners with which a joint venture can be formed or closed, because all their links may end in one transaction.
 pub const MAX_PARTNERS_AT_ONCE: u64 = 20;
 /// The fewest voters, and the fewest ballots, with which a secret ballot is held or counted.

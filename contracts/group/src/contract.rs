@@ -144,7 +144,9 @@ pub(crate) fn dispatch(
         ExecuteMsg::Stake {} => staking::stake(deps, env, info, caller),
         ExecuteMsg::TakeStake { amount } => staking::take_stake(deps, env, info, caller, amount),
         ExecuteMsg::Pledge { amount } => staking::pledge(deps, env, info, caller, &amount),
-        ExecuteMsg::Settle { seat, denom } => staking::settle(deps, env, seat, &denom),
+        ExecuteMsg::Settle { seat, denom } => {
+            ventures::settling::settle_due(deps, env, seat, &denom)
+        }
         ExecuteMsg::PayClaim { claimant, denom } => funds::pay_claim(deps, env, claimant, denom),
         ExecuteMsg::NamePayOut { address } => {
             paying_out::name_pay_out(deps, env, info, caller, &address)

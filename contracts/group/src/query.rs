@@ -20,14 +20,11 @@ pub(crate) fn answer_added(
     msg: GroupQuery,
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
-        GroupQuery::Paid { denom } => {
-            let amount = treasury::ledger::sums_of(deps.storage, &denom)?.paid;
-            binary(&cosmwasm_std::Coin { denom, amount })
-        }
         GroupQuery::SilentGroups {} => binary(&joint::silence::list(deps.storage)?),
         GroupQuery::HasBallots { proposal } => {
             binary(&joint::silence::has_ballots(deps, env, proposal)?)
         }
+        GroupQuery::Accounts {} => binary(&crate::ventures::venture::accounts(deps.storage, env)?),
         _ => return Err(StdError::msg("unknown query").into()),
     })
 }

@@ -33,7 +33,9 @@
 //! | `treasury::budgets` | `-` budgets of committees, `*` their parts from cycles' pools |
 //! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
 //! | `bylaws::seating` | `6` who took office after each election |
-//! | [`ventures::state`](crate::ventures::state) | `4` the joint books |
+//! | [`ventures::state`](crate::ventures::state) | `4` the joint books, `%` approved shares |
+//! | `ventures::venture` | `(` the partners' accounts |
+//! | `ventures::payments` | `)` unfinished payments from the joint books |
 //! | [`ventures::partner`](crate::ventures::partner) | `5` shares paid into parent groups |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
@@ -45,7 +47,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy";
+pub(crate) const TABLES: &[u8] = b"!%*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

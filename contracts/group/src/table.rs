@@ -41,6 +41,14 @@ impl<T: Encode + Decode> Single<T> {
     pub fn save(&self, storage: &mut dyn Storage, value: &T) {
         write(storage, self.0.as_slice(), value);
     }
+
+    pub(crate) fn exists(&self, storage: &dyn Storage) -> bool {
+        self.0.exists(storage)
+    }
+
+    pub(crate) fn remove(&self, storage: &mut dyn Storage) {
+        self.0.remove(storage);
+    }
 }
 
 /// Records of one kind, each under its own key.

@@ -18,11 +18,16 @@ pub struct Bill {
 impl Action {
     /// Whether the action lets money leave, although it is of another kind than payments. It must satisfy their
     /// procedure as well as its own.
-    pub(crate) const fn releases_money(&self) -> bool {
-        matches!(
-            self,
-            Self::CloseVenture {} | Self::AcceptStake(_) | Self::CancelPayment(_)
-        )
+    pub(crate) fn releases_money(&self) -> bool {
+        self.moves_everything() || matches!(self, Self::AcceptStake(_) | Self::CancelPayment(_))
+    }
+
+    /// Terms without shares can pass running books to another account holder.
+    fn moves_everything(&self) -> bool {
+        match self {
+            Self::StartBooks(terms) => terms.shares.is_empty(),
+            _ => matches!(self, Self::CloseVenture {}),
+        }
     }
 
     fn billed_coins(&self) -> &[Coin] {
@@ -60,9 +65,7 @@ impl Bill {
                     })?;
             }
         }
-        let is_unlimited = actions
-            .iter()
-            .any(|action| matches!(action, Action::CloseVenture {}));
+        let is_unlimited = actions.iter().any(Action::moves_everything);
         Ok(Self { sums, is_unlimited })
     }
 

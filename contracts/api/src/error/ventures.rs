@@ -45,4 +45,14 @@ pub enum VentureError {
     EntriesWaiting,
     #[error("the partner is no longer silent, so removing it needs a new proposal")]
     NoLongerSilent,
+    #[error(
+        "the account holder has left, so new entries and payments wait until it is settled with"
+    )]
+    HolderLeft,
+    #[error("confirm or discard the waiting entries before the account holder changes")]
+    HolderHasEntries,
+    #[error("a silent partner can't become the account holder")]
+    SilentHolder,
+    #[error("only {paid} of this share can be reversed, which is less than {amount}")]
+    NotPaid { paid: String, amount: String },
 }

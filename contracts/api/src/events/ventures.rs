@@ -52,4 +52,27 @@ pub enum VentureEvent<'a> {
     HandoverAccepted { reference: &'a str },
     /// The last partners have shared out this amount.
     VentureClosed { amount: &'a Coin },
+    /// The partners have changed, so the accounts start a new period.
+    PeriodEnded { account_holder: &'a str },
+    /// The oldest period is settled, and its refunds follow. `period` has its final figures as JSON.
+    PeriodSettled {
+        account_holder: &'a str,
+        period: &'a str,
+    },
+    /// The debtor now owes this much of a share or handover to the creditor, as its refund. If both are the same group,
+    /// the two amounts are set off. A share counts as received, and `coins_paid` follows.
+    DebtAssigned {
+        debtor: &'a str,
+        creditor: &'a str,
+        amount: &'a Coin,
+        reference: &'a str,
+        is_share: bool,
+    },
+    /// This much more than a share has arrived. It stays outside the books, and the account holder owes it back.
+    ShareOverpaid {
+        group: &'a str,
+        account_holder: &'a str,
+        amount: &'a Coin,
+        reference: &'a str,
+    },
 }

@@ -193,6 +193,7 @@ pub enum ExecuteMsg {
         amount: Coin,
     },
     /// Turns a seat's share of an ended funding cycle into a claim, which `pay_claim` then pays. Anyone can send it.
+    /// In joint books, it settles the periods that are due, whichever seat it names.
     #[permission(Anybody)]
     Settle {
         /// The number of a seat that pledged to the cycle.

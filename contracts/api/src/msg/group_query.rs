@@ -13,12 +13,6 @@ use super::QueryMsg;
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
 pub enum GroupQuery {
-    /// Returns how much the group has paid out: `Coin`.
-    #[answer(cosmwasm_std::Coin)]
-    Paid {
-        /// The denomination of the books.
-        denom: String,
-    },
     /// Lists the member groups that are ignoring joint votes: `Vec<Silence>`.
     #[answer(Vec<crate::silence::Silence>)]
     SilentGroups {},
@@ -28,6 +22,9 @@ pub enum GroupQuery {
         /// The proposal's number.
         proposal: super::ProposalId,
     },
+    /// Returns the partners' capital accounts, or null unless joint books have started: `Option<Accounts>`.
+    #[answer(Option<crate::accounts::Accounts>)]
+    Accounts {},
 }
 
 /// Internal. What the contract's entry point reads. The JSON has no tag for these variants.

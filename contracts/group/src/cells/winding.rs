@@ -1,6 +1,7 @@
 //! Winds up a group that has ended. Any money that nobody else has a claim to goes to the heir.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use folkmoot_api::accounts::Exit;
 
 use crate::cells::ended::must_have_ended;
 use crate::charter::charters::charter_in_force;
@@ -31,7 +32,7 @@ pub fn wind_up(
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
     let denoms = named(deps.storage, denoms)?;
-    let settled = settling::settle(&mut deps, env, Response::new())?;
+    let settled = settling::settle(&mut deps, env, Response::new(), Exit::Left)?;
     let settled = return_budget(&mut deps, env, settled)?;
     bequeath(&mut deps, env, settled, &heir, &denoms)
 }

@@ -1,6 +1,7 @@
 //! Creates and ends links. A group holds a seat in another group, or reviews it, only when both have decided so.
 
 use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response};
+use folkmoot_api::accounts::Exit;
 use folkmoot_rules::Seconds;
 
 use crate::cells::group::Group;
@@ -19,7 +20,7 @@ use crate::msg::{Awaited, Handshake, HandshakeAnswer, Height, LinkSide, SeatId};
 use crate::reviews::linking;
 use crate::seats::registry::{self, find_seat};
 use crate::seats::{live, membership, weights};
-use crate::ventures::{settling, shares};
+use crate::ventures::{settling, shares, venture};
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
 pub(crate) fn join(
@@ -113,7 +114,7 @@ pub fn link(
         .add_event(Event::GroupsLinked {
             group: info.sender.as_str(),
         });
-    shares::start_if_agreed(deps.storage, env, response)
+    shares::welcome(&mut deps, env, response)
 }
 
 /// Handles the handshake of a group that wants to join. Completes the link and returns `true` if it has been admitted.
@@ -179,6 +180,7 @@ fn complete_seat(
         .1
         .spec()
         .fits(&agreed::agreed(deps.storage)?)?;
+    venture::open_accounts(deps.storage, env)?;
     let mut seat = live::live(deps.storage, id)?;
     seat.join(members);
     weights::rewrite(deps.storage, env, id, seat)?;
@@ -226,7 +228,8 @@ pub(crate) fn admit_answered(
     complete_seat(&mut deps, env, seat, *members)?;
     let seat = registry::load(deps.storage, seat)?;
     let group = seat.keys().concat();
-    Ok(Response::new().add_event(Event::GroupsLinked { group: &group }))
+    let response = Response::new().add_event(Event::GroupsLinked { group: &group });
+    shares::welcome(&mut deps, env, response)
 }
 
 /// Message: ends a link at the request of the other group, which names its own side. Does nothing if there is no such
@@ -259,7 +262,9 @@ pub fn unlink(
                     seat: id,
                     removed: false,
                 });
-                settling::settle(&mut deps, env, response)
+                let response = settling::settle(&mut deps, env, response, Exit::Left)?;
+                // A joint group without books can end in this way too.
+                settling::leave_federations(&mut deps, env, response)
             }
             _ => Ok(Response::new()),
         },

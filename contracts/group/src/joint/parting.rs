@@ -2,6 +2,7 @@
 //! ended, because that group can no longer decide to.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
+use folkmoot_api::accounts::Exit;
 
 use crate::cells::ended::has_ended;
 use crate::cells::group::Group;
@@ -43,7 +44,7 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
         }
     }
     if sides.len() > owed {
-        response = settling::settle(&mut deps, env, response)?;
+        response = settling::settle(&mut deps, env, response, Exit::Left)?;
     }
     if sides.is_empty() {
         return Err(LinkError::NothingToEnd {

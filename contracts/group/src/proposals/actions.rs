@@ -273,9 +273,9 @@ pub(crate) fn perform(
         Action::PayShare { group, amount } => {
             partner::pay_share(deps, env, response, place.0, &group, amount)
         }
-        Action::StartBooks(terms) => shares::start_books(deps.storage, response, &terms),
+        Action::StartBooks(terms) => shares::start_books(deps, env, response, &terms),
         Action::RequestShares { denom, shares } => {
-            shares::request(deps.storage, response, &denom, &shares)
+            shares::request(deps.storage, env, response, &denom, &shares)
         }
         Action::ConfirmEntry(entry) => entries::confirm_by_decision(deps, env, response, &entry),
         Action::CloseVenture {} => ventures::settling::close(deps, env, response),

@@ -22,6 +22,7 @@ use crate::proposals::proposer::{check_is_proposer, check_may_amend};
 use crate::proposals::versions::{self, PastVersion};
 use crate::proposals::{actions, book, foresight, formalities, newcomers};
 use crate::reviews::veto;
+use crate::ventures::payments;
 
 /// Message: replaces a blocked proposal with a new version during the resolving phase. All ballots lapse, group seats
 /// must be asked again, and the round restarts with its full period.
@@ -86,6 +87,7 @@ pub fn amend(
     proposal.deadline = group.ends_before(proposal.deadline);
     book::amend(deps.storage, id, &proposal);
     book::save_content(deps.storage, id, text.as_ref(), &spec.actions);
+    payments::note(deps.storage, env, id, &spec.actions)?;
     let response = Response::new().add_event(Event::ProposalAmended {
         proposal: id,
         version,

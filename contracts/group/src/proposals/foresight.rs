@@ -30,6 +30,7 @@ use crate::seats::weights;
 use crate::treasury::clock::clock;
 use crate::treasury::funds::common_fund;
 use crate::treasury::stakes;
+use crate::ventures::payments;
 
 /// A reason why an action would fail.
 pub(crate) enum Obstacle {
@@ -168,6 +169,8 @@ impl Outlook<'_> {
                 too_little("the common fund".into(), there, &sum)
                     .map_err(|obstacle| (place, obstacle))?;
             }
+            payments::check(self.deps.storage, self.env, &sum)
+                .map_err(|error| (place, Obstacle::Today(Hindrance::TooLittle, error)))?;
         }
         Ok(())
     }

@@ -193,16 +193,14 @@ pub fn perform_actions(
     amending::check_guards(deps.storage, id, &actions)?;
     let denoms = funds::denoms_at_risk(deps.storage, &actions)?;
     let mut newcomers = Newcomers::expected(deps.storage, id, &actions)?;
-    let ends_seats = actions
-        .iter()
-        .any(|action| matches!(action, Action::RemoveSeat { .. } | Action::CloseVenture {}));
+    let exit = settling::exit_after(&actions);
     let mut response = Response::new();
     for (place, mut action) in (0..).zip(actions) {
         newcomers.meet(deps.storage, &mut action)?;
         response = perform(&mut deps, env, response, (id, place), action)?;
     }
-    if ends_seats {
-        response = settling::settle(&mut deps, env, response)?;
+    if let Some(exit) = exit {
+        response = settling::settle(&mut deps, env, response, exit)?;
     }
     if denoms.is_empty() {
         return Ok(response);

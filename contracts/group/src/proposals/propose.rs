@@ -27,6 +27,7 @@ use crate::proposals::rescind::check_rescindable;
 use crate::proposals::{actions, book, foresight, formalities, newcomers, silent_removal};
 use crate::reviews::veto;
 use crate::treasury::deposits;
+use crate::ventures::payments;
 use crate::ventures::state::check_formed;
 use crate::wallet::compact;
 
@@ -88,6 +89,7 @@ pub fn propose(
     let id = book::open(deps.storage, &proposal)?;
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;
     book::save_content(deps.storage, id, text.as_ref(), &spec.actions);
+    payments::note(deps.storage, env, id, &spec.actions)?;
     let response = response.add_event(Event::ProposalOpened {
         proposal: id,
         seat: match &proposer {

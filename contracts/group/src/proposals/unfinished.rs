@@ -1,25 +1,42 @@
 //! Finds the proposals that may still be executed, before money that they need is given away.
 
 use cosmwasm_std::{Env, Storage};
-use folkmoot_rules::Outcome;
+use folkmoot_rules::{Ended, Outcome};
 
 use crate::charter::charters::{charter_version, replaced};
 use crate::error::ContractError;
 use crate::msg::ProposalId;
 use crate::proposals::book;
 use crate::proposals::decision::{judge, terms_under};
+use crate::proposals::proposal::Proposal;
 
 /// Returns the unfinished proposals with actions among the latest 100, newest first, each with its outcome so far.
-/// Consecutive proposals share one copy of their charter, because the wasm never frees memory.
 pub(crate) fn unfinished(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
+    unfinished_among(
+        storage,
+        env,
+        book::list(storage, None, Some(u32::MAX), true)?,
+    )
+}
+
+/// Like [`unfinished`], for any proposals. Consecutive ones share one copy of their charter, because the wasm never frees
+/// memory.
+pub(crate) fn unfinished_among(
+    storage: &dyn Storage,
+    env: &Env,
+    proposals: Vec<(ProposalId, Proposal)>,
+) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
+    if proposals.is_empty() {
+        return Ok(Vec::new());
+    }
     let in_force = charter_version(storage, None)?;
     let sunset = in_force.charter.spec().sunset;
     let mut earlier = in_force.clone();
     let mut found = Vec::new();
-    for (id, proposal) in book::list(storage, None, Some(u32::MAX), true)? {
+    for (id, proposal) in proposals {
         if !proposal.acts() || proposal.progress.ended.is_some() {
             continue;
         }
@@ -35,4 +52,9 @@ pub(crate) fn unfinished(
         }
     }
     Ok(found)
+}
+
+/// Whether a proposal has been executed, or is being executed now.
+pub(crate) fn is_executed(storage: &dyn Storage, id: ProposalId) -> Result<bool, ContractError> {
+    Ok(book::load(storage, id)?.progress.ended == Some(Ended::Executed))
 }

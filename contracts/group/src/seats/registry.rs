@@ -95,7 +95,12 @@ pub fn find_seat(storage: &dyn Storage, key: &str) -> StdResult<Option<(SeatId, 
 /// # Errors
 /// Fails only if storage is corrupt.
 pub fn is_former_group(storage: &dyn Storage, address: &str) -> StdResult<bool> {
-    Ok(FORMER_GROUPS.may_load(storage, address)?.is_some())
+    Ok(former_seat(storage, address)?.is_some())
+}
+
+/// Returns a group's latest seat that has ended.
+pub(crate) fn former_seat(storage: &dyn Storage, address: &str) -> StdResult<Option<SeatId>> {
+    FORMER_GROUPS.may_load(storage, address)
 }
 
 pub(crate) fn totals(storage: &dyn Storage) -> StdResult<Totals> {

@@ -11,7 +11,7 @@ use crate::checks::check_name;
 use crate::error::{BooksError, ContractError, TreasuryError, VentureError};
 use crate::events::BooksEvent;
 use crate::limits::MAX_PENDING_ENTRIES;
-use crate::msg::SeatId;
+use crate::msg::{ProposalId, SeatId};
 use crate::permission::{Caller, check_role};
 use crate::proposals::book;
 use crate::proposals::unfinished::unfinished;
@@ -61,17 +61,22 @@ pub(crate) fn unpromised(
         if outcome != Outcome::Passed {
             continue;
         }
-        let mut total = Uint256::zero();
-        for action in book::actions(storage, id)? {
-            for coin in action.coins() {
-                if coin.denom == denom && action.cycle().is_none() {
-                    total = total.saturating_add(coin.amount);
-                }
-            }
-        }
-        left = left.checked_sub(total).unwrap_or(left);
+        left = left.checked_sub(cost(storage, id, denom)?).unwrap_or(left);
     }
     Ok(left)
+}
+
+/// Returns how much a proposal takes from the common fund.
+pub(crate) fn cost(storage: &dyn Storage, id: ProposalId, denom: &str) -> StdResult<Uint256> {
+    let mut total = Uint256::zero();
+    for action in book::actions(storage, id)? {
+        for coin in action.coins() {
+            if coin.denom == denom && action.cycle().is_none() {
+                total = total.saturating_add(coin.amount);
+            }
+        }
+    }
+    Ok(total)
 }
 
 /// Rejects an action that would treat an amount in the books as coins.
@@ -217,15 +222,14 @@ pub fn confirm(
     if take(deps.storage, entry)?.seat == seat {
         return Err(BooksError::OwnEntry.into());
     }
-    apply(deps.storage, env, Response::new(), seat, entry)
+    apply(deps.storage, env, seat, entry)
 }
 
 /// Changes the balance by an entry that `seat` has confirmed. A reversal takes only the group's own, uncommitted money, so
 /// that two members can neither touch a stake nor defeat a payment that has passed.
-pub(crate) fn apply(
+fn apply(
     storage: &mut dyn Storage,
     env: &Env,
-    response: Response,
     seat: SeatId,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
@@ -236,16 +240,32 @@ pub(crate) fn apply(
             let denom = entry.amount.denom.clone();
             return Err(BooksError::Promised { there, denom }.into());
         }
+    }
+    let mut response = Response::new();
+    enter(storage, &mut response, seat, entry)?;
+    Ok(response)
+}
+
+/// Changes the balance by an entry that has been checked.
+pub(crate) fn enter(
+    storage: &mut dyn Storage,
+    response: &mut Response,
+    seat: SeatId,
+    entry: &Entry,
+) -> Result<(), ContractError> {
+    if entry.reversal {
         ledger::take_gift_back(storage, &entry.amount)?;
     } else {
         ledger::record_gift(storage, &entry.amount, false)?;
     }
-    Ok(response.add_event(BooksEvent::EntryConfirmed {
+    let event = BooksEvent::EntryConfirmed {
         seat,
         amount: &entry.amount,
         reference: &entry.reference,
         reversal: entry.reversal,
-    }))
+    };
+    response.events.push(event.into());
+    Ok(())
 }
 
 /// Message: removes an entry without applying it.

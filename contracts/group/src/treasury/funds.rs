@@ -20,6 +20,7 @@ use crate::seats::registry::{self, find_seat};
 use crate::seats::seat::Seat;
 use crate::treasury::clock::clock;
 use crate::treasury::{books, budgets, ledger, payouts, stakes};
+use crate::ventures::payments;
 
 /// Message: accepts a gift to the common fund.
 ///
@@ -71,6 +72,7 @@ pub(crate) fn draw(
     for coin in coins {
         if is_booked(coin) && cycle.is_none() {
             books::check_balance(deps.storage, coin)?;
+            payments::check(deps.storage, env, coin)?;
         }
         let querier = deps.querier;
         ledger::record_payment(deps.storage, coin, |reserved, _| match cycle {

@@ -168,10 +168,7 @@ pub(crate) fn discard(
 }
 
 /// Returns when a stake will count without a decision, in Unix seconds.
-pub(super) fn counts_at(
-    storage: &dyn Storage,
-    pending: &PendingStake,
-) -> Result<u64, ContractError> {
+fn counts_at(storage: &dyn Storage, pending: &PendingStake) -> Result<u64, ContractError> {
     match pending.stage {
         StakeStage::Confirmed { counts_at } => {
             books::check_own_account(storage)?;

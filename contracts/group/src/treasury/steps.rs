@@ -2,13 +2,16 @@
 
 use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_api::books::currency;
+use folkmoot_api::funding::StakeStage;
 
 use crate::cells::ended::has_ended;
 use crate::cells::group::Group;
+use crate::charter::charters::charter_in_force;
 use crate::error::ContractError;
 use crate::msg::{BooksStep, Claimant, ExecuteMsg};
 use crate::recovery::freeze;
-use crate::treasury::{books, budgets, ledger, paying_in, pending_stakes, stakes};
+use crate::treasury::{books, budgets, ledger, pending_stakes, stakes};
+use crate::ventures::settling;
 
 /// The earliest of the steps that have been offered.
 struct Earliest(Option<BooksStep>);
@@ -24,7 +27,7 @@ impl Earliest {
 
 pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
     let storage = deps.storage;
-    let mut earliest = Earliest(None);
+    let mut earliest = Earliest(settling::next_step(storage, env)?);
     for entry in ledger::booked(storage) {
         let (denom, sums) = entry?;
         let reserved = sums.reserved.unwrap_or_default();
@@ -40,13 +43,7 @@ pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractE
             }
         }
     }
-    for pending in pending_stakes::list(storage, None) {
-        let pending = pending?;
-        if let Ok(at) = paying_in::counts_at(storage, &pending) {
-            let seat = pending.stake.seat;
-            earliest.offer(at, ExecuteMsg::CountStake { seat });
-        }
-    }
+    offer_stakes(storage, &mut earliest)?;
     if let Some(budget) = budgets::own(storage)?
         && !books::balance(storage, &budget.received.denom)?.is_zero()
     {
@@ -60,6 +57,26 @@ pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractE
         }
     }
     Ok(earliest.0)
+}
+
+/// Offers the stakes that will count without a decision. The charter is large, so all of them share one copy.
+fn offer_stakes(storage: &dyn Storage, earliest: &mut Earliest) -> Result<(), ContractError> {
+    if pending_stakes::list(storage, None).next().is_none()
+        || books::check_own_account(storage).is_err()
+    {
+        return Ok(());
+    }
+    let (_, charter) = charter_in_force(storage)?;
+    for pending in pending_stakes::list(storage, None) {
+        let pending = pending?;
+        if let StakeStage::Confirmed { counts_at } = pending.stage
+            && !charter.spec().stake_needs_decision(&pending.stake.amount)
+        {
+            let seat = pending.stake.seat;
+            earliest.offer(counts_at, ExecuteMsg::CountStake { seat });
+        }
+    }
+    Ok(())
 }
 
 /// Offers the first claim in the books that can be paid now.

@@ -1,16 +1,17 @@
 //! Money enters a joint group's books when one partner records it and another confirms it.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use folkmoot_api::accounts::{Exit, add, take};
 use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::{EntryStep, JointBooks};
+use folkmoot_api::joint_books::{EntryStep, JointBooks, ShareDue, units};
 
-use crate::cells::group::Group;
 use crate::error::{BooksError, ContractError, VentureError};
-use crate::events::VentureEvent;
+use crate::events::{BooksEvent, VentureEvent};
 use crate::msg::SeatId;
 use crate::seats::registry;
-use crate::treasury::{books, ledger};
-use crate::ventures::{partner, settling, state};
+use crate::treasury::books;
+use crate::ventures::venture::Venture;
+use crate::ventures::{partner, payments, state};
 
 /// Message from a partner: takes a step in these books, or passes it on to the first group of `path`.
 #[inline(never)]
@@ -23,35 +24,36 @@ pub(crate) fn partner_entry(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     let sender = info.sender.as_str();
-    if path.is_empty() && step == EntryStep::AcceptHandover {
-        return accept_handover(deps.storage, sender, &entry);
-    }
-    let seat = state::linked_seat(deps.storage, sender)?;
-    Group::ready(&mut deps, env)?;
-    let mut joint = state::running(deps.storage)?;
+    let seat = state::last_seat(deps.storage, sender)?;
+    let mut venture = Venture::load(deps.storage, env, Response::new())?;
     if !path.is_empty() {
         // This group has no people, so its account holder does a treasurer's work for it.
-        if sender != joint.account_holder {
+        if sender != venture.books.account_holder {
             return Err(VentureError::NotAccountHolder.into());
         }
         return partner::send_up(deps.as_ref(), env, path, step, entry);
     }
-    state::check_denom(&joint, &entry.amount.denom)?;
+    state::check_denom(&venture.books, &entry.amount.denom)?;
+    venture.follow_seats(deps.storage, env, Exit::Left)?;
+    if step != EntryStep::AcceptHandover {
+        venture.check_partner(sender, &entry)?;
+    }
     match step {
-        EntryStep::Record => books::add_pending(deps.storage, seat, entry),
+        EntryStep::AcceptHandover => venture.accept_handover(sender, &entry)?,
+        EntryStep::Record => venture.record(deps.storage, env, seat, entry)?,
         EntryStep::Confirm => {
             let recorded_by = books::take(deps.storage, &entry)?.seat;
             let recorder = registry::load(deps.storage, recorded_by)?;
-            check_confirmer(&joint, recorder.group().unwrap_or_default(), sender)?;
-            apply(&mut deps, env, Response::new(), joint, seat, &entry)
+            check_confirmer(&venture.books, recorder.group().unwrap_or_default(), sender)?;
+            venture.confirm(deps.storage, seat, &entry)?;
         }
         _ => {
-            let response = books::remove_pending(deps.storage, seat, &entry)?;
-            let response = settling::cancel_unpaid(deps.storage, response, &mut joint)?;
-            state::save(deps.storage, &joint);
-            Ok(response)
+            books::take(deps.storage, &entry)?;
+            venture.unlist(&entry);
+            venture.announce_discard(seat, &entry);
         }
     }
+    venture.finish(&mut deps, env)
 }
 
 /// Only the account holder sees the bank account. Two other partners could invent money that it would have to pay out.
@@ -69,15 +71,20 @@ fn check_confirmer(
     Ok(())
 }
 
-/// Checks that a decision can confirm this entry, which it can only if the account holder is the sole partner.
+/// Checks that a decision can confirm this entry, which it can only if the account holder is the sole partner of the
+/// entry's period.
 pub(crate) fn check_decided(
     storage: &dyn Storage,
+    env: &Env,
     entry: &Entry,
 ) -> Result<JointBooks, ContractError> {
     let joint = state::running(storage)?;
-    for (_, seat) in registry::group_seats(storage, None, usize::MAX)? {
-        if seat.has_joined() && seat.group() != Some(joint.account_holder.as_str()) {
-            return Err(VentureError::OwnEntry.into());
+    if let Some(mut venture) = Venture::read(storage, env)? {
+        let index = venture.period_of(&entry.reference);
+        for account in &venture.accounts.period_mut(index).accounts {
+            if !account.is_withheld && account.group != joint.account_holder {
+                return Err(VentureError::OwnEntry.into());
+            }
         }
     }
     if !books::is_pending(storage, entry)? {
@@ -93,47 +100,184 @@ pub(crate) fn confirm_by_decision(
     response: Response,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    let joint = check_decided(deps.storage, entry)?;
-    let seat = state::linked_seat(deps.storage, &joint.account_holder)?;
-    books::take(deps.storage, entry)?;
-    apply(deps, env, response, joint, seat, entry)
+    check_decided(deps.storage, env, entry)?;
+    let mut venture = Venture::load(deps.storage, env, response)?;
+    let seat = books::take(deps.storage, entry)?.seat;
+    venture.confirm(deps.storage, seat, entry)?;
+    // The rest of the decision may still pay, so nothing is settled yet.
+    venture.save(deps.storage);
+    Ok(venture.take_response())
 }
 
-/// Changes the balance. A share counts for its partner, or is paid straight back if that partner has left.
-fn apply(
-    deps: &mut DepsMut,
-    env: &Env,
-    response: Response,
-    mut joint: JointBooks,
-    confirmer: SeatId,
-    entry: &Entry,
-) -> Result<Response, ContractError> {
-    let mut response = books::apply(deps.storage, env, response, confirmer, entry)?;
-    let Some(index) = joint.due.iter().position(|due| due.entry == *entry) else {
-        return Ok(response);
-    };
-    let due = joint.due.remove(index);
-    match state::partner_mut(&mut joint, &due.group) {
-        Ok(partner) => {
-            let amount = ledger::amount_of(&entry.amount)?;
-            partner.paid_in = partner.paid_in.saturating_add(amount.into());
+impl Venture {
+    /// Checks that a group holds the money, or was a partner in the entry's period.
+    fn check_partner(&mut self, group: &str, entry: &Entry) -> Result<(), VentureError> {
+        let period = self.accounts.period_mut(self.period_of(&entry.reference));
+        match period.partner(group).is_some() || group == self.books.account_holder {
+            true => Ok(()),
+            false => Err(VentureError::NotAPartner {
+                group: group.into(),
+            }),
         }
-        Err(_) => response = settling::pay_back(deps, env, response, &due.group, due.entry.amount)?,
     }
-    state::save(deps.storage, &joint);
-    Ok(response)
-}
 
-fn accept_handover(
-    storage: &mut dyn Storage,
-    sender: &str,
-    entry: &Entry,
-) -> Result<Response, ContractError> {
-    let mut joint = state::load(storage)?;
-    let mut handovers = joint.handovers.iter();
-    let index = handovers.position(|handover| handover.to == sender && handover.entry == *entry);
-    joint.handovers.remove(index.ok_or(BooksError::NotPending)?);
-    state::save(storage, &joint);
-    let reference = &entry.reference;
-    Ok(Response::new().add_event(VentureEvent::HandoverAccepted { reference }))
+    fn record(
+        &mut self,
+        storage: &mut dyn Storage,
+        env: &Env,
+        seat: SeatId,
+        entry: Entry,
+    ) -> Result<(), ContractError> {
+        if self.holder_has_left() {
+            return Err(VentureError::HolderLeft.into());
+        }
+        let period = &mut self.accounts.current;
+        if period.shared_out.is_some() {
+            if entry.reversal {
+                return Err(VentureError::Ended.into());
+            }
+            if period.entries.is_empty() {
+                period.ended_at = Some(env.block.time.seconds());
+            }
+        }
+        let recorded = books::add_pending(storage, seat, entry)?;
+        self.response.events.extend(recorded.events);
+        Ok(())
+    }
+
+    /// Removes an entry from its period, and returns that period's position.
+    fn unlist(&mut self, entry: &Entry) -> usize {
+        let index = self.period_of(&entry.reference);
+        let entries = &mut self.accounts.period_mut(index).entries;
+        entries.retain(|reference| *reference != entry.reference);
+        index
+    }
+
+    pub(super) fn announce_discard(&mut self, seat: SeatId, entry: &Entry) {
+        let reference = &entry.reference;
+        self.response
+            .events
+            .push(BooksEvent::EntryDiscarded { seat, reference }.into());
+    }
+
+    /// Changes the balance by an entry that has been taken from the waiting ones. Under a share's reference, it changes
+    /// that partner's debt. Any other entry is income or a cost of its own period.
+    #[inline(never)]
+    pub(super) fn confirm(
+        &mut self,
+        storage: &mut dyn Storage,
+        seat: SeatId,
+        entry: &Entry,
+    ) -> Result<(), ContractError> {
+        let index = self.unlist(entry);
+        if entry.reversal {
+            self.check_reversal(storage, index, entry)?;
+        }
+        let mut counted = entry.clone();
+        let total = &mut self.accounts.period_mut(index).total;
+        match state::share(storage, &entry.reference)? {
+            Some(share) => counted.amount.amount = self.count_share(share, index, entry)?.into(),
+            None if entry.reversal => {
+                payments::check_covers(take(total, units(&entry.amount)), &entry.amount)?
+            }
+            None => add(total, units(&entry.amount)),
+        }
+        if counted.amount.amount.is_zero() {
+            self.announce_discard(seat, entry);
+            return Ok(());
+        }
+        books::enter(storage, &mut self.response, seat, &counted)
+    }
+
+    /// A reversal can't defeat a passed payment, or take an earlier period's money.
+    fn check_reversal(
+        &self,
+        storage: &dyn Storage,
+        index: usize,
+        entry: &Entry,
+    ) -> Result<(), ContractError> {
+        books::check_balance(storage, &entry.amount)?;
+        let mut there = self.cash(storage)?;
+        take(&mut there, self.held_back(storage, index)?);
+        payments::check_covers(there, &entry.amount)?;
+        if index == 0 {
+            take(&mut there, self.promised());
+        } else {
+            for payment in &self.accounts.current.payments {
+                take(&mut there, payment.amount);
+            }
+        }
+        if units(&entry.amount) > there {
+            let denom = entry.amount.denom.clone();
+            return Err(BooksError::Promised {
+                there: there.into(),
+                denom,
+            }
+            .into());
+        }
+        Ok(())
+    }
+
+    /// Changes what is due of a share, and returns how much of the entry counts. An excess stays outside the books.
+    #[inline(never)]
+    fn count_share(
+        &mut self,
+        share: ShareDue,
+        index: usize,
+        entry: &Entry,
+    ) -> Result<Uint128, ContractError> {
+        let group = share.group.as_str();
+        let mut all = self.books.due.iter_mut();
+        let due = all.find(|due| due.entry.reference == entry.reference);
+        let mut unpaid = due
+            .as_ref()
+            .map_or(Uint128::zero(), |due| units(&due.entry.amount));
+        let mut excess = units(&entry.amount);
+        let mut counted = excess;
+        if entry.reversal {
+            // A former partner's share has been refunded, so it now owes a bounced transfer to the account holder.
+            let partner = self.accounts.period_mut(index).partner(group);
+            let paid = partner.map_or(Uint128::zero(), |_| {
+                units(&share.entry.amount).saturating_sub(unpaid)
+            });
+            if counted > paid {
+                let paid = self.books.coin(paid.u128()).to_string();
+                return Err(VentureError::NotPaid {
+                    paid,
+                    amount: entry.amount.to_string(),
+                }
+                .into());
+            }
+            add(&mut unpaid, counted);
+        } else {
+            counted = take(&mut unpaid, counted);
+        }
+        match due {
+            Some(due) => due.entry.amount.amount = unpaid.into(),
+            None => {
+                let mut reopened = share.clone();
+                reopened.entry.amount.amount = unpaid.into();
+                self.books.due.push(reopened);
+            }
+        }
+        self.books.drop_paid_debts();
+        if let Ok(partner) = state::partner_mut(&mut self.books, group) {
+            if entry.reversal {
+                take(&mut partner.paid_in, counted);
+            } else {
+                add(&mut partner.paid_in, counted);
+            }
+        }
+        take(&mut excess, counted);
+        if !excess.is_zero() {
+            let event = VentureEvent::ShareOverpaid {
+                group,
+                account_holder: &self.books.account_holder,
+                amount: &self.books.coin(excess.u128()),
+                reference: &entry.reference,
+            };
+            self.response.events.push(event.into());
+        }
+        Ok(counted)
+    }
 }

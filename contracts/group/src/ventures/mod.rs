@@ -1,10 +1,15 @@
 //! Joint groups with [books](folkmoot_api::joint_books), and their partners' shares.
 //!
-//! [`state`] holds the joint group's record. [`shares`] starts the books and takes in shares, [`entries`] records and
-//! confirms money, and [`settling`] gives money back. [`partner`] is the other side, which runs in each member group.
+//! [`state`] holds the joint group's record, and [`venture`] adds the partners' accounts. [`shares`] starts the books and
+//! takes in shares, [`entries`] records and confirms money, and [`payments`] tracks what is spent. [`settling`] ends
+//! periods, which leads to `refunds` and [`handovers`]. [`partner`] is the other side, which runs in each member group.
 
 pub(crate) mod entries;
+pub(crate) mod handovers;
 pub(crate) mod partner;
+pub(crate) mod payments;
+mod refunds;
 pub(crate) mod settling;
 pub(crate) mod shares;
 pub(crate) mod state;
+pub(crate) mod venture;

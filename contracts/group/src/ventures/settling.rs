@@ -1,196 +1,283 @@
-//! Gives money back when a partner leaves, or when a venture closes or is called off.
+//! Settles with partners. Leaving, removal, closing and the end date all end a period at once. The periods are then
+//! settled in order, each as soon as nothing of it is waiting, or at its time limit.
 
-use cosmwasm_std::{Coin, Deps, DepsMut, Env, Response, Storage, SubMsg, Uint128};
-use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::{Handover, JointBooks, VentureStage, payment_reference};
+use cosmwasm_std::{Deps, DepsMut, Env, Response, Storage, Uint128};
+use folkmoot_api::accounts::{Exit, add};
+use folkmoot_api::books::currency;
+use folkmoot_api::joint_books::{JointBooks, VentureStage};
 
+use crate::action::Action;
+use crate::cells::ended::has_ended;
 use crate::cells::group::Group;
-use crate::client::GroupClient;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::limits::NEIGHBOUR_GAS;
-use crate::msg::{Awaited, ExecuteMsg, ProposalId, SeatId};
+use crate::joint::{links, uplinks};
+use crate::json::binary;
+use crate::msg::{BooksStep, ExecuteMsg, ProposalId, SeatId};
+use crate::proposals::book;
+use crate::proposals::rescind::{check_rescindable, rescind};
 use crate::querier;
 use crate::seats::{membership, registry};
-use crate::treasury::{books, funds};
-use crate::ventures::{shares, state};
+use crate::treasury::{books, staking};
+use crate::ventures::venture::{Venture, open_accounts};
+use crate::ventures::{payments, refunds, shares, state};
 
-/// Settles with the partners whose seats have ended, or with all of them if the group has ended. Call it after ending a
-/// group seat, and after the payments of the same decision.
+/// Ends the period if the partners have changed or the group has ended, and settles whatever is due. `exit` says how any
+/// seats ended. Call it after ending a group seat, and after a decision's payments.
 #[inline(never)]
 pub(crate) fn settle(
     deps: &mut DepsMut,
     env: &Env,
-    mut response: Response,
+    response: Response,
+    exit: Exit,
 ) -> Result<Response, ContractError> {
-    let Some(mut joint) = state::may_load(deps.storage)? else {
+    let Some(joint) = state::may_load(deps.storage)? else {
         return Ok(response);
     };
     match joint.stage {
-        VentureStage::Running {} => state::add_new_partners(deps.storage, &mut joint)?,
-        VentureStage::Forming { .. } => return cancel_venture(deps, env, response, joint, None),
-        VentureStage::Closed {} => return share_out(deps, env, response, joint),
-        _ => return Ok(response),
-    }
-    let mut leavers = Vec::new();
-    let mut largest: Option<(Uint128, String)> = None;
-    for partner in &joint.partners {
-        let seat = registry::load(deps.storage, partner.seat)?;
-        let is_larger = largest
-            .as_ref()
-            .is_none_or(|(paid_in, _)| partner.paid_in > *paid_in);
-        if seat.has_left() {
-            leavers.push(partner.seat);
-        } else if seat.has_joined() && is_larger {
-            largest = Some((partner.paid_in, partner.group.clone()));
+        VentureStage::Forming { .. } => cancel_venture(deps, env, response, joint, None),
+        VentureStage::CalledOff {} => Ok(response),
+        _ => {
+            let mut venture = Venture::load(deps.storage, env, response)?;
+            venture.follow_seats(deps.storage, env, exit)?;
+            venture.finish(deps, env)
         }
     }
-    let is_over = Group::load(deps.storage)?.is_over(env);
-    let Some((_, successor)) = largest.filter(|_| !is_over) else {
-        return share_out(deps, env, response, joint);
+}
+
+/// Returns the way to [`settle`] after a decision, if it can end a seat or a period's wait.
+pub(crate) fn exit_after(actions: &[Action]) -> Option<Exit> {
+    let mut may_settle = payments::pays_from_books(actions);
+    for action in actions {
+        match action {
+            Action::CloseVenture {} => return Some(Exit::Closed),
+            Action::RemoveSeat { .. } | Action::ConfirmEntry(_) => may_settle = true,
+            _ => {}
+        }
+    }
+    may_settle.then_some(Exit::Removed)
+}
+
+/// Message from anybody: settles the joint books' periods that are due, or otherwise a seat's stake.
+#[inline(never)]
+pub(crate) fn settle_due(
+    mut deps: DepsMut,
+    env: &Env,
+    seat: SeatId,
+    denom: &str,
+) -> Result<Response, ContractError> {
+    let is_due = |step: BooksStep| step.at <= env.block.time.seconds();
+    if currency(denom).is_some() && next_step(deps.storage, env)?.is_some_and(is_due) {
+        return settle(&mut deps, env, Response::new(), Exit::Left);
+    }
+    staking::settle(deps, env, seat, denom)
+}
+
+/// Returns when the joint books will next need a message because time has passed.
+#[inline(never)]
+pub(crate) fn next_step(
+    storage: &dyn Storage,
+    env: &Env,
+) -> Result<Option<BooksStep>, ContractError> {
+    let Some(venture) = Venture::read(storage, env)? else {
+        return Ok(None);
     };
-    let parts = joint.split(unspent(deps.storage, env, &joint)?);
-    for (partner, part) in std::mem::take(&mut joint.partners).into_iter().zip(parts) {
-        if leavers.contains(&partner.seat) {
-            // Without any shares, the money is gifts and income, which stay with the group.
-            let part = if partner.paid_in.is_zero() { 0 } else { part };
-            response = pay_back(deps, env, response, &partner.group, joint.coin(part))?;
-        } else {
-            joint.partners.push(partner);
-        }
-    }
-    if !is_partner(&joint, &joint.account_holder) {
-        response = hand_over(deps.storage, env, response, &mut joint, successor)?;
-    }
-    response = cancel_unpaid(deps.storage, response, &mut joint)?;
-    state::save(deps.storage, &joint);
-    Ok(response)
+    let ends_at = match venture.is_closed() {
+        false => Group::load(storage)?.sunset,
+        // An earlier contract stayed in its federations.
+        true => (has_ended(storage, env)? && !uplinks::all(storage)?.is_empty()).then_some(0),
+    };
+    let at = ends_at.into_iter().chain(venture.settles_at()).min();
+    let message = ExecuteMsg::Settle {
+        seat: SeatId(1),
+        denom: venture.books.denom.clone(),
+    };
+    Ok(at.map(|at| BooksStep::new(at, message)))
 }
 
-fn is_partner(joint: &JointBooks, group: &str) -> bool {
-    joint.partners.iter().any(|partner| partner.group == group)
-}
-
-/// Closes the books, and divides the unspent money between the last partners. They stay in the record, so that a later
-/// call can divide the money of an approved payment that was never made.
-fn share_out(
+/// Gives up an ended joint group's seats in other groups, where it could never vote again.
+pub(crate) fn leave_federations(
     deps: &mut DepsMut,
     env: &Env,
     mut response: Response,
-    mut joint: JointBooks,
 ) -> Result<Response, ContractError> {
-    let amount = unspent(deps.storage, env, &joint)?;
-    if amount == 0 && joint.stage == (VentureStage::Closed {}) {
-        return Ok(response);
-    }
-    joint.stage = VentureStage::Closed {};
-    for mut partner in std::mem::take(&mut joint.partners) {
-        if registry::load(deps.storage, partner.seat)?.has_joined() {
-            partner.requested = Uint128::zero();
-            joint.partners.push(partner);
+    if has_ended(deps.storage, env)? {
+        for (federation, _) in uplinks::all(deps.storage)? {
+            response = links::leave(deps, response, &federation)?;
         }
-    }
-    for (partner, part) in joint.partners.iter().zip(joint.split(amount)) {
-        response = pay_back(deps, env, response, &partner.group, joint.coin(part))?;
-    }
-    for pending in books::pending(deps.storage)? {
-        let discarded = books::remove_pending(deps.storage, pending.seat, &pending.entry)?;
-        response = response.add_events(discarded.events);
-    }
-    response = cancel_unpaid(deps.storage, response, &mut joint)?;
-    state::save(deps.storage, &joint);
-    let amount = &joint.coin(amount);
-    Ok(response.add_event(VentureEvent::VentureClosed { amount }))
-}
-
-fn unspent(storage: &dyn Storage, env: &Env, joint: &JointBooks) -> Result<u128, ContractError> {
-    let left = books::unpromised(storage, env, &joint.denom)?;
-    Ok(Uint128::try_from(left).unwrap_or(Uint128::MAX).u128())
-}
-
-/// Pays a former partner from the books, like any other group.
-pub(super) fn pay_back(
-    deps: &mut DepsMut,
-    env: &Env,
-    response: Response,
-    group: &str,
-    amount: Coin,
-) -> Result<Response, ContractError> {
-    let response = response.add_event(VentureEvent::PartnerSettled {
-        group,
-        amount: &amount,
-    });
-    if amount.amount.is_zero() {
-        return Ok(response);
-    }
-    funds::spend(deps, env, response, group, vec![amount], None)
-}
-
-fn hand_over(
-    storage: &dyn Storage,
-    env: &Env,
-    response: Response,
-    joint: &mut JointBooks,
-    successor: String,
-) -> Result<Response, ContractError> {
-    let former = std::mem::replace(&mut joint.account_holder, successor.clone());
-    let amount = Coin::new(books::balance(storage, &joint.denom)?, joint.denom.as_str());
-    let response = response.add_event(VentureEvent::AccountHolderChanged {
-        from: &former,
-        to: &successor,
-        amount: &amount,
-    });
-    if !amount.amount.is_zero() {
-        let entry = Entry {
-            amount,
-            reference: payment_reference(&former, env.block.height, None),
-            reversal: false,
-        };
-        joint
-            .handovers
-            .push(Handover::new(former, successor, entry));
     }
     Ok(response)
 }
 
-/// Returns the due shares of former partners to their books. A recorded share stays due, because its money may have been
-/// transferred. A partner that fails to take its share back holds nobody else up.
-pub(super) fn cancel_unpaid(
-    storage: &dyn Storage,
-    mut response: Response,
-    joint: &mut JointBooks,
-) -> Result<Response, ContractError> {
-    let is_running = joint.stage == VentureStage::Running {};
-    for due in std::mem::take(&mut joint.due) {
-        if is_running && (is_partner(joint, &due.group) || books::is_pending(storage, &due.entry)?)
+impl Venture {
+    /// Ends the period for the partners that have left, and for each that has joined.
+    #[inline(never)]
+    pub(super) fn follow_seats(
+        &mut self,
+        storage: &dyn Storage,
+        env: &Env,
+        exit: Exit,
+    ) -> Result<(), ContractError> {
+        if self.is_closed() {
+            return Ok(());
+        }
+        let now = env.block.time.seconds();
+        let is_over = Group::load(storage)?.is_over(env);
+        state::add_new_partners(storage, &mut self.books)?;
+        let mut leavers = Vec::new();
+        for account in &self.accounts.current.accounts {
+            if account.stays() && (is_over || registry::load(storage, account.seat)?.has_left()) {
+                leavers.push(account.seat);
+            }
+        }
+        if !leavers.is_empty() {
+            self.accounts.end_period(&leavers, exit, now);
+            self.announce_end();
+        }
+        if self.is_closed() {
+            self.books.stage = VentureStage::Closed {};
+            for partner in &mut self.books.partners {
+                partner.requested = Uint128::zero();
+            }
+            return state::keep_joined(storage, &mut self.books);
+        }
+        for partner in std::mem::take(&mut self.books.partners) {
+            let seat = registry::load(storage, partner.seat)?;
+            if seat.has_left() {
+                continue;
+            }
+            if seat.has_joined() && self.accounts.current.partner(&partner.group).is_none() {
+                self.accounts.join(partner.seat, &partner.group, now);
+                self.announce_end();
+            }
+            self.books.partners.push(partner);
+        }
+        Ok(())
+    }
+
+    pub(super) fn announce_end(&mut self) {
+        let account_holder = &self.books.account_holder;
+        self.response
+            .events
+            .push(VentureEvent::PeriodEnded { account_holder }.into());
+    }
+
+    fn settles_at(&self) -> Option<u64> {
+        let period = self.accounts.oldest();
+        let is_done = period.shared_out >= Some(period.total)
+            && period.entries.is_empty()
+            && period.payments.is_empty();
+        period.settles_at(&self.books).filter(|_| !is_done)
+    }
+
+    /// Settles the periods that are due, and saves the venture.
+    #[inline(never)]
+    pub(super) fn finish(
+        &mut self,
+        deps: &mut DepsMut,
+        env: &Env,
+    ) -> Result<Response, ContractError> {
+        self.refresh(deps.storage, env)?;
+        while self
+            .settles_at()
+            .is_some_and(|at| at <= env.block.time.seconds())
         {
-            joint.due.push(due);
-            continue;
+            self.settle_oldest(deps, env)?;
+            let own = env.contract.address.as_str();
+            if self.accounts.current.shared_out.is_some()
+                && self.accounts.heir.as_deref() == Some(own)
+            {
+                let from = &self.books.account_holder.clone();
+                let amount = &self.books.coin(0);
+                self.emit(VentureEvent::AccountHolderChanged {
+                    from,
+                    to: own,
+                    amount,
+                });
+                Self::remove(deps.storage);
+                return Ok(self.take_response());
+            }
+            self.refresh(deps.storage, env)?;
+            self.replace_holder(deps, env)?;
         }
-        response = response.add_event(VentureEvent::ShareCancelled {
-            group: &due.group,
-            amount: &due.entry.amount,
-            reference: &due.entry.reference,
-        });
-        let reference = due.entry.reference;
-        let msg =
-            GroupClient::new(due.group).execute(&ExecuteMsg::ReturnShare { reference }, vec![])?;
-        let call = SubMsg::reply_on_error(msg, 0)
-            .with_gas_limit(NEIGHBOUR_GAS)
-            .with_payload(Awaited::ReturnedShare {}.payload());
-        response = response.add_submessage(call);
+        self.save(deps.storage);
+        leave_federations(deps, env, self.take_response())
     }
-    Ok(response)
+
+    #[inline(never)]
+    fn settle_oldest(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
+        self.stop_waiting(deps, env)?;
+        let period = binary(self.accounts.oldest());
+        let event = VentureEvent::PeriodSettled {
+            account_holder: &self.books.account_holder,
+            period: str::from_utf8(&period).unwrap_or_default(),
+        };
+        self.response.events.push(event.into());
+        let mut total = Uint128::zero();
+        for refund in &self.accounts.settle_oldest(&mut self.books) {
+            self.book_refund(deps.storage, env, refund)?;
+            if refund.debt.is_none() {
+                add(&mut total, refund.amount);
+            }
+        }
+        if self.accounts.current.shared_out.is_some() {
+            let amount = &self.books.coin(total.u128());
+            self.emit(VentureEvent::VentureClosed { amount });
+        }
+        Ok(())
+    }
+
+    /// Ends what is left of the oldest period. Its payments lapse. Money counts if the account holder has recorded its
+    /// arrival, which is against the holder's own interest. The other entries are dropped, and stay listed in the period.
+    #[inline(never)]
+    fn stop_waiting(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
+        for payment in std::mem::take(&mut self.accounts.period_mut(0).payments) {
+            add(&mut self.accounts.period_mut(0).total, payment.amount);
+            let id = payment.proposal;
+            if check_rescindable(deps.storage, env, id, &book::load(deps.storage, id)?).is_ok() {
+                self.response = rescind(deps, env, self.take_response(), id)?;
+            }
+        }
+        for pending in books::pending(deps.storage)? {
+            let entry = &pending.entry;
+            if self.period_of(&entry.reference) > 0 {
+                continue;
+            }
+            let recorder = registry::load(deps.storage, pending.seat)?;
+            books::take(deps.storage, entry)?;
+            if !entry.reversal && recorder.group() == Some(&self.books.account_holder) {
+                self.confirm(deps.storage, pending.seat, entry)?;
+            } else {
+                self.announce_discard(pending.seat, entry);
+            }
+        }
+        Ok(())
+    }
+
+    /// Hands the money over once a former holder is settled with. If only silent partners remain, the venture ends
+    /// instead, and that holder owes them their refunds.
+    fn replace_holder(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
+        let is_settled = self
+            .accounts
+            .oldest()
+            .partner(&self.books.account_holder)
+            .is_none();
+        if !(self.holder_has_left() && is_settled) {
+            return Ok(());
+        }
+        if let Some(successor) = self.successor(deps.as_ref(), env) {
+            return self.hand_over(deps.storage, env, &successor);
+        }
+        self.response = remove_partners(deps, env, self.take_response())?;
+        self.follow_seats(deps.storage, env, Exit::Left)
+    }
 }
 
-/// Checks that the venture can close now. Afterwards nobody could confirm an entry.
+/// Checks that the venture can close now.
 pub(crate) fn check_close(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
     let mut joint = state::running(storage)?;
     state::add_new_partners(storage, &mut joint)?;
     shares::check_partner_count(&joint)?;
-    if !books::pending(storage)?.is_empty() {
-        return Err(VentureError::EntriesWaiting.into());
-    }
     Ok(joint)
 }
 
@@ -200,8 +287,8 @@ pub(crate) fn close(
     env: &Env,
     response: Response,
 ) -> Result<Response, ContractError> {
-    let joint = check_close(deps.storage)?;
-    state::save(deps.storage, &joint);
+    check_close(deps.storage)?;
+    open_accounts(deps.storage, env)?;
     remove_partners(deps, env, response)
 }
 
@@ -270,8 +357,10 @@ fn cancel_venture(
     refused_by: Option<&str>,
 ) -> Result<Response, ContractError> {
     joint.stage = VentureStage::CalledOff {};
-    let response = response.add_event(VentureEvent::VentureCalledOff { group: refused_by });
-    let response = cancel_unpaid(deps.storage, response, &mut joint)?;
+    let mut response = response.add_event(VentureEvent::VentureCalledOff { group: refused_by });
+    for share in std::mem::take(&mut joint.due) {
+        refunds::cancel_share(&mut response, share)?;
+    }
     state::save(deps.storage, &joint);
     remove_partners(deps, env, response)
 }

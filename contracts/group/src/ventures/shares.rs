@@ -1,8 +1,11 @@
 //! Starts a joint group's books, asks its partners for shares, and notes the shares that they approve.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use folkmoot_api::accounts::Exit;
 use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::{BooksTerms, JointBooks, ShareDue, ShareRequest, VentureStage};
+use folkmoot_api::joint_books::{
+    BooksTerms, JointBooks, ShareDue, ShareRequest, VentureStage, units,
+};
 
 use crate::bylaws::settings::check_range;
 use crate::cells::group::Group;
@@ -11,7 +14,8 @@ use crate::events::VentureEvent;
 use crate::limits::{MAX_PARTNERS_AT_ONCE, MAX_WAIT_SECONDS};
 use crate::seats::registry;
 use crate::treasury::{books, budgets};
-use crate::ventures::state;
+use crate::ventures::venture::{Venture, open_accounts};
+use crate::ventures::{handovers, settling, state};
 
 /// Sets the terms of a venture that is being founded. It starts once every partner has agreed to them.
 pub(crate) fn set_terms(
@@ -34,23 +38,34 @@ pub(super) fn check_partner_count(joint: &JointBooks) -> Result<(), ContractErro
     Ok(())
 }
 
-/// Returns the books that a decision on these terms would start.
+/// Returns the books that a decision on these terms would start or change.
 pub(crate) fn check_start(
-    storage: &dyn Storage,
+    deps: Deps,
+    env: &Env,
     terms: &BooksTerms,
 ) -> Result<JointBooks, ContractError> {
-    state::linked_seat(storage, &terms.account_holder)?;
-    new_books(storage, terms, VentureStage::Running {})
+    if state::may_load(deps.storage)?.is_some() {
+        return handovers::check_change(deps, env, terms);
+    }
+    state::linked_seat(deps.storage, &terms.account_holder)?;
+    new_books(deps.storage, terms, VentureStage::Running {})
 }
 
-/// Action: starts the books of an existing joint group.
+/// Action: starts the books of an existing joint group, or gives running books another account holder.
 pub(crate) fn start_books(
-    storage: &mut dyn Storage,
+    deps: &mut DepsMut,
+    env: &Env,
     response: Response,
     terms: &BooksTerms,
 ) -> Result<Response, ContractError> {
-    let joint = check_start(storage, terms)?;
-    Ok(save_new(storage, response, &joint))
+    let joint = check_start(deps.as_ref(), env, terms)?;
+    let storage = &mut *deps.storage;
+    if joint.account_holder != terms.account_holder {
+        return handovers::change_holder(storage, env, response, &terms.account_holder);
+    }
+    let response = save_new(storage, response, &joint);
+    open_accounts(storage, env)?;
+    Ok(response)
 }
 
 fn new_books(
@@ -112,10 +127,12 @@ pub(crate) fn check_request(
 /// Action: asks partners to put in more. It moves no money.
 pub(crate) fn request(
     storage: &mut dyn Storage,
+    env: &Env,
     response: Response,
     denom: &str,
     shares: &[ShareRequest],
 ) -> Result<Response, ContractError> {
+    open_accounts(storage, env)?;
     let joint = check_request(storage, denom, shares)?;
     state::save(storage, &joint);
     let amounts = shares.iter().map(|share| share.amount.u128());
@@ -141,23 +158,40 @@ pub(crate) fn promise(
         amount: &entry.amount,
         reference: &entry.reference,
     });
-    joint.due.push(ShareDue::new(group.into(), entry));
-    state::save(deps.storage, &joint);
-    start_if_agreed(deps.storage, env, response)
+    let amount = units(&entry.amount);
+    let share = ShareDue::new(group.into(), entry);
+    state::save_share(deps.storage, &share);
+    joint.due.push(share);
+    if joint.stage != (VentureStage::Running {}) {
+        state::save(deps.storage, &joint);
+        return welcome(&mut deps, env, response);
+    }
+    let mut venture = Venture::load(deps.storage, env, response)?;
+    venture.books = joint;
+    let waiting = venture.accounts.waiting.len();
+    venture
+        .accounts
+        .approve(group, amount, env.block.time.seconds());
+    if venture.accounts.waiting.len() > waiting {
+        venture.announce_end();
+    }
+    venture.finish(&mut deps, env)
 }
 
-/// Starts a venture that is forming, if every partner has joined and approved its whole share in time.
-pub(crate) fn start_if_agreed(
-    storage: &mut dyn Storage,
+/// Opens an account for a partner that has joined. A venture that is forming starts instead, if every partner has joined
+/// and approved its whole share in time.
+pub(crate) fn welcome(
+    deps: &mut DepsMut,
     env: &Env,
     response: Response,
 ) -> Result<Response, ContractError> {
-    let Some(mut joint) = state::may_load(storage)? else {
+    let Some(mut joint) = state::may_load(deps.storage)? else {
         return Ok(response);
     };
     let VentureStage::Forming { agree_by } = joint.stage else {
-        return Ok(response);
+        return settling::settle(deps, env, response, Exit::Left);
     };
+    let storage = &mut *deps.storage;
     if env.block.time.seconds() >= agree_by {
         return Err(VentureError::Ended.into());
     }
@@ -168,6 +202,7 @@ pub(crate) fn start_if_agreed(
     }
     joint.stage = VentureStage::Running {};
     state::save(storage, &joint);
+    open_accounts(storage, env)?;
     let account_holder = &joint.account_holder;
     Ok(response.add_event(VentureEvent::VentureStarted { account_holder }))
 }

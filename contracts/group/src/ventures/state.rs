@@ -1,15 +1,17 @@
 //! Storage for a joint group's books, and the checks that only read them.
 
 use cosmwasm_std::{Coin, StdResult, Storage, Uint128};
-use folkmoot_api::joint_books::{JointBooks, PartnerShare, VentureStage};
+use folkmoot_api::joint_books::{JointBooks, PartnerShare, ShareDue, VentureStage};
 
 use crate::error::{ContractError, VentureError};
 use crate::limits::MAX_DUE_SHARES;
 use crate::msg::SeatId;
 use crate::seats::registry::{self, find_seat};
-use crate::table::Single;
+use crate::table::{Single, Table};
 
 const JOINT_BOOKS: Single<JointBooks> = Single::new("4");
+/// Every share as it was approved, by reference, so that a late or bounced transfer is never taken for income or a cost.
+const SHARES: Table<&str, ShareDue> = Table::new("%");
 
 pub(crate) fn may_load(storage: &dyn Storage) -> StdResult<Option<JointBooks>> {
     JOINT_BOOKS.may_load(storage)
@@ -23,13 +25,31 @@ pub(super) fn save(storage: &mut dyn Storage, books: &JointBooks) {
     JOINT_BOOKS.save(storage, books);
 }
 
+pub(super) fn remove(storage: &mut dyn Storage) {
+    JOINT_BOOKS.remove(storage);
+}
+
+pub(super) fn share(storage: &dyn Storage, reference: &str) -> StdResult<Option<ShareDue>> {
+    SHARES.may_load(storage, reference)
+}
+
+pub(super) fn save_share(storage: &mut dyn Storage, share: &ShareDue) {
+    SHARES.save(storage, &share.entry.reference, share);
+}
+
 /// Loads the books of a joint group that has started and hasn't ended.
 pub(super) fn running(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
     let books = load(storage)?;
     match books.stage {
         VentureStage::Running {} => Ok(books),
-        VentureStage::Forming { .. } => Err(VentureError::Forming.into()),
-        _ => Err(VentureError::Ended.into()),
+        stage => Err(not_running(stage)),
+    }
+}
+
+pub(super) fn not_running(stage: VentureStage) -> ContractError {
+    match stage {
+        VentureStage::Forming { .. } => VentureError::Forming.into(),
+        _ => VentureError::Ended.into(),
     }
 }
 
@@ -47,6 +67,19 @@ pub(super) fn add_new_partners(storage: &dyn Storage, books: &mut JointBooks) ->
         if !books.partners.iter().any(|partner| partner.seat == id) {
             let group = seat.group().unwrap_or_default();
             books.partners.push(PartnerShare::new(id, group.into()));
+        }
+    }
+    Ok(())
+}
+
+/// Removes the groups that were only invited.
+pub(super) fn keep_joined(
+    storage: &dyn Storage,
+    books: &mut JointBooks,
+) -> Result<(), ContractError> {
+    for partner in std::mem::take(&mut books.partners) {
+        if registry::load(storage, partner.seat)?.has_joined() {
+            books.partners.push(partner);
         }
     }
     Ok(())
@@ -74,6 +107,11 @@ pub(super) fn linked_seat(storage: &dyn Storage, group: &str) -> Result<SeatId, 
         }
         .into()),
     }
+}
+
+/// Returns the seat of a current or former member group.
+pub(super) fn last_seat(storage: &dyn Storage, group: &str) -> Result<SeatId, ContractError> {
+    linked_seat(storage, group).or_else(|error| registry::former_seat(storage, group)?.ok_or(error))
 }
 
 pub(super) fn check_denom(books: &JointBooks, denom: &str) -> Result<(), VentureError> {

@@ -37,11 +37,11 @@ impl Outlook<'_> {
     pub(crate) fn joint_books(&self, place: usize, action: &Action) -> Seen {
         let storage = self.deps.storage;
         let checked = match action {
-            Action::StartBooks(terms) => shares::check_start(storage, terms),
+            Action::StartBooks(terms) => shares::check_start(self.deps, self.env, terms),
             Action::RequestShares { denom, shares } => {
                 shares::check_request(storage, denom, shares)
             }
-            Action::ConfirmEntry(entry) => entries::check_decided(storage, entry),
+            Action::ConfirmEntry(entry) => entries::check_decided(storage, self.env, entry),
             _ => settling::check_close(storage),
         };
         let Err(error) = checked else {

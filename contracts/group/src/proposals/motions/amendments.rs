@@ -22,6 +22,7 @@ use crate::proposals::book;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
 use crate::proposals::versions::{self, PastVersion};
+use crate::ventures::payments;
 
 /// The seconds between the vote on amendments and the vote on their motion, in which the new wording is put in place.
 const PAUSE: u64 = 60;
@@ -207,6 +208,7 @@ pub(crate) fn adopt(
     proposal.acts = !wording.actions.is_empty();
     book::amend(storage, id, &proposal);
     book::save_content(storage, id, text.as_ref(), &wording.actions);
+    payments::note(storage, env, id, &wording.actions)?;
     Ok(response.add_event(Event::ProposalAmended {
         proposal: id,
         version: proposal.version,

@@ -1,0 +1,182 @@
+//! Assigns each passed payment to a period, and limits what a venture can spend.
+
+use cosmwasm_std::{Coin, Env, Storage, Uint128, Uint256};
+use folkmoot_api::accounts::{PassedPayment, add, take};
+use folkmoot_api::books::is_booked;
+use folkmoot_api::joint_books::units;
+use folkmoot_rules::Outcome;
+
+use crate::action::Action;
+use crate::error::{ContractError, SeatError, TreasuryError, VentureError};
+use crate::limits::MAX_UNFINISHED_PAYMENTS;
+use crate::msg::ProposalId;
+use crate::proposals::book;
+use crate::proposals::unfinished::{is_executed, unfinished, unfinished_among};
+use crate::table::Single;
+use crate::treasury::books;
+use crate::ventures::state;
+use crate::ventures::venture::{Venture, has_accounts, open_accounts};
+
+/// The proposals that may still pay from the joint books, newest first. No number of other proposals can hide them.
+const INDEX: Single<Vec<ProposalId>> = Single::new(")");
+
+pub(crate) fn pays_from_books(actions: &[Action]) -> bool {
+    actions
+        .iter()
+        .any(|action| action.coins().iter().any(is_booked))
+}
+
+/// Adds a proposal to the index, if its new actions pay from joint books.
+#[inline(never)]
+pub(crate) fn note(
+    storage: &mut dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    if !pays_from_books(actions) || state::may_load(storage)?.is_none() {
+        return Ok(());
+    }
+    open_accounts(storage, env)?;
+    let mut index = prune_index(storage, env)?;
+    if index.contains(&id) {
+        return Ok(());
+    }
+    if index.len() >= MAX_UNFINISHED_PAYMENTS {
+        return Err(SeatError::TooMany {
+            limit: MAX_UNFINISHED_PAYMENTS,
+            what: "unfinished payments",
+        }
+        .into());
+    }
+    index.insert(0, id);
+    INDEX.save(storage, &index);
+    Ok(())
+}
+
+/// Removes the finished proposals from the index, and returns the others.
+pub(super) fn prune_index(
+    storage: &mut dyn Storage,
+    env: &Env,
+) -> Result<Vec<ProposalId>, ContractError> {
+    let index = Vec::from_iter(indexed(storage, env)?.iter().map(|(id, _)| *id));
+    INDEX.save(storage, &index);
+    Ok(index)
+}
+
+pub(super) fn remove_index(storage: &mut dyn Storage) {
+    INDEX.remove(storage);
+}
+
+/// Returns the unfinished proposals of the index. It starts from the group's latest proposals.
+fn indexed(storage: &dyn Storage, env: &Env) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
+    let Some(index) = INDEX.may_load(storage)? else {
+        return unfinished(storage, env);
+    };
+    let mut proposals = Vec::new();
+    for id in index {
+        proposals.push((id, book::load(storage, id)?));
+    }
+    unfinished_among(storage, env, proposals)
+}
+
+/// Fails if a payment from joint books needs a former partner's money, or money that the account holder hasn't received.
+#[inline(never)]
+pub(crate) fn check(storage: &dyn Storage, env: &Env, coin: &Coin) -> Result<(), ContractError> {
+    if !is_booked(coin) {
+        return Ok(());
+    }
+    let Some(venture) = Venture::read(storage, env)? else {
+        return Ok(());
+    };
+    let mut there = venture.cash(storage)?;
+    if !venture.pays_for_ended_period {
+        // An earlier contract kept only the money of passed payments in closed books.
+        if venture.is_closed() && has_accounts(storage) {
+            return Err(VentureError::Ended.into());
+        }
+        if venture.holder_has_left() {
+            return Err(VentureError::HolderLeft.into());
+        }
+        take(
+            &mut there,
+            venture.held_back(storage, venture.accounts.waiting.len())?,
+        );
+    }
+    check_covers(there, coin)
+}
+
+pub(super) fn check_covers(there: Uint128, coin: &Coin) -> Result<(), ContractError> {
+    if units(coin) <= there {
+        return Ok(());
+    }
+    Err(TreasuryError::TooLittle {
+        fund: "the common fund, without refunds and handovers,".into(),
+        there: there.into(),
+        asked: coin.amount,
+        denom: coin.denom.clone(),
+    }
+    .into())
+}
+
+impl Venture {
+    /// Adds up the passed payments of all periods.
+    pub(super) fn promised(&self) -> Uint128 {
+        let mut sum = Uint128::zero();
+        for period in self.accounts.waiting.iter().chain([&self.accounts.current]) {
+            for payment in &period.payments {
+                add(&mut sum, payment.amount);
+            }
+        }
+        sum
+    }
+
+    /// Gives an ended period back the money of each payment that won't be made. The other passed payments belong to the
+    /// open period, as far as its money covers them.
+    #[inline(never)]
+    pub(super) fn refresh_payments(
+        &mut self,
+        storage: &dyn Storage,
+        env: &Env,
+    ) -> Result<(), ContractError> {
+        let mut passed = Vec::new();
+        for (proposal, outcome) in indexed(storage, env)? {
+            if outcome == Outcome::Passed {
+                let cost = books::cost(storage, proposal, &self.books.denom)?;
+                let amount = Uint128::try_from(cost).unwrap_or(Uint128::MAX);
+                passed.push(PassedPayment { proposal, amount });
+            }
+        }
+        let is_open = !self.is_closed();
+        if is_open {
+            self.accounts.current.payments.clear();
+        }
+        let current = self.accounts.waiting.len();
+        for index in 0..=current {
+            let period = self.accounts.period_mut(index);
+            for payment in std::mem::take(&mut period.payments) {
+                if let Some(found) = passed.iter_mut().find(|found| **found == payment) {
+                    found.amount = Uint128::zero();
+                    period.payments.push(payment);
+                } else if is_executed(storage, payment.proposal)?
+                    && books::cost(storage, payment.proposal, &self.books.denom)?
+                        == Uint256::from(payment.amount)
+                {
+                    self.pays_for_ended_period = true;
+                } else {
+                    add(&mut period.total, payment.amount);
+                }
+            }
+        }
+        self.accounts.carry_forward();
+        let mut left = self.balance(storage)?;
+        take(&mut left, self.held_back(storage, current)?);
+        for payment in passed {
+            if is_open && !payment.amount.is_zero() && payment.amount <= left {
+                take(&mut left, payment.amount);
+                self.accounts.current.payments.push(payment);
+            }
+        }
+        Ok(())
+    }
+}

@@ -130,6 +130,10 @@ impl Message<'_> {
                     cause.text("amount"),
                 )
             }
+            kind @ Movement::DEBT_ASSIGNED if cause.text("is_share") == "true" => (
+                self.coins_moved(index, group, ("from", cause.text("reference")), Some(kind)),
+                cause.text("amount"),
+            ),
             kind @ Movement::SHARE_RETURNED => {
                 let share = format!("{}/{}", cause.text("group"), cause.text("reference"));
                 (
@@ -159,8 +163,9 @@ impl Message<'_> {
                 .data
                 .extend(proposal.map(|id| ("proposal".to_owned(), id.to_owned())));
         }
-        if let Some((name @ Movement::PARTNER_SETTLED, settled)) = before().nth(1)
-            && settled.attribute("group") == Some(to)
+        if let Some((name @ (Movement::PARTNER_SETTLED | Movement::DEBT_ASSIGNED), settled)) =
+            before().nth(1)
+            && settled.attribute("group").or(settled.attribute("creditor")) == Some(to)
             && settled.attribute("amount") == self.emitted[index].attribute("coins")
         {
             event.data.insert("cause".to_owned(), name.to_owned());

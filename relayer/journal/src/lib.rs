@@ -46,7 +46,9 @@ pub use model::dues::{Due, Dues, dues};
 pub use model::freeze::freezes_seat;
 pub use model::history::{History, Movement, Step, Timeline};
 #[doc(hidden)]
-pub use model::joint_books::HolderChange;
+pub use model::joint_books::{
+    DirectDebt, DirectDebtKind, HolderChange, SettledPeriod, Settlements,
+};
 pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
 #[doc(hidden)]

@@ -30,6 +30,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cosmwasm_std::{HexBinary, Uint256};
+use folkmoot_api::accounts::Accounts;
 use folkmoot_api::ballot_box::CeremonyView;
 use folkmoot_api::bylaws::BylawsView;
 use folkmoot_api::funding::{Budget, PendingStake};
@@ -88,6 +89,12 @@ impl Group {
     #[doc(hidden)]
     pub fn joint_books(&self) -> Option<&JointBooks> {
         self.state.seats.joint_books.as_deref()
+    }
+
+    /// Returns the partners' accounts, once the joint books have started. A contract before 0.4.2 has none. Internal.
+    #[doc(hidden)]
+    pub fn accounts(&self) -> Option<&Accounts> {
+        self.state.seats.accounts.as_deref()
     }
 
     /// Returns a committee's budget, which its parent's bank account holds. Internal.

@@ -96,7 +96,10 @@ impl Reader<'_> {
             }),
             None => Arc::new(self.about(before, stale).await?),
         };
-        let mut seats = match fresh(stale.seats) {
+        // A payment counts in the partners' accounts from the moment that it passes.
+        let has_accounts = before.is_some_and(|state| state.seats.accounts.is_some());
+        let accounts_may_differ = has_accounts && !stale.proposals.is_empty();
+        let mut seats = match fresh(stale.seats || accounts_may_differ) {
             Some(state) => Arc::clone(&state.seats),
             None => Arc::new(seats::read(self.contract, before, stale).await?),
         };

@@ -3,7 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::joint_books::{JointBooks, PartnerShare, VentureStage};
 use folkmoot_api::msg::{ExecuteMsg, LinkState, Origin, QueryMsg};
-use folkmoot_chain::{ChainError, Client};
+use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{Outcome, Status};
 use serde::{Deserialize, Serialize};
@@ -12,15 +12,16 @@ use crate::links::proxy::ProxyReader;
 
 /// How many of a partner's latest proposals are searched for a refusal. A missed one only delays the end to the deadline.
 const SEARCHED_PROPOSALS: u32 = 30;
+const PAYMENT_RECHECK_SECONDS: u64 = 3_600;
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct VentureEnd {
     /// The time from which the contract accepts `message`, in Unix seconds.
     pub at: u64,
     pub message: ExecuteMsg,
-    /// The partners that haven't joined, and may still refuse.
+    /// The groups whose proposals can bring that time forward, such as partners that may still refuse.
     pub undecided: Vec<String>,
-    /// The next deadline of a proposal to join, which passes without an event.
+    /// When to read again, because a proposal's deadline passes without an event.
     pub recheck_at: u64,
 }
 
@@ -43,6 +44,18 @@ impl VentureEnd {
             // An older contract rejects the query.
             _ => return Ok(None),
         };
+        match contract.accounts().await {
+            Ok(Some(accounts))
+                if accounts.oldest().ended_at.is_some()
+                    && !accounts.oldest().payments.is_empty() =>
+            {
+                return Self::while_payment_waits(client, group).await;
+            }
+            // The books' next step covers everything else, including the end date.
+            Ok(Some(_)) => return Ok(None),
+            Err(error) if error.refusal().is_none() => return Err(error),
+            _ => {}
+        }
         let at = match books.stage {
             VentureStage::Forming { agree_by } => {
                 return Self::while_forming(client, group, &books, agree_by)
@@ -60,6 +73,18 @@ impl VentureEnd {
         };
         let denoms = vec![books.denom];
         Ok(at.map(|at| Self::new(at, ExecuteMsg::WindUp { denoms })))
+    }
+
+    /// A refund is due as soon as the payment is vetoed, rescinded or expires, none of which changes the group's structure.
+    async fn while_payment_waits(client: &Client, group: &str) -> Result<Option<Self>, ChainError> {
+        let step = GroupReader::new(client, group).next_books_step().await?;
+        let now = client.status().await?.time;
+        Ok(step.map(|step| Self {
+            at: step.at,
+            message: *step.message,
+            undecided: vec![group.to_owned()],
+            recheck_at: now.saturating_add(PAYMENT_RECHECK_SECONDS),
+        }))
     }
 
     async fn while_forming(

@@ -18,8 +18,7 @@ impl GroupCache {
                     duty,
                     due_at: end.at,
                 });
-            }
-            if let Some(due_at) = known.books_due_at {
+            } else if let Some(due_at) = known.books_due_at {
                 let duty = Duty::SettleBooks {
                     group: group.clone(),
                 };

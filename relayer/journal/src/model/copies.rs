@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::accounts::Accounts;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{ProposalView, SeatView};
 use serde::{Deserialize, Serialize};
@@ -12,7 +13,7 @@ use super::books::RecordedEntry;
 use super::bylaws::{BoxVote, FormalVote};
 use super::history::{Group, History, Movement};
 use super::index_cache::Indexes;
-use super::joint_books::HolderChange;
+use super::joint_books::{HolderChange, Settlements};
 use super::remote::{Proxy, Remote};
 use super::seats::{SeatSet, Seats};
 use super::state::{Proposal, State};
@@ -51,6 +52,13 @@ impl Group {
     #[doc(hidden)]
     pub fn proxies(&self) -> &[Arc<Proxy>] {
         &self.history.proxies
+    }
+
+    /// Internal. Adds the partners' accounts to a copy of a joint group.
+    #[doc(hidden)]
+    pub fn set_accounts(&mut self, accounts: Option<Accounts>, settlements: Settlements) {
+        Arc::make_mut(&mut self.state.seats).accounts = accounts.map(Box::new);
+        self.history.settlements = Arc::new(settlements);
     }
 
     /// Internal. Looks up one of [`Group::proxies`].

@@ -20,7 +20,7 @@ use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
 use crate::model::index_cache::Indexes;
-use crate::model::joint_books::HolderChange;
+use crate::model::joint_books::{HolderChange, Settlements};
 use crate::model::private_texts::{MissingTexts, PrivateTexts};
 use crate::model::remote::{Proxy, Remote};
 use crate::model::state::State;
@@ -67,6 +67,8 @@ pub struct History {
     pub(crate) entries: Arc<Vec<RecordedEntry>>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) holder_changes: Vec<HolderChange>,
+    #[serde(default, skip_serializing_if = "Settlements::is_empty")]
+    pub(crate) settlements: Arc<Settlements>,
     /// The heights at which a joint group asked its partners for shares.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) share_requests: Vec<u64>,
@@ -206,6 +208,10 @@ impl Movement {
     /// The cause of a joint group's payment to a former partner. Internal.
     #[doc(hidden)]
     pub const PARTNER_SETTLED: &str = "partner_settled";
+    /// The cause of a refund that is paid from a debt, and of the unpaid share that then counts as received. Neither
+    /// passes through the joint bank account. Internal.
+    #[doc(hidden)]
+    pub const DEBT_ASSIGNED: &str = "debt_assigned";
     /// The cause of a cancelled share's return. `other` is the joint group's address, `/` and the share's reference. Internal.
     #[doc(hidden)]
     pub const SHARE_RETURNED: &str = "share_returned";
@@ -239,6 +245,12 @@ impl History {
     #[doc(hidden)]
     pub fn holder_changes(&self) -> &[HolderChange] {
         &self.holder_changes
+    }
+
+    /// Returns a joint group's settled periods and the debts that they left. Internal.
+    #[doc(hidden)]
+    pub fn settlements(&self) -> &Settlements {
+        &self.settlements
     }
 
     /// Returns the height at which a joint group last asked for shares, or 0. Internal.
@@ -286,6 +298,9 @@ impl History {
             "account_holder_changed" => {
                 let change = HolderChange::of(event, self.movements.len());
                 self.holder_changes.extend(change);
+            }
+            "period_ended" | "period_settled" | "share_overpaid" | Movement::DEBT_ASSIGNED => {
+                Arc::make_mut(&mut self.settlements).apply(event, self.movements.len());
             }
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),
             names::CHAIN_SET_BACK => self.roll_back(event.number("to").unwrap_or_default()),
@@ -383,6 +398,7 @@ impl History {
         Arc::make_mut(&mut self.terms).retain(|change| change.height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
+        Arc::make_mut(&mut self.settlements).roll_back(to);
         self.share_requests.retain(|height| *height <= to);
         self.cancelled_payments.retain(|_, height| *height <= to);
         books::roll_back(Arc::make_mut(&mut self.entries), to);

@@ -1,6 +1,7 @@
 //! The history of a joint group's books, as far as its movements and entries don't show it.
 
 use cosmwasm_std::Coin;
+use folkmoot_api::accounts::Period;
 use serde::{Deserialize, Serialize};
 
 use crate::event::Event;
@@ -29,6 +30,110 @@ impl HolderChange {
             at: event.at,
             height: event.height,
             movements_before,
+        })
+    }
+}
+
+/// The results of a joint group's settlements, oldest first. Internal, and not part of the supported API.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Settlements {
+    /// The last period of closed books appears again each time that it shares out late income.
+    pub periods: Vec<SettledPeriod>,
+    pub debts: Vec<DirectDebt>,
+    /// The height at which each period ended, including those that are still waiting.
+    pub ended_heights: Vec<u64>,
+}
+
+/// A period's final figures. Internal.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettledPeriod {
+    pub period: Period,
+    /// The group that pays its refunds.
+    pub account_holder: String,
+    pub at: u64,
+    pub height: u64,
+}
+
+/// Money that one group owes another outside the joint balance. If both are the same, nothing is owed. Internal.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DirectDebt {
+    pub kind: DirectDebtKind,
+    pub debtor: String,
+    pub creditor: String,
+    pub amount: Coin,
+    /// The reference of the share or handover.
+    pub reference: String,
+    /// The position among the movements of the refund that the debtor pays. An overpayment has none.
+    pub refund: Option<usize>,
+    pub at: u64,
+    pub height: u64,
+}
+
+/// The origin of a [`DirectDebt`]. Internal.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DirectDebtKind {
+    Share,
+    Handover,
+    Overpayment,
+}
+
+impl Settlements {
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    pub(super) fn apply(&mut self, event: &Event, movements_before: usize) {
+        match event.name.as_str() {
+            "period_ended" => self.ended_heights.push(event.height),
+            "period_settled" => self.periods.extend(SettledPeriod::of(event)),
+            _ => self.debts.extend(DirectDebt::of(event, movements_before)),
+        }
+    }
+
+    pub(super) fn roll_back(&mut self, to: u64) {
+        self.periods.retain(|period| period.height <= to);
+        self.debts.retain(|debt| debt.height <= to);
+        self.ended_heights.retain(|height| *height <= to);
+    }
+}
+
+impl SettledPeriod {
+    fn of(event: &Event) -> Option<Self> {
+        Some(Self {
+            period: serde_json::from_str(event.text("period")).ok()?,
+            account_holder: event.text("account_holder").to_owned(),
+            at: event.at,
+            height: event.height,
+        })
+    }
+}
+
+impl DirectDebt {
+    fn of(event: &Event, movements_before: usize) -> Option<Self> {
+        let (kind, refund) = match event.number::<bool>("is_share") {
+            // The share's own movement comes before the refund.
+            Some(true) => (DirectDebtKind::Share, Some(movements_before + 1)),
+            Some(false) => (DirectDebtKind::Handover, Some(movements_before)),
+            None => (DirectDebtKind::Overpayment, None),
+        };
+        let (debtor, creditor) = match kind {
+            DirectDebtKind::Overpayment => ("account_holder", "group"),
+            _ => ("debtor", "creditor"),
+        };
+        Some(Self {
+            kind,
+            debtor: event.text(debtor).to_owned(),
+            creditor: event.text(creditor).to_owned(),
+            amount: event.number("amount")?,
+            reference: event.text("reference").to_owned(),
+            refund,
+            at: event.at,
+            height: event.height,
         })
     }
 }

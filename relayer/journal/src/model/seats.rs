@@ -1,6 +1,7 @@
 //! A group's seats, with their keys and pending departures.
 
 use cosmwasm_std::Coin;
+use folkmoot_api::accounts::Accounts;
 use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
@@ -27,6 +28,7 @@ pub struct Seats {
     pub(crate) bylaws: Option<Box<GroupBylaws>>,
     /// The partners' shares, which change together with their seats.
     pub(crate) joint_books: Option<Box<JointBooks>>,
+    pub(crate) accounts: Option<Box<Accounts>>,
     pub(crate) funding: Option<Box<Funding>>,
 }
 
@@ -48,6 +50,8 @@ pub(crate) enum SeatsRow {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         joint_books: Option<Box<JointBooks>>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
+        accounts: Option<Box<Accounts>>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
         funding: Option<Box<Funding>>,
     },
 }
@@ -64,6 +68,7 @@ impl From<SeatsRow> for Seats {
                 silent,
                 bylaws,
                 joint_books,
+                accounts,
                 funding,
             } => Self {
                 keys: keys.into_iter().collect(),
@@ -72,6 +77,7 @@ impl From<SeatsRow> for Seats {
                 silent,
                 bylaws,
                 joint_books,
+                accounts,
                 funding,
                 ..all.into()
             },
@@ -98,6 +104,7 @@ impl From<Seats> for SeatsRow {
                 silent: seats.silent,
                 bylaws: seats.bylaws,
                 joint_books: seats.joint_books,
+                accounts: seats.accounts,
                 funding: seats.funding,
             },
         }
@@ -114,6 +121,7 @@ impl From<Vec<SeatView>> for Seats {
             silent: Vec::new(),
             bylaws: None,
             joint_books: None,
+            accounts: None,
             funding: None,
         }
     }
@@ -225,6 +233,7 @@ impl Seats {
             silent: self.silent.clone(),
             bylaws: self.bylaws.clone(),
             joint_books: self.joint_books.clone(),
+            accounts: self.accounts.clone(),
             funding: self.funding.clone(),
         }
     }

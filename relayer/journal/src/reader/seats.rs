@@ -47,6 +47,9 @@ pub(super) async fn read(
         seats.silent = or_empty(contract.silent_groups().await)?;
         seats.joint_books = or_empty(contract.joint_books().await)?.map(Box::new);
     }
+    if seats.joint_books.is_some() {
+        seats.accounts = or_empty(contract.accounts().await)?.map(Box::new);
+    }
     seats.funding = match before.filter(|_| !stale.treasury) {
         Some(before) => before.seats.funding.clone(),
         None => funding(contract).await?,

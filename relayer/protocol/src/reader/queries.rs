@@ -2,6 +2,7 @@
 
 use std::pin::Pin;
 
+use folkmoot_api::accounts::Accounts;
 use folkmoot_api::books::PendingEntry;
 use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
 use folkmoot_api::document::DocumentKind;
@@ -127,6 +128,13 @@ queries! {
     fn meetings() -> MeetingsView = Meetings;
     /// Returns a motion's meeting and amendments. Contracts before version 0.4.1 refuse this query.
     fn motion(proposal: ProposalId) -> Option<Motion> = Motion;
+}
+
+queries! {
+    GroupQuery:
+    /// Internal. Returns the partners' accounts in a joint group's books.
+    #[doc(hidden)]
+    fn accounts() -> Option<Accounts> = Accounts;
 }
 
 lists! {

@@ -47,7 +47,7 @@ pub use model::freeze::freezes_seat;
 pub use model::history::{History, Movement, Step, Timeline};
 #[doc(hidden)]
 pub use model::joint_books::{
-    DirectDebt, DirectDebtKind, HolderChange, SettledPeriod, Settlements,
+    DirectDebt, DirectDebtKind, HolderChange, LateClaim, SettledPeriod, Settlements,
 };
 pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;

@@ -299,7 +299,11 @@ impl History {
                 let change = HolderChange::of(event, self.movements.len());
                 self.holder_changes.extend(change);
             }
-            "period_ended" | "period_settled" | "share_overpaid" | Movement::DEBT_ASSIGNED => {
+            "period_ended"
+            | "handover_accepted"
+            | "period_settled"
+            | "share_overpaid"
+            | Movement::DEBT_ASSIGNED => {
                 Arc::make_mut(&mut self.settlements).apply(event, self.movements.len());
             }
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),

@@ -43,6 +43,25 @@ pub struct Settlements {
     pub debts: Vec<DirectDebt>,
     /// The height at which each period ended, including those that are still waiting.
     pub ended_heights: Vec<u64>,
+    /// The reference of each accepted handover, and the height of its acceptance.
+    pub accepted: Vec<(String, u64)>,
+}
+
+/// One partner's claim on another, for money of a period that was settled without it. Internal.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LateClaim {
+    pub debtor: String,
+    pub creditor: String,
+    pub amount: Coin,
+    /// The amount of the entry that it arises from. `at` and `height` are that entry's too.
+    pub whole: Coin,
+    /// Whether that entry never counted.
+    pub is_disputed: bool,
+    pub at: u64,
+    pub height: u64,
+    /// Distinguishes it from the other claims of the same block.
+    pub suffix: String,
 }
 
 /// A period's final figures. Internal.
@@ -90,6 +109,9 @@ impl Settlements {
     pub(super) fn apply(&mut self, event: &Event, movements_before: usize) {
         match event.name.as_str() {
             "period_ended" => self.ended_heights.push(event.height),
+            "handover_accepted" => self
+                .accepted
+                .push((event.text("reference").to_owned(), event.height)),
             "period_settled" => self.periods.extend(SettledPeriod::of(event)),
             _ => self.debts.extend(DirectDebt::of(event, movements_before)),
         }
@@ -97,6 +119,7 @@ impl Settlements {
 
     pub(super) fn roll_back(&mut self, to: u64) {
         self.periods.retain(|period| period.height <= to);
+        self.accepted.retain(|(_, height)| *height <= to);
         self.debts.retain(|debt| debt.height <= to);
         self.ended_heights.retain(|height| *height <= to);
     }

@@ -86,6 +86,8 @@ pub struct Remote {
     pub addresses: BTreeMap<String, String>,
     /// The content that each hash covers, by that hash in hexadecimal. It has the addresses of the group's own chain.
     pub signed: BTreeMap<String, Arc<ContentView>>,
+    /// The claims between a joint group's partners, as its site has worked them out.
+    pub claims: Vec<super::joint_books::LateClaim>,
 }
 
 /// Internal. Returns a proposal's number in its own group. A proxy adds an offset for each of its partner's restores.

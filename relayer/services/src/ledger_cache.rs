@@ -18,6 +18,8 @@ pub struct LedgerCache {
     /// The payments from the books, sorted by payee and then by age.
     pub(crate) by_payee: MovementCache<Vec<PaymentPosition>>,
     pub(crate) dated: DatedLedgers,
+    /// The positions of the entries for other groups' payments, by reference.
+    pub(crate) by_reference: MovementCache<HashMap<String, Vec<usize>>>,
     /// By denomination.
     pub balances: MovementCache<HashMap<String, BalanceHistory>>,
     pub dues: DuesCache,

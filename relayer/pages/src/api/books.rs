@@ -47,6 +47,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::OBLIGATION, obligation),
         operation!(routes::UPDATE_TRANSFERS, update_transfers),
         operation!(routes::WRITE_OFF, write_off),
+        operation!(routes::PAY_CLAIM, pay_claim),
         operation!(routes::ENTER_DIFFERENCE, enter_difference),
         operation!(routes::IMPORT_STATEMENT, import_statement),
         operation!(routes::STATEMENT, statement),
@@ -201,6 +202,11 @@ async fn update_transfers(
 
 async fn write_off(req: &RequestContext, side: ObligationSide) -> Prepared {
     let order = books::propose_write_off(req.services(), req.group()?, &side).await?;
+    prepare_with_records(req, &order.group, order.message).await
+}
+
+async fn pay_claim(req: &RequestContext, side: ObligationSide) -> Prepared {
+    let order = books::propose_paying_claim(req.services(), req.group()?, &side).await?;
     prepare_with_records(req, &order.group, order.message).await
 }
 

@@ -119,13 +119,15 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
     let cx = req.services();
     for entry in &status.to_confirm {
         let confirms = forms::confirm(req, entry).is_sent();
-        let (order, name) = if confirms && req.form_value("button") != forms::DISCARD_ENTRY {
+        let reason = forms::confirm(req, entry).text(forms::DISCARD_REASON);
+        // The Enter key in the reason's field presses the first button, which would confirm.
+        let discards = !reason.is_empty() || req.form_value("button") == forms::DISCARD_ENTRY;
+        let (order, name) = if confirms && !discards {
             (
                 books::confirm_entry(cx, group, &entry.id).await,
                 "submit-confirm-entry",
             )
         } else if confirms || forms::discard(req, entry).is_sent() {
-            let reason = forms::confirm(req, entry).text(forms::DISCARD_REASON);
             (
                 books::discard_with_reason(cx, group, &entry.id, &reason, Mode::Store).await,
                 "submit-discard-entry",
@@ -143,6 +145,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
             let heading = std::slice::from_ref(&debt.heading);
             let summary = entry_summary(req, &debt.money.coin(), heading);
             let name = match debt.step {
+                _ if debt.is_reversal => "submit-reverse",
                 Some(DebtStep::Pay) if debt.needs_transfer => "submit-mark-paid",
                 Some(DebtStep::Pay) => "submit-pay-share",
                 Some(DebtStep::Receive) | None => "submit-record-income",

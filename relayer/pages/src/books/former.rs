@@ -23,6 +23,7 @@ struct Screen {
     title: String,
     about: String,
     ledger: Table,
+    accounts: Table,
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
@@ -54,10 +55,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         "former-books-about",
         group = words.quoted(group.name())
     );
+    let periods = former::periods(req.services(), group, venture)?;
+    let accounts = super::parts::table(&mut page, &periods, &req.usual_denom(group));
     page.screen(&Screen {
         title,
         about,
         ledger,
+        accounts,
     });
     page.finish()
 }

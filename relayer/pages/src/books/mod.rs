@@ -13,6 +13,7 @@ mod forms;
 pub(crate) mod funding;
 mod links;
 mod orders;
+pub(crate) mod parts;
 pub(crate) mod report;
 pub(crate) mod request;
 pub(crate) mod screen;

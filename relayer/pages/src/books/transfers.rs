@@ -53,6 +53,7 @@ struct Offer<'a> {
 enum Posted {
     Step(TransferStep),
     WriteOff,
+    PayClaim,
     Difference,
 }
 
@@ -70,7 +71,9 @@ impl<'a> Section<'a> {
                 Some(Posted::Step(TransferStep::ConfirmSettlement {}))
             });
         }
-        if side.may_record {
+        if side.may_propose_paying {
+            section.offer(req, "pay-claim", true, |_| Some(Posted::PayClaim));
+        } else if side.may_record {
             section.offer_transfers(req, &view.money.coin().denom);
         }
         let rows = side.rows.iter().filter(|row| row.may_take_back);
@@ -190,6 +193,10 @@ async fn carry_out(
         Posted::WriteOff => {
             let order = books::propose_write_off(cx, group, &wanted).await;
             sign(req, order, "transfer-enter-claim", Vec::new()).await
+        }
+        Posted::PayClaim => {
+            let order = books::propose_paying_claim(cx, group, &wanted).await;
+            sign(req, order, "page-propose", Vec::new()).await
         }
         Posted::Difference => {
             let draft = books::enter_difference(cx, group, &wanted, &req.csrf).await?;

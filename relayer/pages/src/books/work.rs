@@ -19,6 +19,7 @@ use crate::ui::{Buttons, Form, Page, Pager, Text};
 #[template(path = "screens/books_work.html")]
 pub(crate) struct Work<'a> {
     req: &'a RequestContext,
+    settlements: Vec<String>,
     to_confirm: Vec<Card<'a>>,
     /// Says who confirms an entry.
     confirming: String,
@@ -61,6 +62,7 @@ impl<'a> Work<'a> {
             page.paginate_cards("to-pay", Vec::from_iter(&status.to_pay));
         let mut work = Self {
             req,
+            settlements: status.settlements.clone(),
             to_confirm: Vec::new(),
             confirming: req.t(match status.joint {
                 Some(_) => "to-confirm-joint",
@@ -236,6 +238,7 @@ fn return_card<'a>(req: &'a RequestContext, group: &Group, payment: &PaymentToRe
 fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a> {
     let pays = debt.step == Some(DebtStep::Pay);
     let (label, note) = match (pays, debt.needs_transfer) {
+        _ if debt.is_reversal => ("submit-reverse", None),
         (true, true) if !debt.progress.is_empty() => ("submit-mark-paid", None),
         (true, true) => ("submit-mark-paid", Some("books-transfer-to")),
         (true, false) => ("submit-pay-share", Some("books-same-account")),

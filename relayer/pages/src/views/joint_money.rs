@@ -8,10 +8,10 @@ use folkmoot_services::books::{self, JointSummary, Status};
 use folkmoot_words::say;
 
 use super::ledger::Ledger;
-use crate::books::Work;
+use crate::books::{Work, parts};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Avatar, Bar, Buttons, Page, Pager, ProposalCard};
+use crate::ui::{Avatar, Bar, Buttons, Page, Pager, ProposalCard, Table};
 
 #[derive(Template)]
 #[template(path = "screens/joint_money.html")]
@@ -22,6 +22,8 @@ struct Screen<'a> {
     /// Whether the visitor belongs to a partner of a running group.
     may_act: bool,
     is_running: bool,
+    /// Closed books still take income.
+    may_record: bool,
     /// The label, amount and note of each total.
     tiles: Vec<(String, String, String)>,
     /// `None` for an outsider.
@@ -31,6 +33,7 @@ struct Screen<'a> {
     ledger: Ledger<'a>,
     bar: Bar,
     partners: Vec<Partner>,
+    accounts: Option<Table>,
     exits: Buttons,
     /// The balances of any coins that the group holds besides.
     coins: Vec<String>,
@@ -75,17 +78,10 @@ pub(super) async fn show(
     let work = status
         .as_ref()
         .map(|status| Work::new(&mut page, group, status));
-    let leave = own.as_ref().filter(|own| !own.is_direct()).map(|own| {
-        let form = paths::below(own.partner().address(), "books/leave");
-        req.link(
-            "page-books-leave",
-            paths::with(&form, &[("venture", group.address())]),
-        )
-    });
-    let close = req.link(
-        "page-books-close",
-        paths::below(group.address(), "books/close"),
-    );
+    let partner = own
+        .as_ref()
+        .filter(|own| !own.is_direct())
+        .map(|own| own.partner());
     let balances = super::treasury::sums(group)
         .into_iter()
         .map(|sum| sum.balance);
@@ -96,6 +92,7 @@ pub(super) async fn show(
         base: paths::group(group.address()),
         may_act: is_running && own.is_some(),
         is_running,
+        may_record: status.as_ref().is_some_and(|status| status.may_record),
         tiles: tiles(req, group, &joint, status.as_ref()),
         work,
         pending,
@@ -103,11 +100,29 @@ pub(super) async fn show(
         ledger: Ledger::new(&mut page, group),
         bar: bar(&joint),
         partners: partners(req, &joint, &denom),
-        exits: Buttons::new(leave.into_iter().chain([close])),
+        accounts: (!joint.periods.is_empty())
+            .then(|| parts::table(&mut page, &joint.periods, &denom)),
+        exits: exits(req, group, partner),
         coins: coins.map(|coin| req.words.money(&coin)).collect(),
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// `partner` is the group through which the visitor takes part.
+fn exits(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Buttons {
+    let leave = partner.map(|partner| {
+        let form = paths::below(partner.address(), "books/leave");
+        req.link(
+            "page-books-leave",
+            paths::with(&form, &[("venture", joint.address())]),
+        )
+    });
+    let close = req.link(
+        "page-books-close",
+        paths::below(joint.address(), "books/close"),
+    );
+    Buttons::new(leave.into_iter().chain([close]))
 }
 
 fn tiles(
@@ -124,7 +139,7 @@ fn tiles(
     let mut tiles = vec![
         (
             req.t("money-available"),
-            money(joint.available),
+            money(joint.available.saturating_sub(joint.reserved)),
             say!(words, "books-in-account", group = holder),
         ),
         (
@@ -172,7 +187,16 @@ fn partners(req: &RequestContext, joint: &JointSummary, denom: &str) -> Vec<Part
     let rows = joint.partners.iter().map(|partner| Partner {
         avatar: Avatar::group(&partner.group.name),
         name: words.foreign(&partner.group.name),
-        paid_in: say!(words, "books-put-in", amount = money(partner.paid_in)),
+        paid_in: say!(
+            words,
+            if partner.unpaid.is_zero() {
+                "books-put-in"
+            } else {
+                "parts-put-in-and-owes"
+            },
+            amount = money(partner.paid_in),
+            unpaid = money(partner.unpaid)
+        ),
         refund: money(partner.refund),
     });
     rows.collect()

@@ -12,7 +12,7 @@ use super::two_sites::TwoSites;
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
-const DIFFERENCE: &str = "Sort out a difference at the bank";
+pub(super) const DIFFERENCE: &str = "Sort out a difference at the bank";
 const REPEAT: &str = "This may have been paid already";
 
 /// Opens the first obligation that a section of the current page links to.
@@ -131,6 +131,10 @@ async fn a_payment_outlives_the_partners_restore() {
         .await
         .lacks("Pay $250")
         .lacks("id=\"differences\"");
+    sam.open(&at(&country.venture, "treasury"))
+        .await
+        .shows(200, "$233.33")
+        .shows(200, "$116.67");
 }
 
 #[tokio::test]
@@ -224,20 +228,12 @@ async fn a_share_that_bounced_returns_to_a_leavers_books() {
     sites.wait(1).await;
     hana.open("/").await.lacks(RECORD);
 
-    let [sam, sue, _] = &mut swimmers;
-    follow(sam, PAY)
+    let sam = &mut swimmers[0];
+    follow(sam, DIFFERENCE)
         .await
-        .shows(200, "that entry was discarded");
-    open_in(sam, &country.swimmers, "to-pay").await;
-    sam.send(
-        &form(sam, "transfer-settle"),
-        &[("transfer-reason", "It bounced, and we left")],
-    )
-    .await;
-    follow(sue, "Confirm that a debt was settled outside the site").await;
-    sue.send(&form(sue, "transfer-agree"), &[]).await;
+        .shows(200, "This share was marked as paid");
+    choose_first(sam, "transfer-take-back", "transfer-row").await;
     country.complete(sam, DIFFERENCE, "transfer-enter").await;
-    country.complete(sue, CONFIRM, "confirm-entry").await;
     assert_balance(sam, &country.swimmers, "$1,000").await;
     sam.open("/").await.lacks(PAY).lacks(DIFFERENCE);
 }

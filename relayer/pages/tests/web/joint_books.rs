@@ -286,7 +286,8 @@ async fn a_share_that_was_never_transferred_returns_to_a_partner_that_leaves() {
     hikers[0]
         .open(&at(&site.venture, "treasury"))
         .await
-        .lacks("$200");
+        .lacks("pay in $200")
+        .lacks("$200 still to come");
 }
 
 #[tokio::test]

@@ -247,7 +247,7 @@ async fn the_account_holder_hands_over_only_what_two_members_have_confirmed() {
     let mut lying = honest.clone();
     let books = &mut summary(&mut lying, &town.venture)["joint_books"];
     books["account_holder"] = json!(town.hikers);
-    let entry = json!({ "amount": all, "reference": "handover", "reversal": false });
+    let entry = json!({ "amount": all, "reference": format!("{proxy}/1/0"), "reversal": false });
     books["handovers"] = json!([{ "from": proxy, "to": town.hikers, "entry": entry }]);
     let items = lying["items"].as_array_mut().unwrap().iter_mut();
     for item in items.filter(|item| item["body"]["item"]["books"]["group"] == town.venture) {

@@ -25,10 +25,10 @@ pub(super) async fn confirm_twice(first: &mut Browser, second: &mut Browser, tex
     second.shows(200, "To pay").lacks(UNCONFIRMED);
 }
 
-async fn record_fee(site: &Venture, treasurer: &mut Browser) {
+pub(super) async fn record_fee(site: &Venture, treasurer: &mut Browser, amount: &str) {
     let day = today(treasurer, &site.venture).await;
     let fields = [
-        ("amount", "5"),
+        ("amount", amount),
         ("income-for", "Fee"),
         ("date", day.as_str()),
     ];
@@ -42,20 +42,29 @@ async fn record_fee(site: &Venture, treasurer: &mut Browser) {
 }
 
 #[tokio::test]
-async fn a_discarded_or_waiting_charge_blocks_no_refund() {
+async fn a_discarded_or_disputed_charge_blocks_no_refund() {
     let (sites, (mut hikers, [mut sam, mut sue, mut sol])) = Box::pin(funded()).await;
     let TwoSites { town, country } = &sites;
-    Box::pin(record_fee(country, &mut sam)).await;
+    Box::pin(record_fee(country, &mut sam, "5")).await;
     sites.wait(1).await;
     let hana = follow(&mut hikers[0], CONFIRM).await;
     hana.send(&form(hana, "confirm-entry"), &[("button", "discard-entry")])
         .await;
     town.club.while_polling(hana.sign()).await;
     sites.wait(DAY).await;
-    Box::pin(record_fee(country, &mut sam)).await;
+    Box::pin(record_fee(country, &mut sam, "3")).await;
     sites.wait(1).await;
     Box::pin(town.leave(&town.hikers, &mut hikers, "$400")).await;
+    let hana = follow(&mut hikers[0], CONFIRM).await;
+    hana.send(&form(hana, "confirm-entry"), &[("button", "discard-entry")])
+        .await;
+    town.club.while_polling(hana.sign()).await;
     sites.wait(1).await;
+    sam.open(&at(&country.swimmers, "books"))
+        .await
+        .shows(200, "also holds $600")
+        .shows(200, "to $2 from “Hikers”")
+        .lacks("$3.33");
 
     confirm_twice(&mut sam, &mut sue, "We have recorded $600").await;
     pay(&mut sam, "Pay $400 to “Hikers”").await;

@@ -1,5 +1,6 @@
 //! Applies the permission table to the books. In joint books, a partner's treasurer acts for that partner.
 
+use folkmoot_api::accounts::Period;
 use folkmoot_api::books::{self, Entry};
 use folkmoot_api::joint_books::{EntryStep, VentureStage};
 use folkmoot_api::msg::{ExecuteMsg, LinkState, SeatView};
@@ -84,6 +85,13 @@ pub(super) fn is_running(group: &Group) -> bool {
     books.is_none_or(|books| matches!(books.stage, VentureStage::Running {}))
 }
 
+/// Whether these are closed joint books, which share any further income between the last partners.
+pub(super) fn takes_late_income(group: &Group) -> bool {
+    group
+        .accounts()
+        .is_some_and(|accounts| accounts.current.ended_at.is_some())
+}
+
 /// Returns the caller's seat if they may perform a treasurer's operation in a group that has its own bank account.
 pub(super) fn keeper<'g>(
     cx: Context<'_>,
@@ -117,11 +125,27 @@ pub(super) fn acts_for(cx: Context<'_>, group: &Group) -> bool {
 
 /// Returns the partners for which the caller acts in a joint group's books, the account holder first.
 pub(super) fn own_partners<'a>(cx: Context<'a>, joint: &Group) -> Vec<&'a Group> {
-    let seats = joint
-        .state
-        .seats
-        .held_by_groups()
-        .filter(|seat| has_joined(seat));
+    let current = joint.accounts().map(|accounts| &accounts.current);
+    own_partners_in(
+        cx,
+        joint,
+        current.filter(|period| period.ended_at.is_some()),
+    )
+}
+
+/// Like [`own_partners`], among the partners of a period that has ended, or else among the current ones.
+pub(super) fn own_partners_in<'a>(
+    cx: Context<'a>,
+    joint: &Group,
+    period: Option<&Period>,
+) -> Vec<&'a Group> {
+    let seats = joint.state.seats.of_groups().filter(|seat| match period {
+        Some(period) => period
+            .accounts
+            .iter()
+            .any(|account| account.seat == seat.seat && !account.is_withheld),
+        None => seat.left_at.is_none() && has_joined(seat),
+    });
     let partners = seats.filter_map(|seat| group_in_seat(cx.chain, seat));
     let mut own = Vec::from_iter(partners.filter(|partner| acts_for(cx, partner)));
     own.sort_by_key(|partner| !is_account_holder(joint, partner.address()));
@@ -136,14 +160,19 @@ pub(super) fn is_account_holder(joint: &Group, address: &str) -> bool {
 /// Returns the group in whose name the caller records entries: the group itself, or one of its partners.
 pub(super) fn recorder<'a>(cx: Context<'a>, group: &'a Group) -> Option<&'a Group> {
     match group.joint_books() {
-        Some(_) if is_running(group) => own_partners(cx, group).first().copied(),
+        Some(_) if is_running(group) || takes_late_income(group) => {
+            own_partners(cx, group).first().copied()
+        }
         _ => keeper(cx, group, Operation::KeepBooks).map(|_| group),
     }
 }
 
 /// Returns the group in whose name the caller records entries, or the reason why they can't.
 pub fn require_recorder<'a>(cx: Context<'a>, group: &'a Group) -> Result<&'a Group, Error> {
-    require_running(cx, group)?;
+    match takes_late_income(group) {
+        true => require_books(cx, group)?,
+        false => require_running(cx, group)?,
+    };
     if group.budget().is_some() {
         return Err(Error::conflict("committee-income"));
     }

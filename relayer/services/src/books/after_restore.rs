@@ -6,9 +6,9 @@ use folkmoot_rules::Status;
 use folkmoot_words::say;
 
 use super::custody::is_same;
+use super::group_payment::{GroupPayment, lost_entries};
 use super::holder_evidence::own_entries;
 use super::key::Key;
-use super::movements::{GroupPayment, lost_entries};
 use super::obligation::Obligation;
 use super::obligation_types::ObligationKind;
 use crate::context::Context;
@@ -78,7 +78,11 @@ impl<'a> Repeats<'a> {
             let amount = cx.words.money(&obligation.coin(received.paid()));
             all.push(say!(cx.words, "transfer-has-arrived", amount = amount));
         }
-        if let Some(between) = obligation.between.as_ref().filter(|_| !sent.is_stated) {
+        if let Some(between) = obligation
+            .between
+            .as_ref()
+            .filter(|between| !sent.is_stated && between.booked == 0)
+        {
             let mut entries = between.payee.history.entries().iter();
             if was_recorded(cx, between) {
                 all.push(say!(cx.words, "transfer-recorded-before"));

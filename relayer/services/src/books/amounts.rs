@@ -12,3 +12,7 @@ pub(super) fn units(coin: &Coin) -> i64 {
 pub(super) fn total(amounts: impl IntoIterator<Item = i64>) -> i64 {
     amounts.into_iter().fold(0, i64::saturating_add)
 }
+
+pub(super) fn signed(amount: Uint128) -> i64 {
+    amount.u128().try_into().unwrap_or(i64::MAX)
+}

@@ -9,7 +9,9 @@ use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
-use super::access::{belongs_to, has_own_account, is_running, recorder, require_books};
+use super::access::{
+    belongs_to, has_own_account, is_running, recorder, require_books, takes_late_income,
+};
 use super::amounts::units;
 use super::custody::{NOW, holders, is_same, with_held};
 use super::decisions::{proposal_of, propose};
@@ -167,7 +169,9 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
                 key: obligation.key,
             })
         });
-        all.extend(cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)));
+        all.extend(cancelled.filter(|payment| {
+            (is_running(books) || takes_late_income(books)) && !payment.is_returned(cx)
+        }));
     }
     Ok(all)
 }

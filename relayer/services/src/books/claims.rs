@@ -1,71 +1,154 @@
-//! The claim of a group that has left a venture whose site no longer answers, and so never calculates a refund.
+//! The claims that no contract records: to late or disputed money, and to a refund from a site that no longer answers.
 
-use cosmwasm_std::{Coin, Uint128, Uint256};
+use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::accounts::Exit;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, LateClaim};
+use folkmoot_words::say;
 
 use super::access::is_running;
 use super::amounts::units;
 use super::custody::{bank_of, is_same};
 use super::key::{CLAIM, Key};
+use super::names::quoted;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
-use super::shares::unspent;
 use super::side::Side;
 use super::transfers::Transfers;
+use super::{late_money, parts};
 use crate::context::Context;
+use crate::error::Error;
 
 /// How long the venture's site has to answer a departure, in seconds.
 const ANSWER_TIME: u64 = 86_400;
 
-/// Returns this site's group and the Unix time of its departure, if a venture's copy still lists it as a partner.
-pub(super) fn leaver<'a>(cx: Context<'a>, venture: &Group) -> Option<(&'a Group, u64)> {
+/// Returns the claims that arise from a joint group's books.
+pub(super) async fn of<'a>(
+    cx: Context<'a>,
+    venture: &'a Group,
+    transfers: &Transfers,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut all = Vec::from_iter(of_leaver(cx, venture, transfers));
+    for claim in late_money::claims(cx.db, cx.registers, cx.chain, venture).await? {
+        all.push(to_late_money(cx, venture, &claim, transfers));
+    }
+    Ok(all)
+}
+
+fn to_late_money<'a>(
+    cx: Context<'a>,
+    venture: &'a Group,
+    claim: &LateClaim,
+    transfers: &Transfers,
+) -> Obligation<'a> {
+    let words = cx.words;
+    let mut new = Obligation::new(
+        ObligationKind::Claim,
+        venture,
+        late_money::key(claim),
+        claim.amount.clone(),
+        claim.at,
+    );
+    let message = match claim.is_disputed {
+        true => "parts-claim-disputed",
+        false => "parts-claim-late",
+    };
+    new.explanation = Some(say!(
+        words,
+        message,
+        venture = quoted(cx, venture),
+        amount = words.money(&claim.whole)
+    ));
+    for (role, address) in [(Role::Payer, &claim.debtor), (Role::Payee, &claim.creditor)] {
+        // A former partner's site doesn't know the groups that joined later.
+        let Some(group) = cx.chain.group(address) else {
+            continue;
+        };
+        let bank = bank_of(cx.chain, group);
+        let stored = match role {
+            Role::Payer => transfers.side(&new.key, ""),
+            Role::Payee => transfers.side(&new.key, bank.address()),
+        };
+        let mut side = Side::new(cx, role, (group, bank), units(&claim.amount), stored);
+        side.booked = 0;
+        new.sides.push(side);
+    }
+    new
+}
+
+/// The refund of this site's group, which a venture's site should have reported by now.
+pub(super) struct LastKnownRefund<'a> {
+    leaver: &'a Group,
+    pub(super) amount: Coin,
+    left_at: u64,
+}
+
+pub(super) fn last_known_refund<'a>(
+    cx: Context<'a>,
+    venture: &Group,
+) -> Option<LastKnownRefund<'a>> {
     let books = venture.joint_books().filter(|_| is_running(venture))?;
     let proxy = cx.chain.proxy(venture.address())?;
     let leaver = cx.chain.group(&proxy.own().group)?;
-    books
-        .partners
-        .iter()
-        .find(|partner| partner.group == leaver.address() && !partner.paid_in.is_zero())?;
     let mut requests = proxy.requests.iter();
     let farewell = requests.find(|request| matches!(request.message, ExecuteMsg::Unlink { .. }))?;
-    (farewell.at.saturating_add(ANSWER_TIME) <= cx.now()).then_some((leaver, farewell.at))
+    let waiting = venture
+        .accounts()
+        .into_iter()
+        .flat_map(|accounts| &accounts.waiting);
+    let due_at = waiting
+        .filter_map(|period| period.settles_at(books))
+        .fold(farewell.at, u64::max);
+    if due_at.saturating_add(ANSWER_TIME) > cx.now() {
+        return None;
+    }
+    let refund = parts::refund(venture, leaver.address(), Exit::Left);
+    (refund > Uint128::zero()).then(|| LastKnownRefund {
+        leaver,
+        amount: books.coin(refund.u128()),
+        left_at: farewell.at,
+    })
 }
 
-/// Returns the last known refund as a claim on the account holder.
-pub(super) fn of_leaver<'a>(
+fn of_leaver<'a>(
     cx: Context<'a>,
     venture: &'a Group,
     transfers: &Transfers,
 ) -> Option<Obligation<'a>> {
-    let (leaver, at) = leaver(cx, venture)?;
+    let LastKnownRefund {
+        leaver,
+        amount,
+        left_at,
+    } = last_known_refund(cx, venture)?;
     let bank = bank_of(cx.chain, leaver);
-    let books = venture.joint_books()?;
-    let available = Uint128::try_from(unspent(venture, &books.denom)).ok()?;
-    let mut parts = books.partners.iter().zip(books.split(available.u128()));
-    let (_, part) = parts.find(|(partner, _)| partner.group == leaver.address())?;
-    let refund = Uint256::from(part);
-    if refund.is_zero() || is_same(bank, bank_of(cx.chain, venture)) {
-        return None;
-    }
     let key = Key {
         payee: leaver.address(),
         height: 0,
         proposal: None,
-        amount: refund,
+        amount: amount.amount,
         suffix: Some(CLAIM),
     };
-    let amount = Coin::new(refund, &books.denom);
-    let mut claim = Obligation::new(ObligationKind::Claim, venture, key.to_string(), amount, at);
-    let stored = transfers.side(&claim.key, bank.address());
+    // The account holder needs no transfer, but its own books lack the amount.
+    let (due, booked, message) = match is_same(bank, bank_of(cx.chain, venture)) {
+        true => (0, -units(&amount), "parts-claim-of-holder"),
+        false => (units(&amount), 0, "transfer-is-claim"),
+    };
+    let mut claim = Obligation::new(
+        ObligationKind::Claim,
+        venture,
+        key.to_string(),
+        amount,
+        left_at,
+    );
     let mut side = Side::new(
         cx,
         Role::Payee,
         (leaver, bank),
-        units(&claim.amount),
-        stored,
+        due,
+        transfers.side(&claim.key, bank.address()),
     );
-    side.booked = 0;
+    side.booked = booked;
     claim.sides.push(side);
+    claim.explanation = Some(say!(cx.words, message));
     Some(claim)
 }

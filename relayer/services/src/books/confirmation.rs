@@ -14,11 +14,12 @@ use serde::{Deserialize, Serialize};
 
 use super::cancellations::key_in;
 use super::custody::{bank_for, is_same};
+use super::group_payment::GroupPayment;
 use super::handovers::Handover;
 use super::holder_evidence::{self, Consent};
 use super::key::{Key, PaymentPosition, key};
 use super::lines;
-use super::movements::{GroupPayment, all_payments};
+use super::movements::all_payments;
 use super::names::{member_names, named, quoted};
 use super::records::{EntryKind, Income, Payment};
 use super::second_member::{Endorsements, require_voter};
@@ -126,13 +127,16 @@ impl<'a> Checks<'a> {
             return Ok(Check::default());
         }
         let evidence = self.evidence(holder, payer).await?;
+        let is_own_debt = movement.cause == Movement::DEBT_ASSIGNED;
         let doubt = if is_disguised {
             Some("check-why-disguised")
         } else if !evidence.covers(movement) {
-            Some(match movement.cause == Movement::PARTNER_SETTLED {
-                true => "check-why-refund",
-                false => "check-why-no-vote",
-            })
+            Some(
+                match is_own_debt || movement.cause == Movement::PARTNER_SETTLED {
+                    true => "check-why-refund",
+                    false => "check-why-no-vote",
+                },
+            )
         } else if evidence.is_used_up(cx, holder, payer, position).await? {
             Some("check-why-repeat")
         } else {
@@ -145,7 +149,11 @@ impl<'a> Checks<'a> {
             key: key(movement, position),
             payee: payee.unwrap_or_else(|| cx.words.foreign(&movement.other)),
             amount: &movement.coin,
-            own_part: movement.coin.amount,
+            own_part: if is_own_debt {
+                Uint256::zero()
+            } else {
+                movement.coin.amount
+            },
             proposal: movement.proposal,
             doubt,
         };
@@ -244,7 +252,10 @@ async fn paid(
         }
     }
     for (movement, position) in all_payments(&payer.history.movements) {
-        if !is_same(bank_for(cx.chain, payer, position.index), holder) {
+        // A refund from the holder's own debt is paid with its own money.
+        if movement.cause == Movement::DEBT_ASSIGNED
+            || !is_same(bank_for(cx.chain, payer, position.index), holder)
+        {
             all.remove(&key(movement, position));
         }
     }

@@ -6,6 +6,8 @@
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_journal::{Group, Model};
 
+use super::periods::debt_for;
+
 /// A height after every block, which selects the present account holder.
 pub(super) const NOW: u64 = u64::MAX;
 
@@ -54,14 +56,16 @@ pub(super) fn bank_of<'m>(chain: &'m Model, group: &'m Group) -> &'m Group {
     bank_at(chain, group, NOW)
 }
 
-/// Returns the group whose bank account a movement belongs to. A payment stays with the account holder of its time.
+/// Returns the group whose bank account a movement belongs to. A payment stays with the account holder of its time,
+/// unless it is a refund that another partner owes directly.
 pub(super) fn bank_for<'m>(chain: &'m Model, group: &'m Group, index: usize) -> &'m Group {
-    let Some(current) = current_holder(group) else {
-        return group;
-    };
     let mut changes = group.history.holder_changes().iter();
     let next = changes.find(|change| change.movements_before > index);
-    let holder = holder_at(chain, group, next.map_or(current, |change| &change.from));
+    let debtor = debt_for(group, index).map(|debt| &debt.debtor);
+    let address = debtor
+        .or(next.map(|change| &change.from))
+        .or(current_holder(group));
+    let holder = address.and_then(|address| holder_at(chain, group, address));
     let height = group.history.movements[index].height;
     holder.map_or(group, |holder| bank_at(chain, holder, height))
 }

@@ -9,11 +9,13 @@ use super::access::{
 };
 use super::after_restore::Repeats;
 use super::custody::is_same;
-use super::movements::{GroupPayment, positions_to};
+use super::group_payment::GroupPayment;
+use super::movements::positions_to;
 use super::names::{named, quoted};
 use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::obligation_views::progress;
+use super::periods::awaits_holder;
 use super::types::{Debt, DebtStep, Order};
 use super::{obligations, transfer_steps};
 use crate::context::Context;
@@ -33,10 +35,15 @@ pub(super) fn step<'a>(
     obligation: &'a Obligation<'a>,
 ) -> Option<(DebtStep, &'a Group)> {
     let transfer = open(viewed, obligation)?;
-    if transfer.recorded().is_some() || obligation.is_incomplete() || obligation.is_withheld() {
+    // Two refunds of one settlement have the same reference, so their entries take turns.
+    let mut waiting = transfer.payee.history.pending_entries();
+    let must_wait = awaits_holder(transfer.payee)
+        || waiting.any(|recorded| recorded.entry.reference == transfer.entry.reference);
+    if must_wait || obligation.is_incomplete() || obligation.is_withheld() {
         return None;
     }
     if transfer.is_from_partner()
+        && !obligation.is_partial
         && acts_for(cx, transfer.payer)
         && !obligation.side(Role::Payer)?.is_ended
     {
@@ -55,25 +62,34 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
     let step = step(cx, viewed, obligation).map(|(step, _)| step);
     let words = cx.words;
     let (key, other) = match is_same(viewed, transfer.payer) {
+        _ if transfer.entry.reversal => ("parts-share-bounced", transfer.payer),
+        _ if obligation.is_partial => ("parts-share-in-part", transfer.payer),
         true => ("debt-owed", transfer.payee),
         false if transfer.is_from_partner() => ("debt-share", transfer.payer),
-        false => ("debt-due", transfer.payer),
+        false => (
+            "debt-due",
+            match transfer.is_internal() {
+                true => transfer.payer,
+                false => obligation.debtor(),
+            },
+        ),
     };
     Some(Debt {
         id: obligation.id(),
         heading: say!(
             words,
             key,
-            amount = words.money(&transfer.payment.coin),
+            amount = words.money(&transfer.entry.amount),
             group = quoted(cx, other),
             day = words.day(transfer.payment.at, cx.now())
         ),
-        money: (&transfer.payment.coin).into(),
+        money: (&transfer.entry.amount).into(),
         payer: named(transfer.payer),
         payee: named(transfer.payee),
         account_holder: named(transfer.to_bank),
         needs_transfer: !transfer.is_internal(),
-        is_recorded: transfer.recorded().is_some(),
+        is_reversal: transfer.entry.reversal,
+        is_recorded: transfer.waiting().is_some(),
         step,
         warning: step.and_then(|_| repeats.warning(obligation)),
         bank_details: obligation.bank_details(),
@@ -89,9 +105,7 @@ pub fn unconfirmed_payments(cx: Context<'_>, payer: &str, payee: &str) -> Vec<Pr
     let positions = positions_to(cx, payer, payee.address()).into_iter();
     positions
         .filter_map(|position| GroupPayment::of(cx, payer, position))
-        .filter(|between| {
-            between.confirmation.is_none() && is_running(payee) && !between.is_returned()
-        })
+        .filter(|between| between.rest() > 0 && is_running(payee) && !between.is_returned())
         .filter_map(|between| between.payment.proposal)
         .collect()
 }
@@ -107,7 +121,7 @@ pub async fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<O
     require_books(cx, group)?;
     let list = obligations::open(cx, group).await?;
     let obligation = obligations::find(&list, group, debt)?;
-    let transfer = open(group, obligation).filter(|transfer| transfer.recorded().is_none());
+    let transfer = open(group, obligation).filter(|transfer| transfer.waiting().is_none());
     let transfer = transfer.ok_or_else(|| Error::missing("not-waiting"))?;
     if obligation.is_incomplete() {
         return Err(Error::conflict("transfers-incomplete"));

@@ -1,7 +1,7 @@
 //! Drafts the proposals that start, fund and end joint books, or that concern stakes.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
+use folkmoot_api::joint_books::{BooksTerms, ShareRequest, split};
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ProposalSpec, Text};
 use folkmoot_input::clean;
@@ -126,7 +126,19 @@ fn request_shares(cx: Context<'_>, joint: &Group, total: u64) -> Result<Proposal
     require_running(cx, joint)?;
     check_amount(total)?;
     let books = with_all_partners(joint).ok_or_else(|| Error::missing("no-joint-books"))?;
-    let parts = books.partners.iter().zip(books.split(total.into()));
+    let mut partners = books.partners.clone();
+    partners.retain(|partner| joint.state.seats.of(&partner.group).is_some());
+    let weights = partners.iter().map(|partner| {
+        let account = joint
+            .accounts()
+            .and_then(|accounts| accounts.current.partner(&partner.group));
+        account
+            .map_or(partner.paid_in, |account| account.weight)
+            .u128()
+    });
+    let parts = partners
+        .iter()
+        .zip(split(total.into(), &Vec::from_iter(weights)));
     let shares = parts
         .filter(|(_, part)| *part > 0)
         .map(|(partner, part)| ShareRequest::new(&partner.group, part))

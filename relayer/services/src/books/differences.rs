@@ -4,13 +4,15 @@ use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::access::{record_order, require_books, require_recorder};
+use super::access::{joint_order, record_order, require_books, require_recorder};
 use super::decisions::{proposal_of, propose};
+use super::holder_evidence::own_entries;
 use super::input::date_of;
-use super::obligation_types::{ObligationSide, Role};
+use super::key::Key;
+use super::obligation_types::{ObligationKind, ObligationSide, Role};
 use super::obligation_views::{heading, parties};
+use super::periods::spendable;
 use super::records::{EntryKind, Income, IncomeItem, Party, Payment};
-use super::shares::unspent;
 use super::transfer_steps::Target;
 use super::transfers::TransferKind;
 use super::types::{DraftEntry, Order};
@@ -20,6 +22,8 @@ use crate::error::Error;
 use crate::preflight::require_proposer;
 use crate::register::PrivateText;
 use crate::secret::random_token;
+use cosmwasm_std::Coin;
+use folkmoot_api::joint_books::EntryStep;
 
 impl Target<'_> {
     /// Only a creditor writes off: a payee that is short, or a payer that has paid too much.
@@ -27,6 +31,18 @@ impl Target<'_> {
         self.side.signed(self.side.owed()) > 0
             && !self.is_due_share()
             && !self.is_write_off_proposed()
+    }
+
+    /// Whether this is the debtor's side of a claim that its members haven't agreed to pay.
+    pub(super) fn needs_approval(self) -> bool {
+        self.obligation.kind == ObligationKind::Claim
+            && self.side.role == Role::Payer
+            && self.side.owed() > 0
+            && self.side.lacks() > 0
+    }
+
+    pub(super) fn can_propose_paying(self) -> bool {
+        self.needs_approval() && !self.is_write_off_proposed()
     }
 
     pub(super) fn is_write_off_proposed(self) -> bool {
@@ -78,7 +94,10 @@ pub async fn propose_write_off(
     let books = side.books(cx);
     require_proposer(cx, books)?;
     let amount = obligation.coin(side.owed());
-    if side.lacks() > 0 && unspent(books, &amount.denom) < amount.amount {
+    if side.role == Role::Payee
+        && (side.lacks() > 0 || obligation.awaited_entry().is_some())
+        && spendable(books, &amount.denom) < amount.amount
+    {
         return enter_claim(target).await;
     }
     let title = match side.role {
@@ -92,9 +111,61 @@ pub async fn propose_write_off(
         subject = target.subject(),
         payer = parties(cx, obligation).0
     );
+    let payee = say!(cx.words, "transfer-no-payee");
+    propose_spending(target, TransferKind::WrittenOff, payee, &title, amount).await
+}
+
+/// Proposes that the caller's group pays another partner's claim to late or disputed money.
+pub async fn propose_paying_claim(
+    cx: Context<'_>,
+    group: &Group,
+    wanted: &ObligationSide,
+) -> Result<Order, Error> {
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    let obligation = obligations::find(&list, group, &wanted.id)?;
+    let target = Target::new(cx, obligation, wanted.role)?;
+    target.require_treasurer()?;
+    if !target.can_propose_paying() {
+        return Err(Error::missing("not-waiting"));
+    }
+    require_proposer(cx, target.side.books(cx))?;
+    let amount = obligation.coin(target.side.owed());
+    let creditor = cx
+        .chain
+        .group(obligation.payee_address())
+        .unwrap_or(obligation.payer)
+        .name();
+    let title = say!(
+        cx.words,
+        "parts-title-pay-claim",
+        amount = cx.words.money(&amount),
+        group = creditor,
+        venture = obligation.payer.name()
+    );
+    propose_spending(
+        target,
+        TransferKind::Entered,
+        creditor.to_owned(),
+        &title,
+        amount,
+    )
+    .await
+}
+
+/// Proposes a payment that is no obligation of its own, and adds the row that counts once it has passed.
+async fn propose_spending(
+    target: Target<'_>,
+    kind: TransferKind,
+    payee: String,
+    title: &str,
+    amount: Coin,
+) -> Result<Order, Error> {
+    let Target { cx, side, .. } = target;
+    let books = side.books(cx);
     let record = PrivateText::record(&Payment {
-        payee: Party::Named(say!(cx.words, "transfer-no-payee")),
-        description: title.clone(),
+        payee: Party::Named(payee),
+        description: title.to_owned(),
         bank_details: String::new(),
         member_details: None,
         receipt: None,
@@ -103,15 +174,13 @@ pub async fn propose_write_off(
     });
     let to = record.reference().address(cx.prefix).unwrap_or_default();
     cx.keep_private(books.address(), &[record]).await?;
-    target
-        .add(TransferKind::WrittenOff, side.owed(), &to)
-        .await?;
+    target.add(kind, side.owed(), &to).await?;
     let action = Action::Spend {
         to,
         amount: vec![amount],
         cycle: None,
     };
-    propose(cx, books, proposal_of(&title, action))
+    propose(cx, books, proposal_of(title, action))
 }
 
 async fn enter_claim(target: Target<'_>) -> Result<Order, Error> {
@@ -120,10 +189,24 @@ async fn enter_claim(target: Target<'_>) -> Result<Order, Error> {
         obligation,
         side,
     } = target;
+    if let Some(handover) = &obligation.handover
+        && let Some(entry) = handover.waiting
+    {
+        target
+            .add(TransferKind::WrittenOff, side.owed(), &entry.reference)
+            .await?;
+        return Ok(joint_order(
+            cx,
+            handover.joint,
+            handover.successor,
+            EntryStep::AcceptHandover,
+            entry.clone(),
+        ));
+    }
     let Some(between) = &obligation.between else {
         return Ok(enter(target, side.lacks(), &random_token()).await?.order);
     };
-    if between.recorded().is_some() {
+    if between.waiting().is_some() {
         return Err(Error::conflict("claim-awaits-entry"));
     }
     let recorder = require_recorder(cx, between.payee)?;
@@ -149,7 +232,38 @@ pub async fn enter_difference(
         wanted.role,
     )?;
     target.require_treasurer()?;
-    enter(target, target.side.to_enter(), key).await
+    match release_share(target) {
+        Some(draft) => Ok(draft),
+        None => enter(target, target.side.to_enter(), key).await,
+    }
+}
+
+/// Takes back a former partner's word that it has paid its share. Its own site then returns the share to its books.
+fn release_share(target: Target<'_>) -> Option<DraftEntry> {
+    let Target {
+        cx,
+        obligation,
+        side,
+    } = target;
+    let share = obligation.between.as_ref().filter(|share| {
+        side.role == Role::Payer && share.is_dropped_share() && side.to_enter() == -share.due
+    })?;
+    let own_address = &cx.chain.proxy(share.payee.address())?.partner().proxy;
+    let reference = Key::parse(&obligation.key)?.entry_reference(own_address);
+    own_entries(cx, share.payee)
+        .into_iter()
+        .find(|(_, entry)| entry.reference == reference)?;
+    Some(DraftEntry {
+        order: joint_order(
+            cx,
+            share.payee,
+            share.payer,
+            EntryStep::Discard,
+            share.entry.clone(),
+        ),
+        entry: share.entry.clone(),
+        details: vec![say!(cx.words, "books-share-cancelled")],
+    })
 }
 
 async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry, Error> {
@@ -167,7 +281,14 @@ async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry,
         date: date_of(cx, cx.now()).to_string(),
         amount: amount.unsigned_abs(),
         payer: None,
-        description: say!(cx.words, "transfer-difference", subject = target.subject()),
+        description: match obligation.kind {
+            ObligationKind::Claim => say!(
+                cx.words,
+                "parts-claim-entry",
+                venture = obligation.payer.name()
+            ),
+            _ => say!(cx.words, "transfer-difference", subject = target.subject()),
+        },
         is_imported: false,
         may_be_dues: false,
     };

@@ -1,21 +1,22 @@
 //! The entries that are waiting for a second member, or for a second partner.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, RecordedEntry};
 use folkmoot_words::say;
 
 use super::access::{
-    is_account_holder, is_frozen, joint_order, not_the_treasurer, own_order, own_partners,
+    is_account_holder, is_frozen, joint_order, not_the_treasurer, own_order, own_partners_in,
     require_books,
 };
 use super::decisions::{proposal_of, propose};
 use super::names::member_name;
 use super::obligation::Obligation;
-use super::obligations;
 use super::records::{EntryKind, Income, describe};
 use super::types::{EntryToConfirm, Order};
+use super::{former, obligations, periods};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_joined;
@@ -34,7 +35,43 @@ fn needs_decision(group: &Group, recorded: &RecordedEntry) -> bool {
         .seats
         .held_by_groups()
         .filter(|seat| has_joined(seat));
-    group.joint_books().is_some() && partners.all(|seat| seat.seat == recorded.seat)
+    match periods::of_entry(group, &recorded.entry.reference) {
+        Some(period) => period.accounts.iter().all(|account| {
+            account.is_withheld || (account.seat == recorded.seat && account.stays())
+        }),
+        None => group.joint_books().is_some() && partners.all(|seat| seat.seat == recorded.seat),
+    }
+}
+
+/// Returns the partners for which the caller can answer an entry. They are those of its period, even after leaving.
+fn own_partners<'a>(cx: Context<'a>, joint: &Group, recorded: &RecordedEntry) -> Vec<&'a Group> {
+    own_partners_in(
+        cx,
+        joint,
+        periods::of_entry(joint, &recorded.entry.reference),
+    )
+}
+
+/// Returns a group's waiting entries, and those that hold up its settlement with a joint group that it has left. Each
+/// comes with the group whose books have it.
+pub(super) fn waiting<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> Vec<(&'a Group, &'a RecordedEntry)> {
+    let mut all = Vec::from_iter(
+        group
+            .history
+            .pending_entries()
+            .map(|recorded| (group, recorded)),
+    );
+    for joint in former::ventures(cx, group) {
+        let own = joint.history.pending_entries().filter(|recorded| {
+            let period = periods::of_entry(joint, &recorded.entry.reference);
+            period.is_some_and(|period| period.partner(group.address()).is_some())
+        });
+        all.extend(own.map(|recorded| (joint, recorded)));
+    }
+    all
 }
 
 /// Whether these actions confirm the entry, or ask for permission to propose that.
@@ -55,7 +92,7 @@ fn confirmer<'a>(
         let is_other = cx.member_of(group).ok()?.seat != recorded.seat;
         return (is_other && cx.may(group, Operation::ConfirmEntry)).then_some(Confirmer::Member);
     }
-    let mut own = own_partners(cx, group).into_iter();
+    let mut own = own_partners(cx, group, recorded).into_iter();
     if needs_decision(group, recorded) {
         let mut proposals = group.unfinished().chain(own.next()?.unfinished());
         let is_proposed = proposals.any(|proposal| confirms(&proposal.content.actions, recorded));
@@ -82,7 +119,7 @@ fn discard_order(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Op
             .may(group, Operation::ConfirmEntry)
             .then(|| own_order(group, ExecuteMsg::DiscardEntry(entry)));
     }
-    let partner = *own_partners(cx, group).first()?;
+    let partner = *own_partners(cx, group, recorded).first()?;
     Some(joint_order(cx, group, partner, EntryStep::Discard, entry))
 }
 
@@ -101,19 +138,39 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
     }
 }
 
-/// Whether an entry is for a payment between groups that hasn't arrived in full.
+fn is_for(obligation: &Obligation<'_>, entry: &Entry) -> bool {
+    obligation
+        .between
+        .as_ref()
+        .is_some_and(|between| between.has(entry))
+}
+
+/// Whether an entry is for more of a payment between groups than has arrived.
 pub(super) fn is_premature(open: &[Obligation<'_>], recorded: &RecordedEntry) -> bool {
     open.iter().any(|obligation| {
         let mut sides = obligation.sides.iter();
         let prepares_write_off = sides.any(|side| side.drafts.contains(&recorded.entry.reference));
-        obligation.awaited_entry() == Some(&recorded.entry)
-            && obligation.is_incomplete()
-            && !prepares_write_off
+        let entry = &recorded.entry;
+        let Some(awaited) = obligation
+            .awaited_entry()
+            .filter(|_| is_for(obligation, entry))
+        else {
+            return false;
+        };
+        let is_too_large =
+            entry.reversal != awaited.reversal || entry.amount.amount > awaited.amount.amount;
+        // Part of a share can count although the rest is in doubt.
+        let is_in_doubt = entry == awaited && obligation.is_incomplete();
+        (is_in_doubt || (obligation.is_partial && is_too_large)) && !prepares_write_off
     })
 }
 
-pub(super) fn list(cx: Context<'_>, group: &Group, open: &[Obligation<'_>]) -> Vec<EntryToConfirm> {
-    let items = group.history.pending_entries().map(|recorded| {
+pub(super) fn list(
+    cx: Context<'_>,
+    viewed: &Group,
+    open: &[Obligation<'_>],
+) -> Vec<EntryToConfirm> {
+    let items = waiting(cx, viewed).into_iter().map(|(group, recorded)| {
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let key = match (record.map(|record| record.kind), entry.reversal) {
@@ -124,9 +181,19 @@ pub(super) fn list(cx: Context<'_>, group: &Group, open: &[Obligation<'_>]) -> V
             (_, false) => "pending-income",
         };
         let obligation = open.iter().find(|obligation| {
-            obligation.awaited_entry() == Some(entry)
-                && obligation.sides.iter().any(|side| side.due != 0)
+            is_for(obligation, entry) && obligation.sides.iter().any(|side| side.due != 0)
         });
+        let mut details = details(cx, group, recorded);
+        if group.address() != viewed.address() {
+            details.push(say!(
+                cx.words,
+                "parts-entry-of-former",
+                venture = cx.words.quoted(group.name())
+            ));
+        }
+        if is_premature(open, recorded) {
+            details.push(say!(cx.words, "parts-entry-too-large"));
+        }
         EntryToConfirm {
             id: entry.reference.clone(),
             heading: say!(
@@ -135,7 +202,7 @@ pub(super) fn list(cx: Context<'_>, group: &Group, open: &[Obligation<'_>]) -> V
                 amount = cx.words.money(&entry.amount),
                 name = member_name(cx.words, group, recorded.seat)
             ),
-            details: details(cx, group, recorded),
+            details,
             money: (&entry.amount).into(),
             reversal: entry.reversal,
             recorded_by: recorded.seat,
@@ -180,11 +247,10 @@ pub(super) fn find<'g>(
     if group.joint_books().is_none() {
         cx.require(group, Operation::ConfirmEntry)?;
     }
-    let mut waiting = group.history.pending_entries();
-    let found = waiting.find(|recorded| recorded.entry.reference == id);
-    found
-        .map(|recorded| (group, recorded))
-        .ok_or_else(|| Error::missing("not-waiting"))
+    let found = waiting(cx, group)
+        .into_iter()
+        .find(|(_, recorded)| recorded.entry.reference == id);
+    found.ok_or_else(|| Error::missing("not-waiting"))
 }
 
 /// For a sole partner's own entry, the order is a proposal.

@@ -193,6 +193,12 @@ impl Account<'_> {
                     .insert((books.address().to_owned(), reference.clone()));
             }
         }
+        if let Some(handover) = &obligation.handover {
+            self.covered.insert((
+                handover.joint.address().to_owned(),
+                handover.reference.clone(),
+            ));
+        }
         if let Some(key) = Key::parse(&obligation.key).filter(|_| side.role == Role::Payee) {
             let reference = key.entry_reference(obligation.payer.address());
             self.covered
@@ -297,7 +303,13 @@ impl Account<'_> {
     /// Returns `None` for a payment, whose transfers say what left the account, and for money that never moved.
     fn of_line(&self, group: &Group, line: Line<'_>) -> Option<Expected> {
         let movement = line.movement.as_ref();
-        if line.is_return() || is_payment(movement) || movement.cause == Movement::BUDGET_RECEIVED {
+        if line.is_return()
+            || is_payment(movement)
+            || matches!(
+                movement.cause.as_str(),
+                Movement::BUDGET_RECEIVED | Movement::DEBT_ASSIGNED
+            )
+        {
             return None;
         }
         if let Source::Item {

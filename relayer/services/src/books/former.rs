@@ -6,8 +6,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::lines::{Line, itemise};
+use super::parts;
 use super::position::LinePosition;
-use super::types::Money;
+use super::types::{AccountingPeriod, Money};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_joined;
@@ -36,6 +37,22 @@ pub struct FormerLine {
 /// Returns the lines up to the group's departure and the later ones that concern it, oldest first.
 pub fn ledger(cx: Context<'_>, group: &Group, venture: &str) -> Result<Vec<FormerLine>, Error> {
     Ok(lines(cx, group, venture)?.into_iter().map(row).collect())
+}
+
+/// Returns the accounts of the periods in which the group was a partner.
+pub fn periods(
+    cx: Context<'_>,
+    group: &Group,
+    venture: &str,
+) -> Result<Vec<AccountingPeriod>, Error> {
+    cx.require(group, Operation::ReadBooks)?;
+    let joint = cx
+        .chain
+        .group(venture)
+        .ok_or_else(|| Error::missing("no-books"))?;
+    Ok(parts::history(cx, joint, |period| {
+        period.partner(group.address()).is_some()
+    }))
 }
 
 pub fn ledger_page(
@@ -86,7 +103,10 @@ pub fn ventures<'a>(cx: Context<'a>, group: &Group) -> Vec<&'a Group> {
     let mut found = Vec::new();
     for (joint, seat) in cx.chain.seats_of(group.address()) {
         let has_left = has_joined(seat) && joint.state.seats.of(group.address()).is_none();
-        if has_left && joint.joint_books().is_some() {
+        let is_listed = found
+            .iter()
+            .any(|other: &&Group| other.address() == joint.address());
+        if has_left && joint.joint_books().is_some() && !is_listed {
             found.push(joint);
         }
     }

@@ -3,10 +3,12 @@
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::payment_reference;
-use folkmoot_journal::{Group, HolderChange, Model};
+use folkmoot_journal::{DirectDebtKind, Group, HolderChange, Model};
 
 use super::custody::{bank_at, holders, is_same, with_held};
 use super::key::{HANDOVER, Key};
+use super::movements::was_confirmed;
+use super::periods::debts_under;
 
 pub(super) struct Handover<'a> {
     pub(super) joint: &'a Group,
@@ -21,18 +23,41 @@ pub(super) struct Handover<'a> {
     pub(super) reference: String,
     /// The entry that the successor has yet to accept.
     pub(super) waiting: Option<&'a Entry>,
+    pub(super) is_accepted: bool,
 }
 
 impl<'a> Handover<'a> {
     fn of(chain: &'a Model, joint: &'a Group, change: &HolderChange) -> Option<Self> {
-        let books = joint.joint_books()?;
-        let successor = chain.group(&change.to)?;
-        let waiting = books.handovers.iter().find(|waiting| {
-            waiting.from == change.from
-                && waiting.to == change.to
-                && waiting.entry.amount == change.amount
-        });
-        let held = held_at(chain, joint, &books.denom, change.height);
+        let denom = &change.amount.denom;
+        let reference = payment_reference(&change.from, change.height, None);
+        let mut all = joint
+            .joint_books()
+            .into_iter()
+            .flat_map(|books| &books.handovers);
+        let waiting = all.find(|waiting| waiting.entry.reference == reference);
+        // A handover that is still waiting passes to the next account holder.
+        let mut accepted = joint.history.settlements().accepted.iter();
+        let accepted = accepted.rfind(|(other, _)| *other == reference);
+        let mut changes = joint.history.holder_changes().iter();
+        let last = match (waiting, accepted) {
+            (Some(waiting), _) => changes.rfind(|later| later.to == waiting.to),
+            (None, Some((_, height))) => {
+                changes.rfind(|later| later.height < *height && later.height > change.height)
+            }
+            (None, None) => None,
+        };
+        let last = last.unwrap_or(change);
+        let successor = chain.group(waiting.map_or(&last.to, |waiting| &waiting.to))?;
+        // A group that carries on without partners confirms the money as an ordinary entry.
+        let mut entries = joint.history.entries().iter();
+        let ordinary = entries
+            .rfind(|recorded| is_same(successor, joint) && recorded.entry.reference == reference);
+        let is_accepted =
+            ordinary.map_or(waiting.is_none(), |recorded| was_confirmed(joint, recorded));
+        let whole = ordinary.map_or(&change.amount, |recorded| &recorded.entry.amount);
+        let assigned = debts_under(joint, &reference, DirectDebtKind::Handover).unsigned_abs();
+        let own = whole.amount.saturating_sub(assigned.into());
+        let held = held_at(chain, joint, denom, change.height);
         let key = Key {
             payee: &change.to,
             height: change.height,
@@ -44,11 +69,12 @@ impl<'a> Handover<'a> {
             joint,
             successor,
             from_bank: bank_at(chain, chain.group(&change.from)?, change.height),
-            to_bank: bank_at(chain, successor, change.height),
-            amount: Coin::new(change.amount.amount.saturating_add(held), &books.denom),
+            to_bank: bank_at(chain, successor, last.height),
+            amount: Coin::new(own.saturating_add(held), denom),
             at: change.at,
             key: key.to_string(),
-            reference: payment_reference(&change.from, change.height, None),
+            reference,
+            is_accepted,
             waiting: waiting.map(|waiting| &waiting.entry),
         })
     }

@@ -149,13 +149,37 @@ pub(super) fn own_entries<'a>(cx: Context<'a>, copy: &Group) -> Vec<(&'a [String
     {
         if let ExecuteMsg::PartnerEntry { path, step, entry } = &request.message {
             let own = (path.as_slice(), entry);
-            all.retain(|other| *other != own);
+            // A share can arrive in equal parts, or again after a reversal.
+            let signed = all.iter().filter(|other| **other == own).count();
+            if signed > 0
+                && signed >= confirmations(copy, entry)
+                && let Some(last) = all.iter().rposition(|other| *other == own)
+            {
+                all.remove(last);
+            }
             if !matches!(step, EntryStep::Discard) {
                 all.push(own);
             }
         }
     }
     all
+}
+
+/// Counts the confirmations of an entry that this site has sent, whose reference has the other site's addresses.
+fn confirmations(copy: &Group, sent: &Entry) -> usize {
+    let translated = sent
+        .reference
+        .split_once('/')
+        .and_then(|(payer, rest)| Some(format!("{}/{rest}", copy.remote()?.addresses.get(payer)?)));
+    let reference = translated.as_ref().unwrap_or(&sent.reference);
+    let movements = copy.history.movements.iter();
+    movements
+        .filter(|movement| {
+            movement.other == *reference
+                && movement.coin == sent.amount
+                && movement.is_incoming != sent.reversal
+        })
+        .count()
 }
 
 fn end_of_path<'a>(cx: Context<'a>, copy: &Group, path: &[String]) -> Option<&'a Group> {
@@ -178,10 +202,9 @@ pub(super) fn recorded(cx: Context<'_>, copy: &Group, denom: &str) -> Uint256 {
         if !is_here || is_return || entry.amount.denom != denom {
             continue;
         }
-        let mut movements = copy.history.movements.iter();
         if !entry.reversal {
             income = income.saturating_add(entry.amount.amount);
-        } else if movements.any(|movement| movement.other == entry.reference) {
+        } else if confirmations(copy, entry) > 0 {
             charges = charges.saturating_add(entry.amount.amount);
         }
     }

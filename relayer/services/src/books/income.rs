@@ -15,9 +15,9 @@ use folkmoot_words::say;
 use super::access::{denom, record_order, require_books, require_recorder, require_running};
 use super::input::{check_amount, check_line, checked_date, date_of, invalid};
 use super::lines::{Source, latest_entry_lines};
+use super::periods::spendable;
 use super::position::LinePosition;
 use super::records::{EntryKind, Income, IncomeItem, ItemId};
-use super::shares::unspent;
 use super::types::{DraftEntry, NewCharge, NewIncome, ReversibleIncome};
 use crate::context::Context;
 use crate::error::Error;
@@ -31,7 +31,10 @@ pub(super) async fn draft(
     income: &Income,
     key: &str,
 ) -> Result<DraftEntry, Error> {
-    let denom = require_running(cx, group)?;
+    let denom = match income.lowers_balance() {
+        true => require_running(cx, group)?,
+        false => require_books(cx, group)?,
+    };
     let recorder = require_recorder(cx, group)?;
     if income.kind == EntryKind::Charge && income.lowers_balance() {
         check_covered(cx, group, &Coin::new(income.total(), &denom))?;
@@ -60,7 +63,7 @@ fn check_covered(cx: Context<'_>, group: &Group, charge: &Coin) -> Result<(), Er
     let income = waiting.filter(|entry| !entry.reversal && entry.amount.denom == charge.denom);
     let limit = income
         .map(|entry| entry.amount.amount)
-        .fold(unspent(group, &charge.denom), Uint256::saturating_add);
+        .fold(spendable(group, &charge.denom), Uint256::saturating_add);
     if charge.amount <= limit {
         return Ok(());
     }

@@ -158,6 +158,7 @@ pub(super) fn payment<'a>(
         let proposal = line.movement.proposal.and_then(|id| group.proposal(id));
         line.party = Some(quoted(cx, payee));
         line.description = match line.movement.cause.as_str() {
+            Movement::DEBT_ASSIGNED => Some(say!(cx.words, "parts-refund-from-debt")),
             Movement::PARTNER_SETTLED => Some(say!(cx.words, "books-refund")),
             _ if proposal.is_none() && share_budget(group, payee) && group.budget().is_some() => {
                 Some(say!(cx.words, "books-budget-returned"))
@@ -215,6 +216,7 @@ fn funding<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPosition) -> 
 fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPosition) -> Line<'a> {
     let mut line = Line::plain(group, position);
     line.description = Some(match line.movement.cause.as_str() {
+        Movement::DEBT_ASSIGNED => say!(cx.words, "parts-share-assigned"),
         Movement::SHARE_RETURNED => say!(cx.words, "books-share-cancelled"),
         Movement::PAYMENT_CANCELLED => cancelled_description(cx, group, &line.movement.other),
         _ => describe(cx, &line.movement.other),

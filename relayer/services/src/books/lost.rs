@@ -4,9 +4,9 @@ use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 
 use super::access::denom;
-use super::custody::{bank_of, is_same, with_held};
+use super::custody::{bank_for, bank_of, is_same, with_held};
 use super::key::{DISCARD, Key};
-use super::movements::REPEAT_WINDOW;
+use super::movements::{REPEAT_WINDOW, entries_for, net_amount};
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
 use super::side::Side;
@@ -82,7 +82,10 @@ fn of_side<'a>(
                 .history
                 .pending_entries()
                 .any(|recorded| recorded.entry.reference == reference);
+        let mut entries = entries_for(cx, payee, &reference);
+        entries.retain(|index| is_same(bank_for(cx.chain, payee, *index), bank));
         let due = match has_vanished && is_booked {
+            _ if !entries.is_empty() => net_amount(payee, &entries).min(key.units()),
             true => key.units(),
             false => 0,
         };

@@ -3,25 +3,29 @@
 //! A new kind needs a constructor that gives it a key and its sides, and a line in `obligations`. The arithmetic, the
 //! forms and the check of a statement then apply to it. A party that isn't a group has no side.
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
 use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
 
-use super::access::{has_own_account, is_running};
+use super::access::{has_own_account, is_running, takes_late_income};
 use super::amounts::units;
 use super::bank_account::PayTo;
 use super::cancellations::has_return_entry;
 use super::confirmation::Check;
-use super::custody::{NOW, bank_for, holders, is_same};
+use super::custody::{NOW, bank_for, bank_of, holders, is_same};
+use super::group_payment::{GroupPayment, has_earlier_entry};
 use super::handovers::Handover;
 use super::key::{Key, PaymentPosition, key};
-use super::movements::{GroupPayment, has_earlier_entry, is_cancelled};
+use super::movements::is_cancelled;
 use super::obligation_types::{ObligationKind, Role};
+use super::periods::{debt_for, spendable};
 use super::records::Payment;
 use super::side::Side;
 use super::transfers::{TransferKind, Transfers};
 use crate::context::Context;
+use crate::membership::group_in_seat;
+use crate::remote::runs_old_release;
 use crate::secret::id_of;
 
 pub(super) struct Obligation<'a> {
@@ -37,7 +41,11 @@ pub(super) struct Obligation<'a> {
     /// Set if that payment is to a group with books.
     pub(super) between: Option<GroupPayment<'a>>,
     pub(super) handover: Option<Handover<'a>>,
+    /// Says how a claim arose, in the caller's language.
+    pub(super) explanation: Option<String>,
     pub(super) is_cancelled: bool,
+    /// Whether the next entry is for part of a share, or takes back a share that has bounced.
+    pub(super) is_partial: bool,
     /// The account holder's check of what another site reports.
     pub(super) check: Check,
     /// Set for a caller who is to transfer money to another group.
@@ -71,7 +79,9 @@ impl<'a> Obligation<'a> {
             position: None,
             between: None,
             handover: None,
+            explanation: None,
             is_cancelled: false,
+            is_partial: false,
             check: Check::default(),
             pay_to: None,
             sides: Vec::new(),
@@ -86,8 +96,11 @@ impl<'a> Obligation<'a> {
     ) -> Self {
         let payment = &payer.history.movements[position.index];
         let between = GroupPayment::of(cx, payer, position);
+        let debt = debt_for(payer, position.index);
         let kind = match &between {
-            _ if payment.cause == Movement::PARTNER_SETTLED => ObligationKind::Refund,
+            _ if payment.cause == Movement::PARTNER_SETTLED || debt.is_some() => {
+                ObligationKind::Refund
+            }
             Some(between) if between.is_from_partner() => ObligationKind::Share,
             _ if payee_seat(&payment.other).is_some() => ObligationKind::Repayment,
             _ => ObligationKind::Expense,
@@ -106,34 +119,60 @@ impl<'a> Obligation<'a> {
                 false => between.as_ref().is_some_and(GroupPayment::is_returned),
             };
         let stored = transfers.side(&new.key, "");
-        let stays = match &between {
+        let is_write_off =
+            || Payment::find(cx, payer, &payment.other).is_some_and(|record| record.is_write_off);
+        let due = match &between {
+            _ if new.is_cancelled => 0,
             // Nothing is owed to a joint group until all its partners have agreed.
-            Some(between) => between.is_internal() || between.awaits_start(),
-            None => {
-                stored.is_empty()
-                    && Payment::find(cx, payer, &payment.other)
-                        .is_some_and(|record| record.is_write_off)
-            }
+            Some(between) if between.awaits_start() => 0,
+            Some(between) if between.is_internal() => between.booked_elsewhere,
+            Some(between) => between.due,
+            None if stored.is_empty() && is_write_off() => 0,
+            None => units(&payment.coin),
         };
-        let due = match new.is_cancelled || stays {
-            true => 0,
-            false => units(&payment.coin),
-        };
+        let debtor = debt
+            .and_then(|debt| cx.chain.group(&debt.debtor))
+            .unwrap_or(payer);
         let bank = bank_for(cx.chain, payer, position.index);
-        let mut sent = Side::new(cx, Role::Payer, (payer, bank), due, stored);
-        if let Some(between) = &between {
-            let received = new.payees_side(cx, between, transfers);
-            if let Some(at) = between
-                .paid_at()
-                .filter(|_| received.sum(TransferKind::WrittenOff) == 0)
-            {
-                sent.imply(payer, &new.key, at);
-            }
-            new.sides.push(received);
+        let sent = Side::new(cx, Role::Payer, (debtor, bank), due, stored);
+        match between {
+            Some(between) => new.add_both_sides(cx, sent, between, transfers),
+            None => new.sides.push(sent),
         }
-        new.sides.insert(0, sent);
-        new.between = between;
         new
+    }
+
+    fn add_both_sides(
+        &mut self,
+        cx: Context<'a>,
+        mut sent: Side<'a>,
+        mut between: GroupPayment<'a>,
+        transfers: &Transfers,
+    ) {
+        let received = self.payees_side(cx, &between, transfers);
+        // A partner's entry in the joint books counts as having paid.
+        if between.payee.joint_books().is_some() && received.sum(TransferKind::WrittenOff) == 0 {
+            let mark = between.waiting().or_else(|| between.disputed_mark());
+            let amount = match between.is_internal() {
+                true => between.booked_elsewhere,
+                false => between.entered_with(mark),
+            };
+            if let Some(recorded) = mark.or_else(|| between.recorded()) {
+                sent.imply(self.payer, &self.key, amount, recorded.at);
+            }
+        }
+        if !self.is_cancelled && between.is_dropped_share() {
+            sent.due = 0;
+            sent.booked = units(&self.amount);
+            sent.is_ended = sent.owed() == 0;
+        }
+        if let Some(part) = part_to_enter(cx, &between, &received) {
+            between.entry.amount = self.coin(part);
+            between.entry.reversal = part < 0;
+            self.is_partial = true;
+        }
+        self.sides = vec![sent, received];
+        self.between = Some(between);
     }
 
     /// Where another group has the bank account, a decision can't cancel a payment that its treasurer has made.
@@ -157,9 +196,10 @@ impl<'a> Obligation<'a> {
         transfers: &Transfers,
     ) -> Side<'a> {
         let recorded = between.recorded();
-        let is_booked = recorded.is_some() || between.confirmation.is_some();
+        let is_booked =
+            (recorded.is_some() && !between.is_returned_share()) || between.confirmation.is_some();
         let due = match !between.is_internal() && (is_booked || self.is_claimed(between)) {
-            true => units(&self.amount),
+            true => between.due.saturating_sub(between.booked_elsewhere),
             false => 0,
         };
         let stored = transfers.side(&self.key, between.to_bank.address());
@@ -170,9 +210,10 @@ impl<'a> Obligation<'a> {
             due,
             stored,
         );
-        if between.confirmation.is_none() {
-            side.booked = 0;
+        if between.is_internal() {
+            return side;
         }
+        side.booked = between.booked.saturating_sub(between.booked_elsewhere);
         // An entry that only prepares a write-off doesn't say that the money has arrived.
         side.is_stated |= side.drafts.contains(&between.entry.reference);
         let confirmed_at = between
@@ -180,16 +221,22 @@ impl<'a> Obligation<'a> {
             .map(|index| between.payee.history.movements[index].at);
         // The debtor's own entry says nothing about the payee's bank account.
         let vouched =
-            recorded.filter(|recorded| confirmed_at.is_some() || !between.is_by_payer(recorded));
-        if let Some(at) = vouched.map(|recorded| recorded.at).or(confirmed_at) {
-            side.imply(self.payer, &self.key, at);
+            recorded.filter(|recorded| recorded.ended.is_none() && !between.is_by_payer(recorded));
+        if let Some(at) = recorded.map(|recorded| recorded.at).or(confirmed_at) {
+            let amount = between
+                .entered_with(vouched)
+                .saturating_sub(between.booked_elsewhere);
+            side.imply(self.payer, &self.key, amount, at);
         }
         side
     }
 
     /// Whether the payee's books expect an entry for a payment that they lack. The payer's cancellation doesn't change that.
     fn is_claimed(&self, between: &GroupPayment<'_>) -> bool {
-        if between.is_returned_share() || !is_running(between.payee) || between.is_dropped_share() {
+        // The last settlement deals with the unpaid shares of closed books.
+        let is_open = is_running(between.payee)
+            || (takes_late_income(between.payee) && !between.is_divisible);
+        if between.is_returned_share() || !is_open || between.is_dropped_share() {
             return false;
         }
         self.kind != ObligationKind::Refund || !has_earlier_entry(between)
@@ -233,9 +280,13 @@ impl<'a> Obligation<'a> {
             .sides
             .iter()
             .all(|side| side.sum(TransferKind::WrittenOff) == 0);
-        if handover.waiting.is_none() && is_whole {
-            for side in &mut new.sides {
-                side.imply(joint, &new.key, handover.at);
+        for side in &mut new.sides {
+            side.is_stated |= side.drafts.contains(&handover.reference);
+            if side.role == Role::Payee && !handover.is_accepted && handover.waiting.is_none() {
+                side.booked = 0;
+            }
+            if handover.is_accepted && is_whole {
+                side.imply(joint, &new.key, due, handover.at);
             }
         }
         new.handover = Some(handover);
@@ -249,7 +300,7 @@ impl<'a> Obligation<'a> {
             return id_of(&format!(
                 "{} {} {}",
                 entry.reference,
-                entry.amount,
+                self.amount,
                 payee.address()
             ));
         }
@@ -267,6 +318,11 @@ impl<'a> Obligation<'a> {
 
     pub(super) fn payment_id(&self) -> String {
         payment_id(self.payer, &self.key)
+    }
+
+    /// Returns the group that has to pay. It is a partner if a joint group's settlement has left a debt between two of them.
+    pub(super) fn debtor(&self) -> &'a Group {
+        self.side(Role::Payer).map_or(self.payer, |side| side.group)
     }
 
     pub(super) fn payee_address(&self) -> &str {
@@ -312,17 +368,20 @@ impl<'a> Obligation<'a> {
 
     /// Returns the entry that the payee has yet to confirm or accept.
     pub(super) fn awaited_entry(&self) -> Option<&Entry> {
-        self.side(Role::Payee).filter(|side| !side.is_ended)?;
+        // Even a handover that was settled outside must be accepted, or the books couldn't enter the difference.
         let Some(between) = &self.between else {
             return self.handover.as_ref()?.waiting;
         };
-        (between.confirmation.is_none() && self.is_claimed(between)).then_some(&between.entry)
+        self.side(Role::Payee).filter(|side| !side.is_ended)?;
+        (self.is_partial || (between.rest() > 0 && self.is_claimed(between)))
+            .then_some(&between.entry)
     }
 
-    /// Whether a treasurer's figures speak against an entry for the whole amount. The contract accepts no other.
+    /// Whether a treasurer's figures speak against the awaited entry.
     pub(super) fn is_incomplete(&self) -> bool {
         match self.sides.as_slice() {
-            [_, received] if received.due == 0 => false,
+            [_, received] if received.due == 0 || self.is_partial => false,
+            [_, received] if received.is_ended && self.handover.is_some() => false,
             [_, received] if received.is_stated => received.is_ended || received.owed() > 0,
             [sent, _] => self.is_cancelled || (sent.is_stated && sent.paid() != sent.due),
             _ => false,
@@ -331,8 +390,10 @@ impl<'a> Obligation<'a> {
 
     /// Whether a side needs more than one transfer of the whole amount and its entry.
     pub(super) fn differs(&self, side: &Side<'_>) -> bool {
-        let is_unusual =
-            side.is_stated || self.is_incomplete() || self.kind == ObligationKind::Claim;
+        let is_unusual = side.is_stated
+            || side.owed() < 0
+            || self.is_incomplete()
+            || self.kind == ObligationKind::Claim;
         side.to_enter() != 0 || (side.owed() != 0 && is_unusual)
     }
 
@@ -343,6 +404,40 @@ impl<'a> Obligation<'a> {
     /// Whether a group has ended its own part, whatever the other side still claims.
     pub(super) fn is_over_for(&self, group: &Group) -> bool {
         let mut own = self.sides.iter().filter(|side| side.belongs_to(group));
-        own.all(|side| side.is_ended && !side.is_open())
+        own.all(|side| {
+            side.is_ended
+                && !side.is_open()
+                && (side.role == Role::Payer || self.awaited_entry().is_none())
+        })
     }
+}
+
+/// Returns the part of a share that has arrived and isn't in the books, or a negative amount if it has bounced.
+fn part_to_enter(cx: Context<'_>, share: &GroupPayment<'_>, received: &Side<'_>) -> Option<i64> {
+    let joint = share.payee;
+    joint
+        .accounts()
+        .filter(|_| received.is_stated && share.is_divisible && share.is_from_partner())?;
+    let part = received
+        .paid()
+        .min(received.due)
+        .saturating_sub(received.booked);
+    let is_possible = match part {
+        0 => false,
+        1.. => part < share.rest(),
+        // Money that has been spent stays in the books, and is owed to the account holder.
+        _ => {
+            is_same(received.bank, bank_of(cx.chain, joint))
+                && (share.waiting().is_some()
+                    || spendable(joint, &share.payment.coin.denom)
+                        >= Uint256::from(part.unsigned_abs()))
+        }
+    };
+    // Release 0.1.1 knows a share only by an entry for the whole amount.
+    let mut partners = joint
+        .state
+        .seats
+        .held_by_groups()
+        .filter_map(|seat| group_in_seat(cx.chain, seat));
+    (is_possible && !partners.any(|partner| runs_old_release(cx, partner))).then_some(part)
 }

@@ -20,7 +20,7 @@ pub enum ObligationKind {
     Repayment,
     /// A joint group's money on its way to a new account holder.
     Handover,
-    /// The last known refund from a venture whose site hasn't answered a departure.
+    /// A partner's fraction of late or disputed money, or its last known refund from a venture whose site is silent.
     Claim,
     /// Transfers for an obligation that the books no longer have, usually after a restore.
     Lost,
@@ -77,6 +77,9 @@ pub struct SideView {
     pub may_settle: bool,
     pub may_confirm_settlement: bool,
     pub may_write_off: bool,
+    /// Whether the caller can ask her group to pay a claim.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub may_propose_paying: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

@@ -21,6 +21,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::paths;
+use crate::remote::runs_old_release;
 
 /// Returns the path of an obligation's page in a group's books.
 pub fn obligation_path(group: &Group, id: &str) -> String {
@@ -45,7 +46,7 @@ pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, 
         }
     };
     (
-        quoted(cx, payer),
+        quoted(cx, obligation.debtor()),
         payee.unwrap_or_else(|| say!(cx.words, "transfer-unknown-payee")),
     )
 }
@@ -55,7 +56,10 @@ pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
     let (payer, payee) = parties(cx, obligation);
     say!(
         words,
-        "transfer-heading",
+        match obligation.kind {
+            ObligationKind::Claim => "parts-claim-heading",
+            _ => "transfer-heading",
+        },
         amount = words.money(&obligation.amount),
         payer = payer,
         payee = payee,
@@ -63,18 +67,46 @@ pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
     )
 }
 
-/// Says what each side has recorded, and what is left. Empty until a treasurer has recorded anything.
-pub(super) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
+/// Explains an obligation that is unusual.
+fn notes(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
     let words = cx.words;
     let note = match obligation.kind {
         ObligationKind::Lost => Some("transfer-is-lost"),
-        ObligationKind::Claim => Some("transfer-is-claim"),
+        ObligationKind::Claim => None,
+        _ if obligation
+            .between
+            .as_ref()
+            .is_some_and(|share| share.disputed_mark().is_some())
+            && obligation.is_open() =>
+        {
+            Some("parts-mark-disputed")
+        }
         _ if obligation.is_cancelled && obligation.awaited_entry().is_some() => {
             Some("transfer-cancelled-by-payer")
         }
         _ => obligation.is_cancelled.then_some("payment-cancelled"),
     };
     let mut all = Vec::from_iter(note.map(|key| say!(words, key)));
+    all.extend(obligation.explanation.clone());
+    let follows_accounts = obligation.payer.accounts().is_some()
+        && matches!(
+            obligation.kind,
+            ObligationKind::Refund | ObligationKind::Handover | ObligationKind::Claim
+        );
+    let outdated = obligation
+        .sides
+        .iter()
+        .filter(|side| follows_accounts && side.owed() > 0 && runs_old_release(cx, side.bank));
+    all.extend(
+        outdated.map(|side| say!(words, "parts-old-partner", group = quoted(cx, side.bank))),
+    );
+    all
+}
+
+/// Says what each side has recorded, and what is left. Empty until a treasurer has recorded anything.
+pub(super) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
+    let words = cx.words;
+    let mut all = notes(cx, obligation);
     for side in obligation.sides.iter().filter(|side| side.next_number > 0) {
         let mut parts = vec![match side.role {
             Role::Payer => ("transfer-says-paid", side.paid()),
@@ -200,6 +232,7 @@ pub(super) async fn view(
             may_record,
             may_settle: may_record && target.can_settle(),
             may_confirm_settlement,
+            may_propose_paying: may_record && target.can_propose_paying(),
             may_write_off: may_record && target.can_write_off(),
         });
     }

@@ -1,6 +1,6 @@
 //! Lists what a group owes and is owed. Every page, task and check of a statement filters this list.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_journal::Group;
 
@@ -62,13 +62,20 @@ pub(super) async fn list<'a>(
     for payer in &held {
         let payer = cx.model.group(payer.address()).unwrap_or(payer);
         let transfers = transfers_of(cx, payer).await?;
-        found.extend(owed_by(cx, payer, &transfers, selection));
+        let mut own = owed_by(cx, payer, &transfers, selection);
+        own.extend(claims::of(cx, payer, &transfers).await?);
+        own.extend(lost::beside(cx, payer, &own, &transfers));
+        found.extend(own);
     }
     for payer in other_payers(cx, &held).await? {
         let transfers = transfers_of(cx, payer).await?;
-        let mut own = Vec::from_iter(claims::of_leaver(cx, payer, &transfers));
-        for payee in &held {
-            for position in selection.between(cx, payer, payee.address(), &transfers) {
+        let mut own = claims::of(cx, payer, &transfers).await?;
+        // A partner can owe another's refund directly.
+        let debts = payer.history.settlements().debts.iter();
+        let mut payees = BTreeSet::from_iter(debts.map(|debt| debt.creditor.as_str()));
+        payees.extend(held.iter().map(|payee| payee.address()));
+        for payee in payees {
+            for position in selection.between(cx, payer, payee, &transfers) {
                 own.push(Obligation::of_payment(cx, payer, position, &transfers));
             }
         }
@@ -105,7 +112,7 @@ fn owed_by<'a>(
     for handover in handovers::of(cx.chain, payer) {
         found.push(Obligation::of_handover(cx, handover, transfers));
     }
-    found.extend(lost::beside(cx, payer, &found, transfers));
+
     found
 }
 
@@ -118,7 +125,8 @@ async fn other_payers<'a>(cx: Context<'a>, payees: &[&'a Group]) -> Result<Vec<&
             let payer: &Group = payer;
             let may_owe = with_rows.iter().any(|address| address == payer.address())
                 || !positions_to(cx, payer, payee.address()).is_empty()
-                || claims::leaver(cx, payer).is_some_and(|(leaver, _)| is_same(leaver, payee));
+                || (payer.joint_books().is_some()
+                    && payer.state.seats.last_of(payee.address()).is_some());
             if may_owe && !payees.iter().any(|own| is_same(own, payer)) {
                 found.insert(payer.address(), payer);
             }
@@ -140,9 +148,9 @@ pub(super) async fn end_sides(
     let by_payer = written_off(Role::Payer);
     let by_payee = written_off(Role::Payee);
     for side in &mut obligation.sides {
-        side.is_ended = match side.role {
+        side.is_ended |= match side.role {
             // No entry of the contract stands for a claim, so all of it is entered as a difference.
-            _ if obligation.kind == ObligationKind::Claim => side.owed() == 0,
+            Role::Payee if obligation.kind == ObligationKind::Claim => side.owed() == 0,
             Role::Payer => (1..=by_payee).contains(&side.owed()),
             Role::Payee => (by_payer..0).contains(&side.owed()),
         };
@@ -152,6 +160,12 @@ pub(super) async fn end_sides(
                     .await?
                     .is_agreed();
         }
+    }
+    // A debtor needn't answer a claim that its creditor has dropped.
+    if let [debtor, creditor] = obligation.sides.as_mut_slice()
+        && obligation.kind == ObligationKind::Claim
+    {
+        debtor.is_ended |= creditor.is_ended && creditor.paid() == 0 && debtor.paid() == 0;
     }
     Ok(())
 }

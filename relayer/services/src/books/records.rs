@@ -133,7 +133,7 @@ pub struct Payment {
     /// The start of the receipt's unsalted hash, by which a repeated receipt is recognised.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) receipt_digest: Option<String>,
-    /// Whether it gives up a claim, so that nobody transfers it.
+    /// Whether it writes off or approves another obligation, and so needs no transfer of its own.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) is_write_off: bool,
 }

@@ -120,6 +120,12 @@ pub const WRITE_OFF: Route<ObligationSide, PreparedAct> = Route::post(
     "Prepare a proposal to give up what the group is owed",
 );
 
+pub const PAY_CLAIM: Route<ObligationSide, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/pay-claim",
+    "proposePayingClaim",
+    "Prepare a proposal to pay a partner's claim to late or disputed money",
+);
+
 pub const ENTER_DIFFERENCE: Route<ObligationSide, PreparedAct> = Route::post(
     "/api/v1/groups/{group}/books/enter-difference",
     "enterDifference",

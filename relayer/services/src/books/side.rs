@@ -98,14 +98,11 @@ impl<'a> Side<'a> {
         }
     }
 
-    /// Counts a signed entry as one transfer of the whole amount, unless the treasurer has stated the amounts.
-    pub(super) fn imply(&mut self, payer: &Group, key: &str, at: u64) {
-        if !self.is_stated && self.due != 0 {
+    /// Counts the signed entries as one transfer, unless the treasurer has stated the amounts.
+    pub(super) fn imply(&mut self, payer: &Group, key: &str, amount: i64, at: u64) {
+        if !self.is_stated && amount > 0 {
             let row = self.row(payer, key, TransferKind::Moved, at);
-            self.rows.push(Transfer {
-                amount: self.due,
-                ..row
-            });
+            self.rows.push(Transfer { amount, ..row });
         }
     }
 
@@ -200,7 +197,7 @@ pub(crate) fn written_off(books: &Group, row: &Transfer) -> Option<i64> {
     (amount > 0).then(|| amount * row.amount.signum())
 }
 
-/// Whether an entry is waiting or confirmed, and hasn't been reversed.
+/// Whether an entry or the payment of a claim is waiting or confirmed, and hasn't been reversed.
 fn has_entry(cx: Context<'_>, books: &Group, reference: &str) -> bool {
     let mut waiting = books.history.pending_entries();
     if waiting.any(|recorded| recorded.entry.reference == reference) {

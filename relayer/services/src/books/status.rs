@@ -22,8 +22,8 @@ use super::types::{
     PaymentToReturn, Reconciliation, RequestToPayIn,
 };
 use super::{
-    cancelling, debts, entries, handover_steps, obligation_views, obligations, payments, reconcile,
-    shares,
+    cancelling, claims, debts, entries, handover_steps, obligation_views, obligations, parts,
+    payments, reconcile, settlement_notes, shares,
 };
 use crate::context::Context;
 use crate::error::Error;
@@ -58,6 +58,9 @@ pub struct Status {
     pub bank: Option<Reconciliation>,
     /// Set for a joint group.
     pub joint: Option<JointSummary>,
+    /// Sentences about refunds that are waiting or capped, here or in a venture that the group has left. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub settlements: Vec<String>,
 }
 
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
@@ -97,7 +100,8 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         share_requests: shares::requests(cx, group),
         handovers: handover_steps::list(&repeats),
         bank: reconcile::report(cx, group, &denom).await?,
-        joint: shares::joint_summary(cx, group),
+        joint: parts::joint_summary(cx, group),
+        settlements: settlement_notes::of(cx, group),
     })
 }
 
@@ -115,7 +119,9 @@ fn held(cx: Context<'_>, group: &Group, denom: &str, open: &[Obligation<'_>]) ->
     for joint in with_held(cx.chain, group).into_iter().skip(1) {
         let sides = open.iter().flat_map(|obligation| &obligation.sides);
         let own = sides.filter(|side| is_same(side.group, joint) && is_same(side.bank, group));
-        let balance = units(&Coin::new(joint.common_fund(denom), denom));
+        let own_part =
+            claims::last_known_refund(cx, joint).map_or(0, |refund| units(&refund.amount));
+        let balance = units(&Coin::new(joint.common_fund(denom), denom)) - own_part;
         let amount = balance.saturating_add(total(own.map(|side| side.signed(side.unbooked()))));
         if is_same(bank_of(cx.chain, joint), group) && amount > 0 {
             all.push(HeldBalance {

@@ -128,6 +128,8 @@ pub(super) enum Setting {
     FirstMonth,
     BankBalances,
     Layouts,
+    /// When the members were first notified that an upgrade had changed their refund, by joint group.
+    ChangedRefunds,
 }
 
 impl Setting {
@@ -137,6 +139,7 @@ impl Setting {
             Self::FirstMonth => "first-month",
             Self::BankBalances => "bank-balances",
             Self::Layouts => "layouts",
+            Self::ChangedRefunds => "changed-refunds",
         }
     }
 

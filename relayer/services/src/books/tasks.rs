@@ -110,7 +110,7 @@ impl Tasks<'_> {
             .pending_entries()
             .any(|recorded| payer_of(cx, &recorded.entry.reference).is_some());
         let open = match has_debts
-            || to_check::holds_for_other_site(cx, home)
+            || to_check::pays_for_other_site(cx, home)
             || transfers::has_settlements(cx.db, home.address()).await?
         {
             true => obligations::open(cx, home).await?,
@@ -144,8 +144,12 @@ impl Tasks<'_> {
     }
 
     fn confirm_entries(&mut self, group: &Group, open: &[Obligation<'_>]) {
-        for recorded in group.history.pending_entries() {
-            if entries::is_asked(self.cx, group, recorded) && !entries::is_premature(open, recorded)
+        for (books, recorded) in entries::waiting(self.cx, group) {
+            // The last partners of closed books get this task from those books.
+            let is_repeat = !is_same(books, group) && !own_partners(self.cx, books).is_empty();
+            if !is_repeat
+                && entries::is_asked(self.cx, books, recorded)
+                && !entries::is_premature(open, recorded)
             {
                 self.add(
                     "confirm-entry",
@@ -189,10 +193,14 @@ impl Tasks<'_> {
             let what = match debts::step(cx, group, obligation) {
                 Some((DebtStep::Pay, _)) if !is_paid => "pay-share",
                 Some((DebtStep::Pay, _)) => "record-share",
+
                 Some((DebtStep::Receive, _)) if is_sent => "record-debt",
                 _ => continue,
             };
-            self.add(what, group, &obligation.id(), &obligation.amount);
+            let amount = obligation
+                .awaited_entry()
+                .map_or(&obligation.amount, |entry| &entry.amount);
+            self.add(what, group, &obligation.id(), amount);
         }
         for request in shares::requests(cx, group) {
             let partner = cx.chain.group(&request.partner.address);

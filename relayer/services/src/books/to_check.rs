@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use super::access::{denom, keeper, require_books};
 pub use super::confirmation::PaymentToCheck;
 use super::confirmation::{SUBJECT, subject};
-use super::custody::with_held;
+use super::custody::{joint_groups, with_held};
 use super::names::{member_names, quoted};
 use super::obligation::Obligation;
 use super::obligations;
@@ -75,10 +75,13 @@ pub async fn object(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Erro
 }
 
 /// Whether another site can report payments that this group must make.
-pub(super) fn holds_for_other_site(cx: Context<'_>, holder: &Group) -> bool {
+pub(super) fn pays_for_other_site(cx: Context<'_>, holder: &Group) -> bool {
+    let copies = joint_groups(cx.chain).filter(|joint| joint.remote().is_some());
+    let mut debts = copies.flat_map(|joint| &joint.history.settlements().debts);
     with_held(cx.chain, holder)
         .iter()
         .any(|payer| payer.remote().is_some())
+        || debts.any(|debt| debt.debtor == holder.address())
 }
 
 /// Asks the treasurer and then a second member to check each payment, and tells every member once they have.
@@ -88,7 +91,7 @@ pub(super) async fn notices(
     open: &[Obligation<'_>],
 ) -> Result<Vec<Notice>, Error> {
     let words = cx.words;
-    if !holds_for_other_site(cx, holder) || !cx.may(holder, Operation::ReadBooks) {
+    if !pays_for_other_site(cx, holder) || !cx.may(holder, Operation::ReadBooks) {
         return Ok(Vec::new());
     }
     let path = paths::below(holder.address(), "books");

@@ -70,8 +70,7 @@ impl<'a> Target<'a> {
             .between
             .as_ref()
             .filter(|_| self.side.role == Role::Payee);
-        let has_entry = between
-            .is_some_and(|between| between.confirmation.is_none() && between.recorded().is_some());
+        let has_entry = between.is_some_and(|between| between.waiting().is_some());
         needs_bank
             && !has_entry
             && self.obligation.is_open()
@@ -180,6 +179,9 @@ impl<'a> Target<'a> {
             )));
         }
         if amount > 0 && self.side.role == Role::Payer && self.side.owed() > 0 {
+            if self.needs_approval() {
+                return Err(Error::conflict("claim-needs-vote"));
+            }
             require_payable(self.obligation)?;
         }
         let date = checked_date(cx, date)?;

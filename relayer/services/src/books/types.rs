@@ -142,6 +142,9 @@ pub struct Debt {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub progress: Vec<String>,
     pub is_recorded: bool,
+    /// Whether the entry takes back a share that has bounced.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_reversal: bool,
     /// Set if the caller may record it.
     pub step: Option<DebtStep>,
     /// Set if the transfer may have been made already.
@@ -232,15 +235,48 @@ pub struct JointSummary {
     pub account_holder: NamedGroup,
     /// The balance, less the payments that have passed and haven't been executed.
     pub available: Uint256,
+    /// The part of `available` that is kept for former partners, or that a former account holder has yet to hand over.
+    #[serde(default, skip_serializing_if = "Uint256::is_zero")]
+    pub reserved: Uint256,
     pub partners: Vec<PartnerSummary>,
+    /// Oldest first. Omitted while the venture is forming, and for a contract before 0.4.2.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub periods: Vec<AccountingPeriod>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct PartnerSummary {
     pub group: NamedGroup,
     pub paid_in: Uint256,
-    /// What it would be owed if it left today.
+    /// What it would be owed if it left today: its part less its unpaid shares, within any cap.
     pub refund: Uint256,
+    /// The shares that it has approved, and that haven't been confirmed.
+    #[serde(default, skip_serializing_if = "Uint256::is_zero")]
+    pub unpaid: Uint256,
+}
+
+/// The partners' accounts between two changes of partners.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct AccountingPeriod {
+    /// In Unix seconds. `None` for the open period.
+    pub ended_at: Option<u64>,
+    pub accounts: Vec<CapitalAccount>,
+}
+
+/// One partner's account, in the currency's smallest unit: `opening + shares + result + adjustment = part`.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct CapitalAccount {
+    pub group: NamedGroup,
+    /// Its number in the ratio by which income and costs are split.
+    pub ratio: i64,
+    pub opening: i64,
+    /// The shares that it approved in this period, whether or not it has paid them.
+    pub shares: i64,
+    /// Its fraction of the income less the costs.
+    pub result: i64,
+    /// A deficit that moves between the accounts, or reserves that a leaver can't take.
+    pub adjustment: i64,
+    pub part: i64,
 }
 
 /// One row of the bookkeeper's export.
@@ -392,7 +428,7 @@ pub enum Decision {
         #[serde(default)]
         shares: Vec<ShareRequest>,
     },
-    /// In a joint group: asks the partners for a total, split by their shares.
+    /// In a joint group: asks the partners for a total, split by the ratio.
     RequestShares { amount: u64 },
     /// In a joint group: ends it, and shares out its money.
     Close {},

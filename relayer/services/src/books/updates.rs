@@ -10,7 +10,7 @@ use super::key::key;
 use super::obligation::Obligation;
 use super::records::{Party, Payment};
 use super::transfer_cache::transfers_of;
-use super::{discards, obligations};
+use super::{discards, obligations, settlement_notes};
 use crate::context::Context;
 use crate::error::Error;
 use crate::notices::Notice;
@@ -30,6 +30,7 @@ pub async fn updates(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error
     for books in ledgers {
         all.extend(discards::notices(cx, home, books).await?);
         all.extend(owed_to_caller(cx, home, books).await?);
+        all.extend(settlement_notes::after_upgrade(cx, home, books).await?);
     }
     Ok(all)
 }

@@ -20,7 +20,7 @@ use super::{drafts, mentions, publishing};
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
-use crate::membership::proposer;
+use crate::membership::{last_membership, proposer};
 
 /// The most bytes of unsigned texts and records that a member can have. A list of 10,000 invitations takes 3 MB.
 pub const MAX_TEXT_BYTES: i64 = 10_000_000;
@@ -56,7 +56,8 @@ pub async fn keep(
 
 /// Returns the group in which the caller signs for `group`.
 fn home<'a>(cx: Context<'a>, group: &str) -> Result<&'a Group, Error> {
-    match proposer(cx.model, cx.wallet()?, group) {
+    let wallet = cx.wallet()?;
+    match proposer(cx.model, wallet, group).or_else(|| last_membership(cx.model, wallet, group)) {
         Some(member) => Ok(member.home),
         None => cx.group(group),
     }

@@ -13,6 +13,7 @@ use super::scope::Scope;
 use super::summary;
 use crate::books::MAX_DETAILS;
 use crate::books::bank_account::{self, Published};
+use crate::books::late_money::MAX_DELAY;
 use crate::database::Database;
 use crate::membership::has_joined;
 
@@ -53,7 +54,8 @@ pub(super) async fn to_send(
     Ok(all)
 }
 
-/// Whether a partner can have to transfer money. After leaving, that is an unpaid share, or money that it held.
+/// Whether a partner can have to transfer money. After leaving, that is an unpaid share, money that it held,
+/// or for a year its fraction of a late cost.
 fn can_owe(scope: &Scope<'_>) -> bool {
     if scope.until == 0 {
         return false;
@@ -65,7 +67,10 @@ fn can_owe(scope: &Scope<'_>) -> bool {
             .iter()
             .any(|due| due.group == scope.proxy.address())
     });
-    !scope.is_former() || owes_share || has_held(scope, scope.local)
+    let mut debts = scope.local.history.settlements().debts.iter();
+    let may_owe_claim = MAX_DELAY.after(scope.until) > scope.chain.now.at;
+    let owes_refund = debts.any(|debt| debt.debtor == scope.proxy.address());
+    !scope.is_former() || owes_share || owes_refund || may_owe_claim || has_held(scope, scope.local)
 }
 
 /// Returns a number that changes whenever the items do, which the passing of time can cause.

@@ -57,5 +57,8 @@ fn limit_of(key: &str) -> u64 {
 }
 
 fn is_amount(key: &str) -> bool {
-    matches!(key, "amount" | "balance" | "paid_in" | "requested")
+    matches!(
+        key,
+        "amount" | "balance" | "paid_in" | "requested" | "opening" | "shares" | "put_in" | "total"
+    )
 }

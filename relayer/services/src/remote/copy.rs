@@ -17,7 +17,7 @@ use folkmoot_rules::Electorate;
 
 use super::addresses::{Incoming, local_address, replace_in};
 use super::bounds;
-use super::items::{GroupSummary, Item, ProposalSummary};
+use super::items::{GroupSummary, Item, ProposalSummary, SharedParts};
 use super::scope::ended_at;
 use crate::register::Privacy;
 
@@ -28,6 +28,7 @@ const MAX_GROUPS: usize = 1_000;
 struct Parts {
     proposals: Vec<ProposalSummary>,
     books: BooksHistory,
+    accounts: Option<Box<SharedParts>>,
 }
 
 struct Builder<'a> {
@@ -58,6 +59,10 @@ pub(super) fn build(
                 own.proposals.push(*summary);
             }
             Item::Books { group, history } => parts.entry(group).or_default().books = history,
+            Item::Parts(shared) => {
+                let own = parts.entry(shared.group.clone()).or_default();
+                own.accounts = Some(shared);
+            }
             Item::Group(_)
             | Item::Text(_)
             | Item::Post(_)
@@ -182,8 +187,18 @@ impl Builder<'_> {
         for summary in parts.proposals {
             self.add_proposal(summary, &mut state, &mut history, &mut remote);
         }
-        let books = self.books(&parts.books, is_partner)?;
-        Some(Group::copy(state, history, books, remote))
+        let mut books = self.books(&parts.books, is_partner)?;
+        let Some(mut shared) = parts
+            .accounts
+            .and_then(|shared| shared.received(&self.incoming))
+        else {
+            return Some(Group::copy(state, history, books, remote));
+        };
+        shared.mark_refunds(&mut books);
+        remote.claims = shared.claims;
+        let mut copy = Group::copy(state, history, books, remote);
+        copy.set_accounts(Some(shared.accounts), shared.settlements);
+        Some(copy)
     }
 
     fn remote(&self, address: &str, head: &GroupSummary) -> Remote {

@@ -7,7 +7,9 @@ use folkmoot_journal::{BooksHistory, Group, Movement};
 use folkmoot_protocol::links::Stage;
 
 use super::items::{Item, from_json, to_json};
+use super::marks::has_held;
 use super::scope::Scope;
+use crate::books::ENTRY;
 use crate::database::Database;
 use crate::secret::id_of;
 
@@ -20,7 +22,7 @@ fn names(partner: &str, text: &str) -> bool {
 }
 
 /// Returns the positions of the movements that a partner reads if it left at the Unix time `until`. Of the later ones,
-/// those are its own, and those that confirm an entry or cancel a payment of its time.
+/// those are its own, those that it pays, and those that finish an entry or a payment of its time.
 pub(crate) fn movements_for(joint: &Group, partner: &str, until: u64) -> Vec<usize> {
     let movements = &joint.history.movements;
     // This includes the moment `until` itself, at which a departing partner is refunded.
@@ -34,9 +36,28 @@ pub(crate) fn movements_for(joint: &Group, partner: &str, until: u64) -> Vec<usi
     let references: HashSet<&str> = entries
         .map(|recorded| recorded.entry.reference.as_str())
         .collect();
+    let mut changes = joint.history.holder_changes().iter();
+    let held_until = match joint.joint_books() {
+        Some(books) if books.account_holder == partner => movements.len(),
+        _ => changes
+            .rfind(|change| change.from == partner && change.at >= until)
+            .map_or(0, |change| change.movements_before),
+    };
+    let debts = &joint.history.settlements().debts;
+    let had_passed = |id| {
+        let receipt = joint
+            .proposal(id)
+            .and_then(|proposal| proposal.receipt.as_ref());
+        receipt.is_some_and(|receipt| receipt.decided_at <= until)
+    };
     let later = (earlier..movements.len()).filter(|index| {
         let movement = &movements[*index];
         names(partner, &movement.other)
+            || *index < held_until
+            || movement.proposal.is_some_and(had_passed)
+            || debts
+                .iter()
+                .any(|debt| debt.refund == Some(*index) && debt.debtor == partner)
             || references.contains(movement.other.as_str())
             || cancelled_height(movement).is_some_and(|height| height <= last_height)
     });
@@ -64,8 +85,17 @@ pub(super) fn books(scope: &Scope<'_>, joint: &Group) -> BooksHistory {
     let shown = movements_for(joint, partner, until);
     for index in &shown {
         let movement = &history.movements[*index];
+        // An account holder on release 0.1.1 would pay any refund, even one that another partner owes.
+        let cause = match movement.cause.as_str() {
+            Movement::DEBT_ASSIGNED if movement.other == partner && !has_held(scope, joint) => {
+                Movement::PARTNER_SETTLED
+            }
+            Movement::DEBT_ASSIGNED if !movement.is_incoming => ENTRY,
+            cause => cause,
+        };
         books.movements.push(Movement {
             tx: None,
+            cause: cause.to_owned(),
             balance: movement.balance.filter(|_| movement.at <= until),
             ..movement.clone()
         });
@@ -136,9 +166,14 @@ fn with_own_debts(scope: &Scope<'_>, kept: &str) -> Option<String> {
     let partner = scope.proxy.address();
     let current = scope.local.joint_books()?;
     let books = summary.joint_books.as_mut()?;
-    books
-        .due
-        .retain(|due| due.group != partner || current.due.contains(due));
+    books.due.retain(|due| due.group != partner);
+    books.due.extend(
+        current
+            .due
+            .iter()
+            .filter(|due| due.group == partner)
+            .cloned(),
+    );
     let is_own = |from: &str, to: &str| from == partner || to == partner;
     books
         .handovers

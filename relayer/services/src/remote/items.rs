@@ -5,10 +5,11 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::accounts::Accounts;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{ContentView, SeatView, TreasurySum};
 use folkmoot_api::silence::Silence;
-use folkmoot_journal::{About, BooksHistory, Notice, Proposal, Step};
+use folkmoot_journal::{About, BooksHistory, LateClaim, Notice, Proposal, Settlements, Step};
 use folkmoot_protocol::links::Attachment;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -36,6 +37,7 @@ pub(super) enum Item {
     Paid(PaidMark),
     Account(SharedAccount),
     Transfers(SharedTransfers),
+    Parts(Box<SharedParts>),
 }
 
 /// A group without its people.
@@ -182,6 +184,14 @@ pub(super) struct SharedAccount {
     /// When another account replaces it, in Unix seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) changes_at: Option<u64>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedParts {
+    pub(super) group: String,
+    pub(super) accounts: Accounts,
+    pub(super) settlements: Settlements,
+    pub(super) claims: Vec<LateClaim>,
 }
 
 /// One attachment. Its variant is the attachment's kind.

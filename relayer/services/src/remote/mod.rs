@@ -19,6 +19,7 @@ mod former;
 mod items;
 mod marks;
 mod outbox;
+mod parts;
 mod posts;
 mod quotas;
 mod receive;

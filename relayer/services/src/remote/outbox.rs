@@ -15,7 +15,7 @@ use super::former::{LAST_VERSION, LastSummaries};
 use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
 use super::scope::Scope;
 use super::texts::TextToSend;
-use super::{accounts, details, marks, posts, summary, texts, transfers};
+use super::{accounts, details, marks, parts, posts, summary, texts, transfers};
 use crate::database::Database;
 use crate::register::Registers;
 use crate::secret::id_of;
@@ -68,6 +68,9 @@ impl Outbox {
         for summary in summaries {
             let hash = last_summaries.version(scope, &summary.key, &summary.json);
             outbox.add(summary.key, hash, Source::Json(summary.json));
+        }
+        for (key, json) in parts::to_send(db, registers, scope).await? {
+            outbox.add(key, id_of(&json), Source::Json(json));
         }
         for (key, json) in marks::to_send(db, scope).await? {
             outbox.add(key, "mark".to_owned(), Source::Json(json));

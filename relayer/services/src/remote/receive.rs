@@ -338,7 +338,9 @@ impl<'a> Receiver<'a> {
                 let is_stored = marks::store(self.db, scope, mark).await?;
                 is_stored.then(Stored::default)
             }
-            Item::Group(_) | Item::Proposal(_) | Item::Books { .. } if is_summary(key) => {
+            Item::Group(_) | Item::Proposal(_) | Item::Books { .. } | Item::Parts(_)
+                if is_summary(key) =>
+            {
                 self.has_changed_copies = true;
                 Some(with_body(json))
             }
@@ -407,5 +409,5 @@ fn is_key(key: &str) -> bool {
 
 pub(super) fn is_summary(key: &str) -> bool {
     let kind = key.split('/').next();
-    matches!(kind, Some("group" | "proposal" | "books"))
+    matches!(kind, Some("group" | "proposal" | "books" | "parts"))
 }

@@ -11,6 +11,7 @@ use super::items::{Item, Place, SharedRow, SharedTransfers, to_json};
 use super::marks::{MAX_KEY, groups, has_held};
 use super::scope::Scope;
 use crate::books::key::{HANDOVER, Key};
+use crate::books::late_money::is_debtor;
 use crate::books::transfers::{MAX_ROWS, Transfer, TransferKind, by_side, concerning};
 use crate::books::written_off;
 use crate::database::Database;
@@ -42,7 +43,10 @@ fn item(scope: &Scope<'_>, rows: &[Transfer]) -> Option<(String, String)> {
     let mut changes = payer.history.holder_changes().iter();
     let is_own_handover = key.suffix == Some(HANDOVER)
         && changes.any(|change| change.height == key.height && change.from == partner);
-    let concerns_partner = first.payer == partner || key.payee == partner || is_own_handover;
+    let concerns_partner = first.payer == partner
+        || key.payee == partner
+        || is_own_handover
+        || is_debtor(payer, &key, partner);
     if scope.until == 0 || (scope.is_former() && !concerns_partner) {
         return None;
     }
@@ -103,7 +107,9 @@ fn locate(scope: &Scope<'_>, shared: &SharedTransfers) -> Option<Transfer> {
             payer == own || scope.shares(&payer) || scope.shares(key.payee)
         }
         (None, Place::Receiver(_)) => {
-            scope.shares(&payer) && has_held(scope, scope.chain.group(&payer)?)
+            let joint = scope.chain.group(&payer)?;
+            scope.shares(&payer)
+                && (has_held(scope, joint) || is_debtor(joint, &key, scope.proxy.address()))
         }
     };
     let key = key.to_string();

@@ -126,7 +126,19 @@ fn events<'a>(
     seat: &SeatView,
     after: (u64, usize),
 ) -> Vec<((u64, usize), Event<'a>)> {
-    let is_in_time = |at: u64| at >= seat.since && seat.left_at.is_none_or(|left| at <= left);
+    // An account holder that has left still pays the refunds of its settlement, which can come later.
+    let settlements = &joint.history.settlements().periods;
+    let pays_at = |at: u64| {
+        settlements.iter().any(|settled| {
+            settled.at == at
+                && seat
+                    .holder
+                    .keys()
+                    .contains(&settled.account_holder.as_str())
+        })
+    };
+    let is_in_time =
+        |at: u64| at >= seat.since && (seat.left_at.is_none_or(|left| at <= left) || pays_at(at));
     let mut all = Vec::new();
     for proposal in joint.proposals() {
         if let Some(receipt) = &proposal.receipt

@@ -16,7 +16,7 @@ forming-terms-no-books = No group pays anything to join.
 forming-terms-private = Only the partners' members can see the venture. A partner can't read your discussions or touch your other money.
 forming-terms-public = Anybody can see the venture. A partner can't read your discussions or touch your other money.
 forming-terms-leaving = A group can leave at any time.
-forming-terms-leaving-books = A group can leave at any time, with its share of what is unspent.
+forming-terms-leaving-books = A group can leave at any time. It gets back what it put in, plus its fraction of the income less the costs since it joined. The first amounts set those fractions. Under oversight, or without first amounts, it gets at most what it put in.
 forming-terms-deadline = Nobody transfers money until every group has agreed. If one refuses, or hasn't agreed by { $day }, each gets its share back.
 forming-identity = { $members ->
     [one] 1 member
@@ -31,7 +31,7 @@ forming-title-more-time = Allow longer votes, so that { $group } can join
 # Setting the terms
 forming-start = Start a joint venture
 forming-invite = Invite another group
-forming-lead = Each group keeps its own rules and money, and risks only what it puts in.
+forming-lead = Each group keeps its own rules and money, and never has to pay in more than it has approved.
 forming-together = Work with other groups
 forming-which-group = For which of your groups?
 forming-no-group = You don't vote in any group on this site yet.

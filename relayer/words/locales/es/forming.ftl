@@ -16,7 +16,7 @@ forming-terms-no-books = Ningún grupo paga por unirse.
 forming-terms-private = Solo los miembros de los socios pueden ver el proyecto. Un socio no puede leer tus debates ni tocar el resto de tu dinero.
 forming-terms-public = Cualquiera puede ver el proyecto. Un socio no puede leer tus debates ni tocar el resto de tu dinero.
 forming-terms-leaving = Un grupo puede salir cuando quiera.
-forming-terms-leaving-books = Un grupo puede salir cuando quiera, con su parte de lo que no se haya gastado.
+forming-terms-leaving-books = Un grupo puede salir cuando quiera. Recupera lo que aportó, más su fracción de los ingresos menos los gastos desde que entró. Los primeros importes fijan esas fracciones. Con supervisión, o sin primeros importes, recibe como máximo lo que aportó.
 forming-terms-deadline = Nadie transfiere dinero hasta que todos los grupos hayan aceptado. Si uno se niega, o no ha aceptado antes del { $day }, cada uno recupera su aportación.
 forming-identity = { $members ->
     [one] 1 miembro
@@ -31,7 +31,7 @@ forming-title-more-time = Alargar las votaciones para que { $group } pueda unirs
 # Setting the terms
 forming-start = Crear un proyecto conjunto
 forming-invite = Invitar a otro grupo
-forming-lead = Cada grupo conserva sus reglas y su dinero, y solo arriesga lo que aporta.
+forming-lead = Cada grupo conserva sus reglas y su dinero, y nunca tiene que aportar más de lo que ha aprobado.
 forming-together = Colaborar con otros grupos
 forming-which-group = ¿Para cuál de tus grupos?
 forming-no-group = Aún no votas en ningún grupo de este sitio.

@@ -92,6 +92,7 @@ pub async fn record_transfer(args: &TransferArgs) -> Result<Outcome, CliError> {
             .handovers
             .into_iter()
             .find(|handover| handover.id == args.id);
+        let is_reversal = debt.as_ref().is_some_and(|debt| debt.is_reversal);
         let (route, step, payee, money) = match (debt, handover) {
             (Some(debt), _) => (
                 routes::RECORD_DEBT,
@@ -114,7 +115,7 @@ pub async fn record_transfer(args: &TransferArgs) -> Result<Outcome, CliError> {
         };
         let prepared = app.call(&route, &[&args.group], &input).await?;
         let entry = entry_for(&prepared, &payee.address, step).ok_or_else(unexpected)?;
-        if entry.reversal || entry.amount != money.coin() {
+        if entry.reversal != is_reversal || entry.amount != money.coin() {
             return Err(unexpected());
         }
         let amount = display::locale().money(&entry.amount);

@@ -1,0 +1,352 @@
+//! Works out who owes whom when money of a settled period was never counted, or was counted in a later one.
+//!
+//! Each partner should have gained what the money would have added to its part. Money that never counted is with the
+//! account holder, and money that counted later went to the later partners. The differences become claims between them.
+
+use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::accounts::{Account, Period};
+use folkmoot_api::joint_books::split;
+use folkmoot_journal::{Group, LateClaim, Model, RecordedEntry, SettledPeriod};
+use folkmoot_rules::{SeatId, Seconds};
+
+use super::amounts::{signed, total, units};
+use super::key::{CLAIM, Key};
+use super::movements::{payments_at, was_confirmed};
+use super::records::{EntryKind, Income};
+use super::{periods, transfers};
+use crate::database::Database;
+use crate::register::{Reference, Register, Registers};
+
+/// How long after a period's end an entry can still belong to it.
+const MAX_DELAY: Seconds = Seconds::days(366);
+
+/// The suffix is `claim.DEBTOR.ENTRY.PERIOD`. It names the debtor by its seat, which is the same on every site.
+pub(super) fn key(claim: &LateClaim) -> String {
+    let key = Key {
+        payee: &claim.creditor,
+        height: claim.height,
+        proposal: None,
+        amount: claim.amount.amount,
+        suffix: Some(&claim.suffix),
+    };
+    key.to_string()
+}
+
+/// Whether a partner owes the claim or the refund with this key directly to another partner.
+pub(crate) fn is_debtor(joint: &Group, key: &Key<'_>, partner: &str) -> bool {
+    let seats = joint.state.seats.with_key(partner);
+    let suffix = key.suffix.unwrap_or_default();
+    let mut debts = joint.history.settlements().debts.iter();
+    seats
+        .iter()
+        .any(|seat| suffix.starts_with(&format!("{CLAIM}.{}.", seat.seat.0)))
+        || debts.any(|debt| {
+            debt.debtor == partner
+                && debt.creditor == key.payee
+                && debt.height == key.height
+                && debt.amount.amount == key.amount
+        })
+}
+
+/// A former partner can't read later records, so the joint group's own site works the claims out for everybody.
+pub(crate) async fn claims(
+    db: &Database,
+    registers: &Registers,
+    chain: &Model,
+    joint: &Group,
+) -> sqlx::Result<Vec<LateClaim>> {
+    if let Some(remote) = joint.remote() {
+        return Ok(remote.claims.clone());
+    }
+    let joint = chain.group(joint.address()).unwrap_or(joint);
+    let mut all = Vec::new();
+    if joint.history.settlements().periods.is_empty() {
+        return Ok(all);
+    }
+    let register = registers.load(db, joint.address()).await?;
+    let history = History {
+        chain,
+        joint,
+        register: &register,
+    };
+    let entries = joint.history.entries();
+    let mut repeats = Vec::new();
+    for (index, recorded) in entries.iter().enumerate() {
+        if was_confirmed(joint, recorded) {
+            if !repeats.contains(&index) {
+                all.extend(history.counted_late(index));
+            }
+            continue;
+        }
+        let Some(period) = history.disputed_in(recorded) else {
+            continue;
+        };
+        let amount = effect(recorded);
+        let fair = history.fair(period, amount);
+        let held = history.with_holder(period, amount);
+        let disputed = history.between(index, period, &fair, &held);
+        let Some(repeat) = (index + 1..entries.len())
+            .find(|later| !repeats.contains(later) && history.repeats(recorded, &entries[*later]))
+        else {
+            all.extend(disputed);
+            continue;
+        };
+        repeats.push(repeat);
+        let counted = history.counted(&entries[repeat], amount);
+        let rows = transfers::concerning(db, joint.address()).await?;
+        // Once a treasurer has acted on the dispute it stands, and the holder claims back what the others now gain.
+        if rows
+            .iter()
+            .any(|row| disputed.iter().any(|claim| key(claim) == row.key))
+        {
+            all.extend(disputed);
+            all.extend(history.between(repeat, period, &held, &counted));
+        } else {
+            all.extend(history.between(repeat, period, &fair, &counted));
+        }
+    }
+    Ok(all)
+}
+
+/// Returns an entry's effect on the balance.
+fn effect(recorded: &RecordedEntry) -> i64 {
+    let amount = units(&recorded.entry.amount);
+    if recorded.entry.reversal {
+        -amount
+    } else {
+        amount
+    }
+}
+
+/// How much a partner gains, or loses if that is negative.
+type Gain = (SeatId, i64);
+
+struct History<'a> {
+    chain: &'a Model,
+    joint: &'a Group,
+    register: &'a Register,
+}
+
+impl History<'_> {
+    fn settled(&self) -> &[SettledPeriod] {
+        &self.joint.history.settlements().periods
+    }
+
+    /// Returns the position of the settled period that was open at a Unix time.
+    fn period_at(&self, at: u64) -> Option<usize> {
+        let founders = &self.settled().first()?.period;
+        // While the founders approve their first shares, periods end although the partners stay the same.
+        let is_founding = |period: &Period| {
+            period.accounts.iter().all(Account::stays)
+                && period.accounts.iter().any(|account| {
+                    account.awaits_first_share && founders.partner(&account.group).is_some()
+                })
+        };
+        periods::settled(self.joint)
+            .position(|period| period.ended_at >= Some(at) && !is_founding(period))
+    }
+
+    fn record(&self, recorded: &RecordedEntry) -> Option<Income> {
+        let income: Income = self
+            .register
+            .record(Reference::parse(&recorded.entry.reference)?)?;
+        (income.total() == recorded.entry.amount.amount).then_some(income)
+    }
+
+    /// Returns the period of an entry that ran out of time, or that another partner discarded after the period's end.
+    fn disputed_in(&self, recorded: &RecordedEntry) -> Option<usize> {
+        let reference = &recorded.entry.reference;
+        // Another group's payment stays a debt of its own.
+        let (seat, height) = recorded
+            .ended
+            .filter(|_| Key::of_entry(reference, "", recorded.entry.amount.amount).is_none())?;
+        let dropped =
+            periods::settled(self.joint).position(|period| period.entries.contains(reference));
+        let ends = &self.joint.history.settlements().ended_heights;
+        let is_contested = |period: &usize| {
+            seat != recorded.seat && ends.get(*period).is_none_or(|end| *end <= height)
+        };
+        dropped.or_else(|| self.period_at(recorded.at).filter(is_contested))
+    }
+
+    /// Whether a later entry has counted a disputed one after all. It has the same amount, and the same text or no later day.
+    fn repeats(&self, disputed: &RecordedEntry, later: &RecordedEntry) -> bool {
+        if effect(later) != effect(disputed)
+            || later.at > MAX_DELAY.after(disputed.at)
+            || !was_confirmed(self.joint, later)
+        {
+            return false;
+        }
+        let Some((first, second)) = self.record(disputed).zip(self.record(later)) else {
+            return later.entry == disputed.entry;
+        };
+        let mut pairs = first.items.iter().zip(&second.items);
+        pairs.any(|(item, again)| again.date <= item.date || again.description == item.description)
+    }
+
+    /// Returns the Unix time to which each of an entry's amounts belongs.
+    fn origins(&self, recorded: &RecordedEntry) -> Option<Vec<(u64, i64)>> {
+        let entry = &recorded.entry;
+        let paid_at = |payer: &Group, height| {
+            Some(vec![(
+                payments_at(payer, height).next()?.at,
+                effect(recorded),
+            )])
+        };
+        if let Some((payer, key)) = Key::of_entry(&entry.reference, "", entry.amount.amount) {
+            let is_share = self.joint.state.seats.last_of(payer).is_some();
+            return paid_at(self.chain.group(payer).filter(|_| !is_share)?, key.height);
+        }
+        let record = self.record(recorded)?;
+        if let EntryKind::Return(payment) = &record.kind {
+            return paid_at(self.joint, Key::parse(payment)?.height);
+        }
+        if let Some((reference, place)) = record.reverses {
+            let mut entries = self.joint.history.entries().iter();
+            let original = entries
+                .find(|other| Reference::parse(&other.entry.reference) == Some(reference))?;
+            let day = end_of_day(&self.record(original)?.items.get(place)?.date)?;
+            return Some(vec![(day.min(original.at), effect(recorded))]);
+        }
+        let sign = effect(recorded).signum();
+        let items = record.items.iter();
+        items
+            .map(|item| {
+                Some((
+                    end_of_day(&item.date)?,
+                    sign * i64::try_from(item.amount).ok()?,
+                ))
+            })
+            .collect()
+    }
+
+    fn counted_late(&self, index: usize) -> Vec<LateClaim> {
+        let recorded = &self.joint.history.entries()[index];
+        let mut all = Vec::new();
+        for (period, settled) in self.settled().iter().enumerate() {
+            let end = settled.period.ended_at.unwrap_or(settled.at);
+            // Closed books share late income by themselves.
+            if recorded.at <= end
+                || recorded.at > MAX_DELAY.after(end)
+                || !settled.period.accounts.iter().any(Account::stays)
+            {
+                continue;
+            }
+            let origins = self.origins(recorded).unwrap_or_default().into_iter();
+            let own = origins.filter(|(at, _)| self.period_at(*at) == Some(period));
+            let amount = total(own.map(|(_, amount)| amount));
+            all.extend(self.between(
+                index,
+                period,
+                &self.fair(period, amount),
+                &self.counted(recorded, amount),
+            ));
+        }
+        all
+    }
+
+    /// Returns what an amount would have added to each part. Money that would have stayed in the reserves is left out.
+    fn fair(&self, period: usize, amount: i64) -> Vec<Gain> {
+        let period = &self.settled()[period].period;
+        let change = Uint128::from(amount.unsigned_abs());
+        let after = period.parts_of(match amount {
+            0.. => period.total.saturating_add(change),
+            _ => period.total.saturating_sub(change),
+        });
+        let gains = period
+            .parts()
+            .into_iter()
+            .zip(after)
+            .map(|(before, after)| {
+                let kept = if period.is_capped {
+                    0
+                } else {
+                    signed(after.kept) - signed(before.kept)
+                };
+                (
+                    after.seat,
+                    kept.saturating_add(signed(after.refund) - signed(before.refund)),
+                )
+            });
+        gains.collect()
+    }
+
+    fn with_holder(&self, period: usize, amount: i64) -> Vec<Gain> {
+        let settled = &self.settled()[period];
+        let holder = settled.period.partner(&settled.account_holder);
+        Vec::from_iter(holder.map(|holder| (holder.seat, amount)))
+    }
+
+    /// Divides an amount by the ratio of the period in which its entry counted.
+    fn counted(&self, recorded: &RecordedEntry, amount: i64) -> Vec<Gain> {
+        let mut all = periods::settled(self.joint).chain(periods::live(self.joint));
+        let period = all.find(|period| period.ended_at.is_none_or(|end| end >= recorded.at));
+        let accounts = period.into_iter().flat_map(|period| &period.accounts);
+        let partners = Vec::from_iter(accounts.filter(|account| !account.is_withheld));
+        let weights = Vec::from_iter(partners.iter().map(|account| account.weight.u128()));
+        let pieces = split(amount.unsigned_abs().into(), &weights);
+        partners
+            .iter()
+            .zip(pieces)
+            .map(|(account, piece)| (account.seat, amount.signum() * signed(piece.into())))
+            .collect()
+    }
+
+    /// Returns the claims that turn the `actual` gains from the entry at `index` into the `fair` ones.
+    fn between(
+        &self,
+        index: usize,
+        period: usize,
+        fair: &[Gain],
+        actual: &[Gain],
+    ) -> Vec<LateClaim> {
+        let recorded = &self.joint.history.entries()[index];
+        // A group that has joined again has two seats.
+        let mut differences: Vec<(SeatId, String, i64)> = Vec::new();
+        for (seat, gain) in fair
+            .iter()
+            .copied()
+            .chain(actual.iter().map(|(seat, gain)| (*seat, -gain)))
+        {
+            let group = self
+                .joint
+                .state
+                .seats
+                .get(seat)
+                .map(|seat| seat.holder.keys().concat())
+                .unwrap_or_default();
+            match differences.iter_mut().find(|(_, other, _)| *other == group) {
+                Some((_, _, sum)) => *sum = sum.saturating_add(gain),
+                None => differences.push((seat, group, gain)),
+            }
+        }
+        let (mut debtors, creditors): (Vec<_>, Vec<_>) =
+            differences.into_iter().partition(|(_, _, sum)| *sum < 0);
+        let mut all = Vec::new();
+        for (_, creditor, mut lacking) in creditors {
+            for (seat, debtor, sum) in &mut debtors {
+                let amount = lacking.min(sum.saturating_neg());
+                lacking -= amount;
+                *sum += amount;
+                // A single cent comes from rounding.
+                all.extend((amount > 1).then(|| LateClaim {
+                    debtor: debtor.clone(),
+                    creditor: creditor.clone(),
+                    amount: Coin::new(amount.unsigned_abs(), &recorded.entry.amount.denom),
+                    whole: recorded.entry.amount.clone(),
+                    is_disputed: !was_confirmed(self.joint, recorded),
+                    at: recorded.at,
+                    height: recorded.height,
+                    suffix: format!("{CLAIM}.{}.{index}.{period}", seat.0),
+                }));
+            }
+        }
+        all
+    }
+}
+
+/// Returns the Unix time at which a day such as `2027-01-04` ends in UTC.
+fn end_of_day(date: &str) -> Option<u64> {
+    let end: jiff::Timestamp = format!("{date}T23:59:59Z").parse().ok()?;
+    end.as_second().try_into().ok()
+}

@@ -86,6 +86,7 @@ mod remote_departures;
 mod remote_discussion;
 mod remote_federation;
 mod remote_oversight;
+mod remote_parts;
 mod remote_releases;
 mod remote_secret_ballots;
 mod remote_steps;

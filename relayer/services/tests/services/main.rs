@@ -10,6 +10,7 @@ mod discussion;
 mod links;
 mod meetings;
 mod notices;
+mod parts;
 mod sealing;
 mod site;
 mod transfers;

@@ -1,0 +1,167 @@
+//! Settlements between partners on two sites.
+
+use super::DAY;
+use super::bank_transfers::DIFFERENCE;
+use super::books::form;
+use super::joint_steps::{
+    CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_plain, follow, pay, today,
+};
+use super::partner_checks::{funded, request_payment};
+use super::payments_to_check::{confirm_twice, record_fee};
+use super::remote_steps::save_page;
+use super::two_sites::TwoSites;
+use super::venture::at;
+
+#[tokio::test]
+async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
+    let (sites, (mut hikers, [mut sam, mut sue, _])) = Box::pin(funded()).await;
+    let TwoSites { town, country } = &sites;
+    Box::pin(record_fee(country, &mut sam, "3")).await;
+    sites.wait(1).await;
+    Box::pin(town.leave(&town.hikers, &mut hikers, "$400")).await;
+    save_page(
+        follow(&mut hikers[0], CONFIRM)
+            .await
+            .shows(200, "It is $400 so far"),
+        "waiting-refund",
+    );
+    town.complete(&mut hikers[0], CONFIRM, "confirm-entry")
+        .await;
+    sites.wait(1).await;
+    confirm_twice(&mut sam, &mut sue, "$398").await;
+    pay(&mut sam, "Pay $398 to “Hikers”").await;
+    assert_plain(
+        sam.open(&at(&country.venture, "treasury"))
+            .await
+            .shows(200, "Income less costs")
+            .shows(200, "$199"),
+    );
+    save_page(&sam, "parts");
+}
+
+#[tokio::test]
+async fn a_leaver_confirms_and_claims_from_its_own_site() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+    let TwoSites { town, country } = &sites;
+    town.record_tickets(&mut hikers[0], &town.venture, "30")
+        .await;
+    country
+        .record_tickets(&mut swimmers[0], &country.venture, "300")
+        .await;
+    sites.wait(1).await;
+    Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
+    sites.wait(1).await;
+    country
+        .complete(&mut swimmers[0], CONFIRM, "confirm-entry")
+        .await;
+    sites.wait(1).await;
+    let hana = follow(&mut hikers[0], CONFIRM).await;
+    hana.send(
+        &form(hana, "confirm-entry"),
+        &[
+            ("button", "discard-entry"),
+            ("discard-reason", "Not on the statement"),
+        ],
+    )
+    .await;
+    town.club.while_polling(hana.sign()).await;
+    pay(hana, "Pay $210").await;
+    sites.wait(1).await;
+    swimmers[0]
+        .open("/")
+        .await
+        .shows(200, "Not on the statement");
+    country.receive(&mut swimmers).await;
+    follow(&mut swimmers[0], DIFFERENCE)
+        .await
+        .shows(200, "to $100 from “Hikers”");
+
+    save_page(follow(hana, DIFFERENCE).await, "claim");
+    town.complete(hana, DIFFERENCE, "pay-claim").await;
+    town.pass_in(&town.hikers, &mut hikers).await;
+    for (treasurer, club, kind) in [
+        (&mut hikers[0], &town.hikers, "transfer-paid"),
+        (&mut swimmers[0], &country.swimmers, "transfer-arrived"),
+    ] {
+        let day = today(treasurer, club).await;
+        let id = form(follow(treasurer, DIFFERENCE).await, kind);
+        treasurer
+            .send(&id, &[("amount", "100"), ("date", &day)])
+            .await
+            .shows(200, "says it has paid $100");
+        sites.wait(1).await;
+    }
+    country
+        .complete(&mut swimmers[0], DIFFERENCE, "transfer-enter")
+        .await;
+    country
+        .complete(&mut swimmers[1], CONFIRM, "confirm-entry")
+        .await;
+    assert_balance(&mut swimmers[0], &country.swimmers, "$1,110").await;
+    hikers[0]
+        .open(&at(&town.hikers, "books"))
+        .await
+        .lacks("id=\"differences\"");
+}
+
+#[tokio::test]
+async fn a_leaver_that_never_paid_owes_its_fraction_of_the_costs_directly() {
+    let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    town.complete(&mut members.0[0], PAY_SHARE, "pay-share")
+        .await;
+    sites.settles().await;
+    country
+        .complete(&mut members.1[0], CONFIRM, "confirm-entry")
+        .await;
+    sites.settles().await;
+    request_payment(town, &mut members.0[0], &town.venture, "240").await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    let (hikers, swimmers) = &mut members;
+    pay(&mut hikers[0], "Pay $240").await;
+    let leave = at(
+        &country.swimmers,
+        &format!("books/leave?venture={}", country.venture),
+    );
+    swimmers[0]
+        .open(&leave)
+        .await
+        .shows(200, "would owe $80 directly");
+    Box::pin(country.leave(&country.swimmers, swimmers, "$0")).await;
+    sites.wait(1).await;
+    country.receive(swimmers).await;
+    let [sam, sue, _] = swimmers;
+    confirm_twice(sam, sue, "$80").await;
+    pay(sam, "Pay $80 to “Hikers”").await;
+    assert_balance(sam, &country.swimmers, "$920").await;
+    sites.wait(1).await;
+    follow(&mut hikers[0], RECORD)
+        .await
+        .shows(200, "says it has paid $80");
+    town.receive(hikers).await;
+    for treasurer in [sam, &mut hikers[0]] {
+        treasurer
+            .open("/")
+            .await
+            .lacks(PAY)
+            .lacks(RECORD)
+            .lacks(DIFFERENCE);
+    }
+}
+
+#[tokio::test]
+async fn a_holder_that_leaves_a_vanished_venture_takes_its_own_part() {
+    let (sites, (_, mut swimmers)) = Box::pin(funded()).await;
+    let country = &sites.country;
+    country.set_connected(false).await;
+    Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
+    country.wait(2 * DAY).await;
+    let [sam, sue, _] = &mut swimmers;
+    country.complete(sam, DIFFERENCE, "transfer-enter").await;
+    country.complete(sue, CONFIRM, "confirm-entry").await;
+    assert_balance(sam, &country.swimmers, "$1,000").await;
+    sam.open(&at(&country.swimmers, "books"))
+        .await
+        .shows(200, "also holds $400");
+}

@@ -1,0 +1,308 @@
+//! The partners' accounts and their settlement. Each club starts with $1,000.
+
+mod clubs;
+
+use std::sync::Arc;
+
+use folkmoot_api::accounts::Accounts;
+use folkmoot_journal::{Model, Settlements};
+use folkmoot_rules::Choice;
+use folkmoot_services::books::{self, Decision};
+use folkmoot_services::{Context, ventures};
+use harness::builders::DAY;
+use serde_json::json;
+
+use self::clubs::{Club, finish, founders, pass, spend};
+use crate::default_site::{SWIMMERS, input};
+use crate::ventures::Venture;
+
+#[track_caller]
+fn assert_says(text: &str, wanted: &str) {
+    assert!(text.contains(wanted), "{text}");
+}
+
+#[tokio::test]
+async fn a_late_partner_bears_no_earlier_cost() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    spend(&both, 50_000).await;
+    let preview = paddlers.join(&both).await;
+    assert_says(&preview, "which come to $100");
+    assert_says(
+        &preview,
+        "from $0 to $300. Its fraction of later income and costs would be 3/9",
+    );
+    finish(&[hikers, swimmers, paddlers]).await;
+    assert_eq!(hikers.refunds().await, [6_667, 3_333, 30_000]);
+    let periods = paddlers
+        .books(&venture.address)
+        .await
+        .joint
+        .unwrap()
+        .periods;
+    let sums = periods
+        .iter()
+        .map(|period| &period.accounts[0])
+        .map(|own| [own.ratio, own.opening, own.shares, own.result, own.part]);
+    assert_eq!(
+        Vec::from_iter(sums),
+        [[2, 0, 40_000, -33_333, 6_667], [4, 6_667, 0, 0, 6_667]]
+    );
+}
+
+#[tokio::test]
+async fn paying_in_credits_only_the_payer_and_first_fills_its_deficit() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let pay_in = || Decision::PayShare {
+        venture: venture.address.clone(),
+    };
+    spend(&both, 50_000).await;
+    hikers
+        .propose(&venture.address, Decision::RequestShares { amount: 30_000 })
+        .await;
+    pass(&both).await;
+    assert_says(
+        &hikers.propose(hikers.address, pay_in()).await,
+        "from $66.67 to $266.67",
+    );
+    swimmers.propose(swimmers.address, pay_in()).await;
+    venture
+        .site
+        .decide(swimmers.address, &SWIMMERS, Choice::No)
+        .await;
+    pass(&[hikers]).await;
+    finish(&both).await;
+    assert_eq!(hikers.refunds().await, [26_667, 3_333]);
+
+    spend(&both, 24_000).await;
+    assert_eq!(hikers.refunds().await, [6_000, 0]);
+    assert_says(
+        &swimmers.propose(swimmers.address, pay_in()).await,
+        "The first $46.67 would cover",
+    );
+}
+
+#[tokio::test]
+async fn a_refund_waits_for_income_that_was_recorded_before_leaving() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [_, swimmers] = founders(&venture);
+    spend(&both, 50_000).await;
+    swimmers.record(30_000, None).await;
+    assert_says(&swimmers.leave().await, "waits up to 30 days");
+    assert_says(
+        &swimmers.books(swimmers.address).await.settlements.concat(),
+        "$33.33",
+    );
+    assert_eq!(finish(&both).await, [60_000, 93_333]);
+}
+
+#[tokio::test]
+async fn income_that_the_holder_never_confirms_stays_a_claim() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.record(30_000, None).await;
+    swimmers.leave().await;
+    venture.site.wait(30 * DAY).await;
+    let claim = swimmers
+        .books(swimmers.address)
+        .await
+        .differences
+        .remove(0)
+        .id;
+    assert_eq!(hikers.owed(&claim).await, [10_000, 10_000]);
+    assert_eq!(finish(&both).await, [50_000, 110_000]);
+
+    // Counting the same money afterwards gives no second claim.
+    hikers.record(30_000, Some("2026-01-01")).await;
+    hikers.confirm(&venture.address).await;
+    pass(&[hikers]).await;
+    assert_eq!(finish(&both).await, [50_000, 110_000]);
+    assert_eq!(hikers.refunds().await, [70_000]);
+    assert_eq!(hikers.expected_at_bank().await, 120_000);
+    assert_eq!(swimmers.expected_at_bank().await, 110_000);
+}
+
+#[tokio::test]
+async fn a_newcomer_owes_its_fraction_of_earlier_income_to_the_founders() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    let all = [hikers, swimmers, paddlers];
+    finish(&all).await;
+    hikers.record(9_000, Some("2026-01-01")).await;
+    assert_eq!(finish(&all).await, [62_000, 81_000, 67_000]);
+    assert_eq!(hikers.refunds().await, [44_000, 22_000, 33_000]);
+}
+
+#[tokio::test]
+async fn a_charge_that_a_leaver_discards_stays_the_holders_claim() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    hikers.record(-300, None).await;
+    swimmers.leave().await;
+    swimmers.discard(swimmers.address).await;
+    let status = swimmers.books(swimmers.address).await;
+    assert_eq!(swimmers.owed(&status.debts[0].id).await, [20_000, 20_000]);
+    assert_eq!(hikers.owed(&status.differences[0].id).await, [100, 100]);
+    assert_eq!(finish(&both).await, [60_100, 99_900]);
+}
+
+#[tokio::test]
+async fn a_share_that_is_confirmed_after_leaving_is_owed_back_once() {
+    let venture = Box::pin(Venture::proposed()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    pass(&both).await;
+    swimmers.mark_share().await;
+    hikers.mark_share().await;
+    swimmers.leave().await;
+    assert_eq!(finish(&both).await, [60_000, 100_000]);
+    assert_eq!(hikers.expected_at_bank().await, 100_000);
+    assert_eq!(swimmers.expected_at_bank().await, 100_000);
+}
+
+#[tokio::test]
+async fn a_leavers_unconfirmed_share_is_owed_back_until_it_takes_back_its_mark() {
+    let venture = Box::pin(Venture::proposed()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    pass(&both).await;
+    let id = swimmers.mark_share().await;
+    swimmers.leave().await;
+    venture.site.wait(30 * DAY).await;
+    assert_eq!(hikers.owed(&id).await, [-20_000, 0]);
+    swimmers
+        .update(&id, json!({ "take_back": { "number": 0 } }))
+        .await;
+    assert_eq!(finish(&[swimmers]).await, [100_000]);
+}
+
+#[tokio::test]
+async fn a_short_share_counts_as_far_as_it_has_arrived_and_a_bounced_one_is_reversed() {
+    let venture = Box::pin(Venture::proposed()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    pass(&both).await;
+    let id = swimmers.mark_share().await;
+    hikers.discard(&venture.address).await;
+    for (moved, balance) in [
+        (15_000, 15_000),
+        (5_000, 20_000),
+        (-20_000, 0),
+        (20_000, 20_000),
+    ] {
+        hikers.transfer(&id, moved).await;
+        hikers.record_debt(&venture.address, &id).await;
+        swimmers.confirm(&venture.address).await;
+        assert_eq!(
+            venture
+                .site
+                .balance("Sol", &venture.address)
+                .await
+                .cast_signed(),
+            balance
+        );
+        assert_eq!(swimmers.owed(&id).await, [20_000 - balance; 2]);
+        assert_eq!(hikers.expected_at_bank().await, 100_000 + balance);
+    }
+    assert_eq!(finish(&both).await, [60_000, 80_000]);
+}
+
+#[tokio::test]
+async fn an_unpaid_share_is_set_off_and_the_rest_is_owed_directly() {
+    let venture = Box::pin(Venture::proposed()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    pass(&both).await;
+    hikers.mark_share().await;
+    swimmers.confirm(&venture.address).await;
+    spend(&both, 30_000).await;
+    let preview = swimmers.leave().await;
+    assert_says(&preview, "“Swimmers” would owe $100 directly to “Hikers”");
+    assert_says(&preview, "no longer have to pay $100");
+    assert_eq!(finish(&both).await, [70_000, 90_000]);
+    assert_eq!(hikers.expected_at_bank().await, 80_000);
+    assert_eq!(swimmers.expected_at_bank().await, 90_000);
+}
+
+#[tokio::test]
+async fn a_successor_pays_nothing_that_it_has_not_received() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    let all = [hikers, swimmers, paddlers];
+    finish(&all).await;
+    hikers.leave().await;
+    paddlers.leave().await;
+    venture.site.wait(30 * DAY).await;
+    assert!(paddlers.books(paddlers.address).await.to_pay.is_empty());
+    assert_eq!(finish(&all).await, [100_000, 80_000, 100_000]);
+    for club in all {
+        assert_eq!(club.expected_at_bank().await, 100_000, "{:?}", club.members);
+    }
+}
+
+#[tokio::test]
+async fn closed_books_share_a_federations_refund_and_later_income() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    let visit = venture.site.visit("Pia").await;
+    let (cx, club) = visit.in_group(&third);
+    let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "4500" }] });
+    let issued = Box::pin(ventures::start(cx, &venture.site, club, input(terms), None))
+        .await
+        .unwrap();
+    let plan = hikers.accept(&venture.address, &issued.links[0].link).await;
+    hikers.agree(&venture.address, &plan.id).await.unwrap();
+    pass(&both).await;
+    paddlers.agree(&third, &plan.id).await.unwrap();
+    pass(&[paddlers]).await;
+    let league = plan.venture.unwrap();
+    let in_league = [hikers, paddlers].map(|club| Club {
+        venture: &league,
+        ..club
+    });
+    finish(&in_league).await;
+
+    assert_says(
+        &hikers.propose(&venture.address, Decision::Close {}).await,
+        "$370",
+    );
+    pass(&both).await;
+    assert_eq!(
+        finish(&[in_league[1], hikers, swimmers]).await,
+        [95_500, 100_000, 100_000]
+    );
+    hikers.record(3_000, None).await;
+    assert_eq!(finish(&both).await, [102_000, 101_000]);
+}
+
+#[tokio::test]
+async fn members_are_notified_if_accounts_from_an_upgrade_lower_their_refund() {
+    let venture = Box::pin(Venture::funded()).await;
+    let [hikers, swimmers] = founders(&venture);
+    swimmers.record(30_000, None).await;
+    hikers.confirm(&venture.address).await;
+    let visit = venture.site.visit("Sol").await;
+    let (cx, club) = visit.in_group(swimmers.address);
+    for heir in [None, Some(venture.address.clone())] {
+        let mut model = Model::clone(cx.chain);
+        let joint = Arc::make_mut(model.groups.get_mut(&venture.address).unwrap());
+        let mut accounts = Accounts::open(joint.joint_books().unwrap(), 90_000);
+        accounts.heir.clone_from(&heir);
+        joint.set_accounts(Some(accounts), Settlements::default());
+        let chain = &Arc::new(model);
+        let notices = books::updates(Context { chain, ..cx }, club).await.unwrap();
+        assert_eq!(notices.len(), usize::from(heir.is_some()));
+        for notice in notices {
+            for text in ["$200", "$300", "at most what it put in"] {
+                assert_says(&notice.headline, text);
+            }
+        }
+    }
+}

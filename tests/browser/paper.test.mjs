@@ -84,7 +84,9 @@ test("the income in a bank's statement is recorded, and the books then agree wit
   await ann.press('Import statement');
   await ann.sees('Did that money come in or go out?');
   await ann.press('Money came in');
-  await ann.sees('the bank shows €20 and the books show €0', 'dues from Cy Núñez');
+  await ann.sees('the bank shows €20 and the books show €0');
+  await ann.press('Credit to Cy Núñez');
+  await ann.sees('dues from Cy Núñez');
   await audit(ann, { statement: `${group}/statement` });
   await ann.press('Record this income');
   await ann.signs();

@@ -1,4 +1,4 @@
-//! Keeps the latest reports on dues, so that another view or page of a report reads no income record.
+//! Keeps the latest reports on dues in coins, so that another view or page of a report reads no movement.
 
 use std::collections::{HashMap, VecDeque};
 use std::ops::Range;
@@ -7,9 +7,6 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_journal::{DuesPayments, Movement, Seats};
 use folkmoot_rules::SeatId;
-use folkmoot_words::TimeZone;
-
-use crate::register::Register;
 
 /// The most reports that are kept in memory.
 const CAPACITY: usize = 16;
@@ -68,12 +65,20 @@ impl DuesReport {
         }
     }
 
-    /// Returns the total that a member has paid.
-    pub(crate) fn paid_by(&self, seat: SeatId) -> Uint256 {
-        self.payers
-            .get(&seat)
-            .map(|row| row.paid)
-            .unwrap_or_default()
+    /// Counts all the payments of a member who owes dues, and has paid nothing so far. `at` is in Unix seconds.
+    pub(crate) fn add_payer(&mut self, seat: SeatId, paid: Uint256, at: u64) {
+        let short = self.amount.amount.saturating_sub(paid);
+        self.short = self.short.saturating_sub(paid.min(self.amount.amount));
+        self.settled += usize::from(short.is_zero());
+        self.payers.insert(
+            seat,
+            MemberDues {
+                seat,
+                paid,
+                short,
+                last_paid_at: Some(at),
+            },
+        );
     }
 
     /// Returns the first members who owe dues, by number. `seats` must be those that the report was made from.
@@ -88,10 +93,6 @@ impl DuesReport {
 pub(crate) struct DuesKey {
     pub(crate) movements: Weak<Vec<Movement>>,
     pub(crate) seats: Weak<Seats>,
-    /// Points to nothing if the reader may read no register.
-    pub(crate) register: Weak<Register>,
-    /// An item of income has a date, which begins at midnight in the reader's time zone.
-    pub(crate) zone: TimeZone,
     pub(crate) amount: Coin,
     pub(crate) period: Range<u64>,
 }
@@ -100,8 +101,6 @@ impl DuesKey {
     fn matches(&self, other: &Self) -> bool {
         self.movements.ptr_eq(&other.movements)
             && self.seats.ptr_eq(&other.seats)
-            && self.register.ptr_eq(&other.register)
-            && self.zone == other.zone
             && self.amount == other.amount
             && self.period == other.period
     }

@@ -7,6 +7,7 @@ use cosmwasm_std::Uint256;
 use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
+use crate::books::accounts::AccountsCache;
 use crate::books::dated::DatedLedgers;
 use crate::books::key::PaymentPosition;
 use crate::books::transfers::Transfers;
@@ -22,6 +23,7 @@ pub struct LedgerCache {
     pub(crate) by_reference: MovementCache<HashMap<String, Vec<usize>>>,
     /// By denomination.
     pub balances: MovementCache<HashMap<String, BalanceHistory>>,
+    pub(crate) accounts: AccountsCache,
     pub dues: DuesCache,
 }
 

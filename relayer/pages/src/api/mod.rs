@@ -8,6 +8,7 @@ mod founding;
 mod groups;
 mod invitations;
 mod meetings;
+mod member_accounts;
 mod openapi;
 mod operation;
 mod polls;

@@ -1,12 +1,12 @@
 //! The pages of a group's books. [`folkmoot_services::books`] does the work, and checks permissions.
 
+pub(crate) mod accounts;
 pub(crate) mod actions;
 pub(crate) mod bank_account;
 pub(crate) mod bank_details;
 pub(crate) mod cancelling;
 mod checks;
 pub(crate) mod decisions;
-pub(crate) mod dues;
 mod export;
 pub(crate) mod former;
 mod forms;

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
+use folkmoot_services::books::accounts::Directory;
 use folkmoot_services::books::{
     self, Correction, QuestionRow, RowChange, RowSelection, RowState, RowUpdate, StatementRow,
     StatementTotals, StatementView, UNREADABLE_STATEMENT,
@@ -72,6 +73,8 @@ struct Row {
     /// What it is in the books, or may be.
     entries: Vec<String>,
     can_change: bool,
+    /// The value and the label of the button that credits it to the member whom it names.
+    suggestion: Option<(String, String)>,
     /// False for a row that seems to be a joint group's.
     is_own: bool,
 }
@@ -95,9 +98,18 @@ impl Rows {
         let all = Vec::from_iter(view.rows.iter().filter(|row| is_wanted(row)));
         let count = all.len();
         let (shown, pager) = page.paginate(id, all);
+        let directory = Directory::new(req.services(), group);
         let shown = shown.into_iter().map(|row| {
-            let payer = row.payer.map(|seat| req.member_name(group, seat));
-            let payer = payer.map(|name| say!(req.words, "statement-dues-from", name = name));
+            let payer = row
+                .payer
+                .filter(|_| row.is_credited)
+                .map(|seat| directory.name(seat));
+            let key = if row.amount > 0 {
+                "statement-dues-from"
+            } else {
+                "statement-returned-to"
+            };
+            let payer = payer.map(|name| say!(req.words, key, name = name));
             let venture = row.venture.as_ref().map(|venture| {
                 say!(
                     req.words,
@@ -124,6 +136,14 @@ impl Rows {
                     .iter()
                     .map(|entry| entry.heading.clone())
                     .collect(),
+                suggestion: row.suggested_payer.map(|seat| {
+                    let label = say!(
+                        req.words,
+                        "statement-credit-to",
+                        name = directory.name(seat)
+                    );
+                    (format!("{} {seat}", row.id), label)
+                }),
                 is_own: row.venture.is_none(),
                 can_change: row.state != RowState::OpeningBalance,
             }
@@ -280,6 +300,17 @@ async fn handle(req: &RequestContext, group: &Group) -> Outcome {
         }
         "correct-reading" | "answer-reader" | "answer-directions" | "forget-answers" => {
             books::correct_reading(cx, group, &correction(req)).await?
+        }
+        "accept-payer" => {
+            let (id, seat) = req
+                .form_value("suggestion")
+                .split_once(' ')
+                .unwrap_or_default();
+            let update = RowUpdate {
+                id: id.to_owned(),
+                change: RowChange::Payer(seat.parse().ok()),
+            };
+            books::update_row(cx, group, &update).await?;
         }
         "answer-row" => {
             let update = RowUpdate {

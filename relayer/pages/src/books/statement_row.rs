@@ -99,7 +99,7 @@ async fn as_transfer<'a>(page: &mut Page<'a>, group: &Group, row: &StatementRow)
         let Some(side) = view
             .sides
             .iter()
-            .find(|side| side.account_holder.address == group.address())
+            .find(|side| side.may_record && side.account_holder.address == group.address())
         else {
             continue;
         };
@@ -165,7 +165,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         let mut form = Form::new(req, "row-payer");
         form.preset(
             "payer",
-            row.payer.map(|seat| seat.to_string()).unwrap_or_default(),
+            row.payer
+                .or(row.suggested_payer)
+                .map(|seat| seat.to_string())
+                .unwrap_or_default(),
         );
         let payer = form.optional(|form| form.seat_in("payer", group, |_| true));
         change = form.submitted(Some(RowChange::Payer(payer)));

@@ -158,7 +158,7 @@ fn group_routes() -> Router<Pages> {
         .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::show, await))
         .route("/sharing", page!(crate::commons::start::show, await))
-        .route("/dues", page!(dues::show, await))
+        .merge(dues_routes())
         .route("/delegations", page!(delegations::show))
         .route("/health", page!(health::show))
         .route("/seats/{id}/restore", page!(recovery::restore::show, await))
@@ -197,6 +197,18 @@ fn group_routes() -> Router<Pages> {
         .route("/propose", page!(forms::menu, await))
         .route("/propose/{kind}", page!(forms::propose, await))
         .route("/do/{kind}", page!(forms::act, await))
+}
+
+fn dues_routes() -> Router<Pages> {
+    use books::accounts::{account, lists, payments};
+    Router::new()
+        .route("/dues", page!(dues::show, await))
+        .route("/dues/accounts", page!(lists::all, await))
+        .route("/dues/accounts/{id}", page!(account::show, await))
+        .route("/dues/capital", page!(lists::capital, await))
+        .route("/dues/review", page!(payments::review, await))
+        .route("/dues/payments", page!(payments::list, await))
+        .route("/dues/payments/{id}", page!(payments::split, await))
 }
 
 fn discussion_routes() -> Router<Pages> {

@@ -3,12 +3,12 @@
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
-use folkmoot_services::books;
+use folkmoot_services::books::accounts;
 use folkmoot_services::dues_cache::DuesReport;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
-use crate::books::dues::StandingDues;
+use crate::books::accounts::overview::StandingDues;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Bar, Control, Form, Page, Table};
 
@@ -35,7 +35,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "dues");
     let may_read = req.services().may(group, Operation::ReadBooks);
     let standing = match req.books_denom(group).filter(|_| may_read) {
-        Some(denom) => Some(StandingDues::new(&mut page, group, &denom).await?),
+        Some(denom) => Some(Box::pin(StandingDues::new(&mut page, group, &denom)).await?),
         None => None,
     };
     let mut form = Form::filter(req);
@@ -66,7 +66,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     match amount.zip(period.filter(|period| !period.is_empty())) {
         _ if form.has_errors() => {}
         Some((amount, period)) => {
-            let found = books::dues(req.services(), group, &amount, &period)?;
+            let found = accounts::dues(req.services(), group, &amount, &period).await?;
             report = Some(self::report(&mut page, group, &amount, &found));
         }
         None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),

@@ -5,7 +5,7 @@ use cosmwasm_std::Coin;
 use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
-use folkmoot_services::books::funding::take_back_limit;
+use folkmoot_services::books::funding::{offers_stakes, take_back_limit};
 use folkmoot_services::books::{joint_summary, partners_denom};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::remote::is_overseen_copy;
@@ -14,6 +14,7 @@ use super::budgets::{self, Budget};
 use super::ledger::{self, Ledger};
 use super::spending::spending;
 use super::{cards, joint_money, team_money, treasury};
+use crate::books::accounts::card::AccountCard;
 use crate::books::funding::Funding;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -32,6 +33,7 @@ struct Screen<'a> {
     add: Link,
     /// Set for a member who can put their own money into the books.
     pay_in: Option<Link>,
+    accounts: Vec<AccountCard<'a>>,
     funding: Option<Funding<'a>>,
     /// Set for a joint group that could keep books.
     start_books: Option<String>,
@@ -75,6 +77,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return joint_money::show(page, joint, pending(req, group)).await;
     }
     let funding = Funding::new(&mut page, group).await;
+    let accounts = AccountCard::own(req, group).await?;
+    let cx = req.services();
+    let has_stakes = take_back_limit(cx, group).is_ok() && offers_stakes(cx, group).await?;
     let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
     sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
     sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
@@ -101,17 +106,18 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         request: (!req.only_reads(group))
             .then(|| req.nav_link("money-request", paths::below(group.address(), request))),
         add: req.nav_link(add_label, paths::below(group.address(), add)),
-        pay_in: take_back_limit(req.services(), group).is_ok().then(|| {
+        pay_in: has_stakes.then(|| {
             req.nav_link(
                 "page-funding-pay-in",
                 paths::below(group.address(), "funding/pay-in"),
             )
         }),
+        accounts,
         funding,
         start_books: partners_denom(req.services(), group)
             .is_ok()
             .then(|| paths::below(group.address(), "books/start")),
-        other_actions: other_actions(req, group),
+        other_actions: other_actions(req, group, has_stakes),
         balances: (sums.iter().take(MAX_CARDS))
             .map(|sum| Balance::new(req, group, sum))
             .collect(),
@@ -159,7 +165,7 @@ impl Balance {
     }
 }
 
-fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
+fn other_actions(req: &RequestContext, group: &Group, has_stakes: bool) -> Vec<Text> {
     let stakes = &group.state.treasury.stakes;
     let page = |name| {
         Text::link(
@@ -172,7 +178,7 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
     }
     if !req.uses_coins(group) || req.books_denom(group).is_some() && stakes.is_empty() {
         let cx = req.services();
-        let may_record = take_back_limit(cx, group).is_ok() && cx.may(group, Operation::KeepBooks);
+        let may_record = has_stakes && cx.may(group, Operation::KeepBooks);
         let href = paths::below(group.address(), "funding/record");
         let record = may_record.then(|| req.link("page-funding-record", href));
         let report = cx.may(group, Operation::ReadBooks) && req.books_denom(group).is_some();
@@ -180,6 +186,12 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
         return [page("bank-details"), page("dues")]
             .into_iter()
             .chain(has_account.then(|| page("bank-account")))
+            .chain(has_account.then(|| {
+                req.link(
+                    "page-capital",
+                    paths::below(group.address(), "dues/capital"),
+                )
+            }))
             .chain(report.then(|| page("report")))
             .chain(record)
             .collect();

@@ -146,8 +146,9 @@ async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
         .shows(422, "Line 2");
     (upload(&mut coop.eve, &import, statement).await)
         .shows(200, "the bank shows €277.20 and the books show €257.20")
-        .shows(200, "€20 · Cy Núñez")
+        .shows(200, "Credit to Cy Núñez")
         .lacks("Payments that aren");
+    super::member_accounts::accept_suggestion(&mut coop.eve).await;
     coop.eve.send("record-missing", &[]).await;
     coop.club.while_polling(coop.eve.sign()).await;
     coop.eve.open(&books).await.lacks("form-record-missing");

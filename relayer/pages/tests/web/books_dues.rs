@@ -9,7 +9,7 @@ use serde_json::json;
 use super::books_steps::{Books, column};
 use super::{Club, DAY, between};
 
-async fn make_treasurer(books: &mut Books, seat: SeatId) {
+pub(super) async fn make_treasurer(books: &mut Books, seat: SeatId) {
     let appoint = Action::Appoint {
         seat,
         role: Some("treasurer".to_owned()),
@@ -54,7 +54,7 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
         .eve
         .open(&page)
         .await
-        .shows(200, "Payments dated before the dues begin")
+        .shows(200, "the rest of it is credited")
         .send("set-dues", &dues)
         .await
         .shows(200, "0 of 4 members are up to date");
@@ -183,6 +183,9 @@ async fn assert_hidden(books: &mut Books) {
         "dues",
         "dues?table=arrears&format=csv",
         "dues?amount=10&first-day=2026-01-01&table=dues&format=csv",
+        "dues/review",
+        "dues/payments",
+        "dues/capital",
         "report",
         "statement",
     ] {
@@ -203,6 +206,10 @@ async fn assert_hidden(books: &mut Books) {
         "books/statement",
         "books/report",
         "books/dues",
+        "books/accounts",
+        "books/accounts/2",
+        "books/member-payments",
+        "books/obligations",
     ] {
         let response = cy.api_get(&books.coop.api(route)).await.1.to_string();
         assert!(

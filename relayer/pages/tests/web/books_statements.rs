@@ -237,7 +237,7 @@ async fn a_reworded_or_redated_row_is_not_new_income() {
     let first = books
         .import_rows(&["2025-01-14,Ada Quill dues,30.00"])
         .await;
-    assert_eq!(first["rows"][0]["payer"], 2);
+    assert_eq!(first["rows"][0]["suggested_payer"], 2);
     books.enter("books/statement/record", json!({})).await;
     let capitals = books
         .import_rows(&["2025-01-14,ADA QUILL DUES,30.00"])
@@ -284,7 +284,7 @@ async fn a_reworded_or_redated_row_is_not_new_income() {
         ])
         .await;
     assert_eq!(
-        column(&payers["rows"], "payer"),
+        column(&payers["rows"], "suggested_payer"),
         json!([null, null, 3, 4, null, null])
     );
 }

@@ -52,6 +52,7 @@ mod logos;
 mod lost_devices;
 mod mail;
 mod meetings;
+mod member_accounts;
 mod minutes;
 mod names;
 mod new_group;

@@ -176,6 +176,9 @@ async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
         .send("set-dues", &dues)
         .await
         .shows(200, "are up to date");
+    eve.api_post(&route("books/stakes/switch"), &json!({ "is_on": true }))
+        .await;
+    let (_, accounts) = eve.api_get(&route("books/arrears")).await;
     let scan = "scan ".repeat(300_000);
     eve.open(&coop.at("proposals/1/talk"))
         .await
@@ -209,6 +212,7 @@ async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
     }
     let (_, register) = eve.api_get(&route("register")).await;
     assert!(register.to_string().contains("bo@example.org"));
+    assert_eq!(eve.api_get(&route("books/arrears")).await, (200, accounts));
 
     if let Some(file) = file {
         let mut filled = contents(&file).await;

@@ -11,7 +11,7 @@ use sqlx::{AnyConnection, AnyExecutor, FromRow};
 use super::discussion::{ArchivedDiscussion, PostFilter};
 use super::endorsements::EndorsementRow;
 use crate::books::transfers::{self, Transfer, TransferKind};
-use crate::books::{Payment, bank_account};
+use crate::books::{Payment, accounts, bank_account};
 use crate::context::Context;
 use crate::database::{Database, insert_rows};
 use crate::error::Error;
@@ -156,6 +156,7 @@ impl Archive {
         let mut transfers = transfers::concerning(cx.db, group.address()).await?;
         let marks = transfers::marks(group.address(), &transfers);
         transfers.retain(|row| row.speaks_for(group.address()));
+        transfers.extend(accounts::export_rows(cx.db, group.address()).await?);
         Ok(Self {
             format: FORMAT.to_owned(),
             chain_id: chain_id.to_owned(),
@@ -193,6 +194,7 @@ impl Archive {
             return Err(Error::conflict("group-has-data"));
         }
         self.store_register(db).await?;
+        accounts::import_rows(db, &self.group, &self.transfers).await?;
         bank_account::import(db, &self.group, self.bank_account.clone(), cx.now()).await?;
         for row in &self.endorsements {
             row.store(db, &self.group).await?;

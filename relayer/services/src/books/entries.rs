@@ -133,6 +133,16 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
             let items = income.items.iter();
             Vec::from_iter(items.map(|item| item.in_full(cx, group, &entry.amount.denom)))
         }
+        // The second member must know if the recorder credits her own account.
+        Some(income) if is_asked(cx, group, recorded) => {
+            let items = income.items.iter();
+            Vec::from_iter(items.map(|item| {
+                match item.payer == Some(recorded.seat) && !entry.reversal {
+                    true => item.in_full(cx, group, &entry.amount.denom),
+                    false => item.in_words(cx, group, &entry.amount.denom),
+                }
+            }))
+        }
         Some(income) => income.in_words(cx, group, &entry.amount.denom),
         None => vec![cx.words.foreign(&describe(cx, &entry.reference))],
     }

@@ -15,10 +15,12 @@ use folkmoot_words::say;
 use super::access::{denom, record_order, require_books, require_recorder, require_running};
 use super::input::{check_amount, check_line, checked_date, date_of, invalid};
 use super::lines::{Source, latest_entry_lines};
+use super::payer::by_reference;
 use super::periods::spendable;
 use super::position::LinePosition;
 use super::records::{EntryKind, Income, IncomeItem, ItemId};
 use super::types::{DraftEntry, NewCharge, NewIncome, ReversibleIncome};
+use super::{accounts, invited};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -76,7 +78,7 @@ fn check_covered(cx: Context<'_>, group: &Group, charge: &Coin) -> Result<(), Er
 }
 
 pub(super) fn check_payer(group: &Group, payer: Option<SeatId>) -> Result<(), Error> {
-    match payer.filter(|seat| group.state.seats.get(*seat).is_none()) {
+    match payer.filter(|seat| !invited::is_known(group, *seat)) {
         Some(seat) => Err(invalid(format!("the group has no member {seat}"))),
         None => Ok(()),
     }
@@ -88,10 +90,14 @@ fn checked_item(cx: Context<'_>, group: &Group, new: NewIncome) -> Result<Income
     check_line("description", &new.description, MAX_TITLE)?;
     check_payer(group, new.payer)?;
     let date = checked_date(cx, new.date.as_deref())?;
+    let referenced = by_reference(group, &new.description);
     Ok(IncomeItem {
         date: date.to_string(),
         amount: new.amount,
-        payer: new.payer,
+        payer: new.payer.or(referenced
+            .first()
+            .copied()
+            .filter(|_| referenced.len() == 1)),
         description: new.description,
         is_imported: false,
         may_be_dues: false,
@@ -121,8 +127,9 @@ pub async fn record_charge(
         payer: None,
         date: charge.date,
     };
-    let items = vec![checked_item(cx, group, new)?];
-    draft(cx, group, &Income::of(EntryKind::Charge, items), key).await
+    let mut item = checked_item(cx, group, new)?;
+    accounts::protect(cx, group, vec![&mut item], true).await?;
+    draft(cx, group, &Income::of(EntryKind::Charge, vec![item]), key).await
 }
 
 /// Returns the confirmed income and charges that have no reversal, not even a waiting one, newest first.

@@ -1,7 +1,6 @@
 //! Turns a group's movements into the lines of its ledger, with the details from its private records.
 
 use std::borrow::Cow;
-use std::collections::HashSet;
 use std::ops::Range;
 
 use cosmwasm_std::{Coin, Uint256};
@@ -287,29 +286,8 @@ fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Optio
 }
 
 /// Returns a key of the member who paid, or an empty text.
-pub(super) fn payer_key(group: &Group, payer: Option<SeatId>) -> String {
+fn payer_key(group: &Group, payer: Option<SeatId>) -> String {
     let seat = payer.and_then(|seat| group.state.seats.get(seat));
     let key = seat.and_then(|seat| seat.holder.keys().first().copied());
     key.unwrap_or_default().to_owned()
-}
-
-/// Removes the items that have been reversed, together with their reversals.
-pub(super) fn without_reversed(mut lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
-    let reverses = |line: &Line<'_>| match line.source {
-        Source::Item { reverses, .. } => reverses,
-        _ => None,
-    };
-    let reversed: HashSet<_> = lines.iter().filter_map(reverses).collect();
-    lines.retain(|line| match &line.source {
-        Source::Item { id, .. } => !reversed.contains(id) && reverses(line).is_none(),
-        _ => true,
-    });
-    lines
-}
-
-/// Removes the items that have been reversed, together with their reversals, and the shares that came back unpaid.
-pub fn in_force(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
-    let mut lines = without_reversed(lines);
-    lines.retain(|line| line.movement.cause != Movement::SHARE_RETURNED);
-    lines
 }

@@ -5,6 +5,7 @@
 //! `obligations` lists who owes what, and `transfers` stores what has really moved at the bank.
 
 mod access;
+pub mod accounts;
 mod after_restore;
 mod amounts;
 mod announcements;
@@ -23,8 +24,6 @@ mod decisions;
 mod differences;
 mod discards;
 mod doubts;
-mod dues;
-mod dues_plan;
 mod dues_reference;
 mod entries;
 mod expected;
@@ -38,6 +37,7 @@ mod iban;
 mod import;
 mod income;
 mod input;
+mod invited;
 pub(crate) mod key;
 pub(crate) mod late_money;
 mod ledger;
@@ -85,24 +85,23 @@ mod types;
 mod updates;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
+pub(crate) use accounts::has_dues;
+pub use accounts::{
+    DuesAccount, DuesRate, DuesTerms, Frequency, NewDues, OwnDues, arrears_page, own_dues, set_dues,
+};
 pub use announcements::announcements;
 pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
 pub use differences::{enter_difference, propose_paying_claim, propose_write_off};
 pub use discards::discard_with_reason;
-pub(crate) use dues::has_dues;
-pub use dues::{
-    DuesAccount, DuesAccounts, DuesTerms, NewDues, OwnDues, arrears_page, dues, own_dues, set_dues,
-};
-pub use dues_plan::{DuesRate, Frequency};
 pub use entries::{confirm_entry, discard_entry};
 pub use handover_steps::accept_handover;
 pub use import::{UNREADABLE_STATEMENT, correct_reading, import_statement};
 pub use income::{record_charge, record_income, reverse_income, reversible, reversible_page};
 pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
 pub use ledger::{ledger, ledger_page};
-pub use lines::{Line, in_force, itemise, latest_lines};
+pub use lines::{Line, itemise, latest_lines};
 pub(crate) use movements::ENTRY;
 pub use names::member_name;
 pub use obligation_types::*;

@@ -4,6 +4,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
+use super::invited;
 use super::types::NamedGroup;
 use crate::context::Context;
 use crate::group_names::label;
@@ -12,6 +13,10 @@ use crate::register::Reference;
 
 /// Returns a member's name, with their number only if another member's name could be mistaken for it.
 pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
+    let seat = invited::resolve(group, seat);
+    if seat >= invited::FIRST && group.remote().is_none() {
+        return say!(words, "dues-name-unknown");
+    }
     let member = group.state.seats.get(seat);
     if member.is_none() && group.remote().is_some() {
         return say!(words, "remote-member", group = words.foreign(group.name()));

@@ -18,6 +18,8 @@ pub enum ObligationKind {
     Refund,
     /// The return of a member's own money.
     Repayment,
+    /// All that the caller has been charged as a member. Its `payer` is the group that keeps the account.
+    Dues,
     /// A joint group's money on its way to a new account holder.
     Handover,
     /// A partner's fraction of late or disputed money, or its last known refund from a venture whose site is silent.

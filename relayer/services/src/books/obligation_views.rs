@@ -16,7 +16,7 @@ use super::second_member::Endorsements;
 use super::side::Side;
 use super::transfer_steps::Target;
 use super::transfers::{Transfer, TransferKind};
-use super::{bank_account, lines, obligations};
+use super::{accounts, bank_account, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -37,6 +37,9 @@ pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, 
         return (quoted(cx, handover.from_bank), quoted(cx, handover.to_bank));
     }
     let payer = obligation.payer;
+    if let Some(member) = accounts::debtor_name(cx, obligation) {
+        return (member, quoted(cx, payer));
+    }
     let address = obligation.payee_address();
     let payee = match (cx.chain.group(address), obligation.position) {
         (Some(payee), _) => Some(quoted(cx, payee)),
@@ -183,7 +186,7 @@ fn row_view(target: Target<'_>, row: &Transfer) -> TransferRow {
         heading: parts.join(" · "),
         moved: row.moved(),
         date: date_of(cx, row.at).to_string(),
-        may_take_back: target.may_take_back(row),
+        may_take_back: obligation.kind != ObligationKind::Dues && target.may_take_back(row),
     }
 }
 
@@ -212,7 +215,8 @@ pub(super) async fn view(
             obligation,
             side,
         };
-        let may_record = target.is_treasurer();
+        // Dues change only by entries and corrections.
+        let may_record = target.is_treasurer() && obligation.kind != ObligationKind::Dues;
         let earlier = target
             .earlier(repeats.list)
             .into_iter()
@@ -259,7 +263,8 @@ pub async fn obligation_view(
     require_books(cx, group)?;
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let list = obligations::all(cx, group).await?;
+    let mut list = obligations::all(cx, group).await?;
+    list.extend(accounts::own_obligations(cx, group).await?);
     let repeats = Repeats::among(cx, &list).await?;
     view(&repeats, obligations::find(&list, group, id)?).await
 }
@@ -274,7 +279,8 @@ pub async fn obligations_page(
     let page = PageRequest::<String>::new(query)?;
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let list = obligations::all(cx, group).await?;
+    let mut list = obligations::all(cx, group).await?;
+    list.extend(accounts::own_obligations(cx, group).await?);
     let mut sorted = Vec::new();
     for (index, obligation) in list.iter().enumerate() {
         let cursor = format!("{:012}-{}", obligation.at, obligation.id());

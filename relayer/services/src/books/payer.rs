@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::dues_reference;
+use super::{dues_reference, invited};
 use crate::query::simplified;
 
 /// After a name, these words make it a street or a building.
@@ -52,6 +52,25 @@ pub(super) fn words_in_order(text: &str) -> Vec<String> {
         .collect()
 }
 
+/// Returns the members and invited people whose references are in a description.
+pub(super) fn by_reference(group: &Group, description: &str) -> Vec<SeatId> {
+    let mut all = dues_reference::find(group.address(), description);
+    all.retain(|number| invited::is_known(group, *number));
+    all
+}
+
+/// Returns a name's words in any order and spelling. Banks write `Müller` as `MULLER` or `MUELLER`.
+fn name_key(words: &[String]) -> Vec<String> {
+    let plain = |word: &String| {
+        word.replace("ae", "a")
+            .replace("oe", "o")
+            .replace("ue", "u")
+    };
+    let mut key = Vec::from_iter(words.iter().map(plain));
+    key.sort_unstable();
+    key
+}
+
 /// The members' names, indexed so that a row costs the same in a group of any size.
 pub(super) struct Payers<'a> {
     group: &'a Group,
@@ -63,11 +82,22 @@ pub(super) struct Payers<'a> {
 
 impl<'a> Payers<'a> {
     pub(super) fn new(group: &'a Group) -> Self {
+        let members = group.state.seats.held();
+        Self::among(
+            group,
+            members
+                .map(|member| (member.seat, member.name.as_str()))
+                .collect(),
+        )
+    }
+
+    pub(super) fn among(group: &'a Group, names: Vec<(SeatId, &str)>) -> Self {
         let mut by_name: HashMap<_, Vec<_>> = HashMap::new();
-        for member in group.state.seats.held() {
-            let mut name = words_in_order(&member.name);
-            name.sort_unstable();
-            by_name.entry(name).or_default().push(member.seat);
+        for (number, name) in names {
+            by_name
+                .entry(name_key(&words_in_order(name)))
+                .or_default()
+                .push(number);
         }
         let longest = by_name.keys().map(Vec::len).max().unwrap_or_default();
         Self {
@@ -77,13 +107,17 @@ impl<'a> Payers<'a> {
         }
     }
 
-    /// Returns the member whose reference a description has, or else the only one whose whole name it has in one piece.
+    /// Returns the only member whose reference a description has, or else the only one whom it names.
     pub(super) fn find(&self, description: &str) -> Option<SeatId> {
-        let by_reference = dues_reference::find(self.group.address(), description);
-        if let Some(seat) = by_reference.filter(|seat| self.group.state.seats.get(*seat).is_some())
-        {
-            return Some(seat);
+        let mut found = by_reference(self.group, description);
+        if found.is_empty() {
+            found = self.named(description);
         }
+        found.first().copied().filter(|_| found.len() == 1)
+    }
+
+    /// Returns everybody whose whole name a description has in one piece.
+    pub(super) fn named(&self, description: &str) -> Vec<SeatId> {
         let words = words_in_order(description);
         let mut named = Vec::new();
         for start in 0..words.len() {
@@ -100,7 +134,7 @@ impl<'a> Payers<'a> {
         }
         named.sort_unstable();
         named.dedup();
-        named.first().copied().filter(|_| named.len() == 1)
+        named
     }
 
     /// Banks put the surname first or last, and may add a middle initial.
@@ -111,8 +145,9 @@ impl<'a> Payers<'a> {
         {
             forms.push(vec![first.clone(), last.clone()]);
         }
-        forms.iter_mut().for_each(|name| name.sort_unstable());
-        let members = forms.iter().filter_map(|name| self.by_name.get(name));
+        let members = forms
+            .iter()
+            .filter_map(|name| self.by_name.get(&name_key(name)));
         members.flatten().copied().collect()
     }
 }

@@ -215,7 +215,9 @@ impl<'a> Comparison<'a> {
 
     /// Only for callers who may read the statement.
     pub(super) fn heading(&self, row: &Row) -> String {
-        row.item().in_full(self.cx, self.bank, self.denom)
+        let mut item = row.item();
+        item.payer = row.sender();
+        item.in_full(self.cx, self.bank, self.denom)
     }
 
     pub(super) fn entry(&self, index: usize) -> OpenEntry {

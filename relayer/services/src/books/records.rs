@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::names::member_name;
 use super::types::ReceiptFile;
+use super::{dues_reference, invited};
 use crate::context::Context;
 use crate::permissions::Operation;
 use crate::register::Reference;
@@ -194,21 +195,28 @@ pub(super) struct IncomeItem {
     /// Whether it was copied from a bank statement.
     #[serde(default)]
     pub(super) is_imported: bool,
-    /// Whether the bank's wording suggests dues, although no member is credited. That wording names the payer.
+    /// Whether the bank's wording may name a member. Release 0.1.1 never set it beside a `payer`, which tells its credits
+    /// by name alone from those that the treasurer chose.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) may_be_dues: bool,
 }
 
 impl IncomeItem {
+    /// Whether it may be a member's payment, or its return.
+    pub(super) fn concerns_member(&self, group: &Group) -> bool {
+        self.payer.is_some()
+            || self.may_be_dues
+            || !dues_reference::find(group.address(), &self.description).is_empty()
+    }
+
     /// Whether the payer and the description are kept from the caller, who could otherwise work out who owes dues.
     pub(super) fn is_confidential(&self, cx: Context<'_>, group: &Group) -> bool {
         let is_own = || {
-            cx.member_of(group)
-                .is_ok_and(|own| Some(own.seat) == self.payer)
+            cx.member_of(group).is_ok_and(|own| {
+                Some(own.seat) == self.payer.map(|payer| invited::resolve(group, payer))
+            })
         };
-        (self.payer.is_some() || self.may_be_dues)
-            && !is_own()
-            && !cx.may(group, Operation::ReadArrears)
+        self.concerns_member(group) && !is_own() && !cx.may(group, Operation::ReadArrears)
     }
 
     /// Returns the description as the caller may see it.

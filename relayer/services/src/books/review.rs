@@ -5,18 +5,20 @@ use std::collections::HashSet;
 use folkmoot_api::books::currency;
 use folkmoot_input::statement::{Role, Signs};
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use serde_json::json;
 
 use super::access::{is_running, require_statement};
+use super::accounts::{self, Directory};
 use super::custody::{bank_of, is_same, with_held};
 use super::doubts::{self, DATE_ORDERS, SIGNS, name_in, price};
 use super::income::{self, check_payer};
 use super::input::invalid;
 use super::names::named;
-use super::payer::words_in_order;
+use super::payer::{by_reference, words_in_order};
 use super::reconcile::{Checked, Comparison};
-use super::records::{EntryKind, Income};
+use super::records::{EntryKind, Income, IncomeItem};
 use super::statement::{Choice, Statement};
 use super::statement_types::{
     RowChange, RowSelection, RowState, RowUpdate, StatementColumn, StatementRow, StatementTotals,
@@ -83,15 +85,34 @@ fn named_venture<'v>(ventures: &'v [NamedGroup], checked: &Checked) -> Option<&'
     })
 }
 
+fn suggested_payer(group: &Group, directory: &Directory<'_>, checked: &Checked) -> Option<SeatId> {
+    let row = &checked.row;
+    let is_open = checked.state == RowState::New && row.amount > 0 && !row.is_payer_chosen;
+    if !is_open || !by_reference(group, &row.description).is_empty() {
+        return None;
+    }
+    row.payer
+        .or_else(|| match directory.named_in(&row.description).as_slice() {
+            [only] => Some(*only),
+            _ => None,
+        })
+}
+
 fn shown(comparison: &Comparison<'_>, ventures: &[NamedGroup], checked: &Checked) -> StatementRow {
     let item = checked.row.item();
+    let credited = match checked.entries.as_slice() {
+        [index] if checked.state == RowState::Matched => comparison.expected[*index].payer(),
+        _ => item.payer,
+    };
     StatementRow {
         id: checked.row.id.clone(),
         heading: comparison.heading(&checked.row),
         date: item.date,
         amount: checked.row.amount,
         description: item.description,
-        payer: item.payer,
+        payer: credited.or(checked.row.sender()),
+        is_credited: credited.is_some(),
+        suggested_payer: None,
         state: checked.state,
         venture: named_venture(ventures, checked).cloned(),
         entries: checked
@@ -100,6 +121,16 @@ fn shown(comparison: &Comparison<'_>, ventures: &[NamedGroup], checked: &Checked
             .map(|index| comparison.entry(*index))
             .collect(),
     }
+}
+
+fn shown_rows(cx: Context<'_>, group: &Group, comparison: &Comparison<'_>) -> Vec<StatementRow> {
+    let ventures = held_ventures(cx, group);
+    let directory = Directory::new(cx, group);
+    let rows = comparison.rows.iter().map(|checked| StatementRow {
+        suggested_payer: suggested_payer(group, &directory, checked),
+        ..shown(comparison, &ventures, checked)
+    });
+    rows.collect()
 }
 
 /// Returns the last statement. It has neither rows nor a question until one has been imported.
@@ -122,13 +153,6 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
                 .map_or("ignored", |role| role.name())
                 .to_owned(),
         });
-    let ventures = &held_ventures(cx, group);
-    let rows = comparison.iter().flat_map(|comparison| {
-        comparison
-            .rows
-            .iter()
-            .map(move |checked| shown(comparison, ventures, checked))
-    });
     let open = comparison.iter().flat_map(|comparison| {
         comparison
             .open_entries()
@@ -157,7 +181,10 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
             .map(|line| say!(words, "statement-gap", line = line))
             .collect(),
         totals: totals(&statement),
-        rows: rows.collect(),
+        rows: comparison
+            .as_ref()
+            .map(|comparison| shown_rows(cx, group, comparison))
+            .unwrap_or_default(),
         open_entries: open.collect(),
         comparison: comparison.as_ref().map(Comparison::report),
     })
@@ -306,13 +333,27 @@ pub async fn record_rows(
         true => EntryKind::Charge,
         false => EntryKind::Income,
     };
-    let mut items = Vec::from_iter(new.iter().map(|checked| checked.row.item()));
-    if wanted_books.is_some() {
-        // A member's number means a partner in joint books, which have no dues.
-        for item in &mut items {
+    let items = items_of(cx, books, &new, selection.charges).await?;
+    income::draft(cx, books, &Income::of(kind, items), key).await
+}
+
+async fn items_of(
+    cx: Context<'_>,
+    books: &Group,
+    rows: &[Checked],
+    are_charges: bool,
+) -> Result<Vec<IncomeItem>, Error> {
+    let mut items = Vec::from_iter(rows.iter().map(|checked| checked.row.item()));
+    let mut unanswered = Vec::new();
+    for (item, checked) in items.iter_mut().zip(rows) {
+        if books.joint_books().is_some() {
+            // A member's number means a partner in joint books, which have no dues.
             item.payer = None;
             item.may_be_dues = false;
+        } else if checked.state == RowState::New && !checked.row.is_payer_chosen {
+            unanswered.push(item);
         }
     }
-    income::draft(cx, books, &Income::of(kind, items), key).await
+    accounts::protect(cx, books, unanswered, are_charges).await?;
+    Ok(items)
 }

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::dues::{DuesAccount, NewDues, OwnDues};
+use super::accounts::{DuesAccount, NewDues, OwnDues};
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
 use super::obligation_types::{ObligationSide, ObligationView, TransferUpdate};
 use super::report::{FinancialYear, ReportQuery, YearReport};

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::payer::suggests_dues;
 use super::records::IncomeItem;
-use super::store;
+use super::{dues_reference, store};
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
@@ -81,16 +81,24 @@ impl Row {
         parse_day(&self.date)
     }
 
+    /// Returns the member who seems to have sent the money, whether or not it is dues.
+    pub(super) fn sender(&self) -> Option<SeatId> {
+        self.payer.filter(|_| self.amount > 0)
+    }
+
+    /// Only a reference or the treasurer credits a member. A name alone is a suggestion.
     pub(super) fn item(&self) -> IncomeItem {
+        let is_credited = |payer: &SeatId| {
+            self.is_payer_chosen || dues_reference::is_only(&self.description, *payer)
+        };
         IncomeItem {
             date: self.date.clone(),
             amount: self.amount.unsigned_abs(),
-            payer: self.payer.filter(|_| self.amount > 0),
+            payer: self.payer.filter(is_credited),
             description: self.description.clone(),
             is_imported: true,
-            may_be_dues: self.amount > 0
-                && self.payer.is_none()
-                && suggests_dues(&self.description),
+            may_be_dues: self.payer.is_some()
+                || self.amount > 0 && suggests_dues(&self.description),
         }
     }
 

@@ -104,7 +104,14 @@ pub struct StatementRow {
     pub date: String,
     pub amount: i64,
     pub description: String,
+    /// The member who seems to have paid it, or whose payment it returns.
     pub payer: Option<SeatId>,
+    /// Whether a reference or the treasurer has assigned it to the payer's account. A name alone doesn't.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_credited: bool,
+    /// The member or invited person whom a new row names. It is credited only once they are chosen as its payer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suggested_payer: Option<SeatId>,
     pub state: RowState,
     /// Set if a new row names a joint group whose money is in this account.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -124,9 +124,11 @@ pub(super) async fn update_rows(
 
 #[derive(Clone, Copy)]
 pub(super) enum Setting {
+    /// Only release 0.1.1 wrote it.
     Dues,
     FirstMonth,
     BankBalances,
+    Stakes,
     Layouts,
     /// When the members were first notified that an upgrade had changed their refund, by joint group.
     ChangedRefunds,
@@ -138,6 +140,7 @@ impl Setting {
             Self::Dues => "dues",
             Self::FirstMonth => "first-month",
             Self::BankBalances => "bank-balances",
+            Self::Stakes => "stakes",
             Self::Layouts => "layouts",
             Self::ChangedRefunds => "changed-refunds",
         }

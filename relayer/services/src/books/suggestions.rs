@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::collections::HashSet;
 
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 
 use super::expected::{Expected, TOLERANCE};
 use super::matching::{Pairing, has_other_payer};
@@ -55,8 +56,9 @@ impl Suggester<'_> {
             all[*place].extend(copied.map(|position| open.remove(position)));
             copied.is_none()
         });
+        let named = vec![OnceCell::new(); self.expected.len()];
         for place in waiting {
-            all[place] = self.for_row(self.rows[place], &open);
+            all[place] = self.for_row(self.rows[place], &open, &named);
             let taken: HashSet<&usize> = all[place].iter().collect();
             open.retain(|index| !taken.contains(index));
         }
@@ -84,22 +86,35 @@ impl Suggester<'_> {
                 .is_some_and(|item| item.is_opening_balance())
     }
 
-    fn for_row(&self, row: &Row, open: &[usize]) -> Vec<usize> {
+    /// `named` caches the member whom each transaction's wording names.
+    fn for_row(&self, row: &Row, open: &[usize], named: &[OnceCell<Option<SeatId>>]) -> Vec<usize> {
         let day = row.day();
         let is_unmatched = |index: usize| self.pairing.of_expected[index].is_none();
         let could_be = |index: &usize| {
             let transaction = &self.expected[*index];
             let may_wait = is_unmatched(*index) && !transaction.is_imported();
             let latest = if may_wait { BANKING_DELAY } else { TOLERANCE };
-            // The treasurer may have given an imported row another payer than its wording names.
-            let has_same_wording = || {
-                let payers = self.payers.get_or_init(|| Payers::new(self.bank));
-                transaction.is_imported() && payers.find(&transaction.description) == row.payer
+            let in_wording = || {
+                *named[*index].get_or_init(|| {
+                    let payers = self.payers.get_or_init(|| Payers::new(self.bank));
+                    payers.find(&transaction.description)
+                })
+            };
+            // The treasurer may have given an imported row another payer than its wording names, or none.
+            let has_same_wording = || transaction.is_imported() && in_wording() == row.payer;
+            let names_another = || {
+                transaction.is_imported()
+                    && transaction.payer().is_none()
+                    && row.payer.is_some()
+                    && !row.is_payer_chosen
+                    && in_wording().is_some()
+                    && !has_same_wording()
             };
             transaction.amount.signum() == row.amount.signum()
                 && (-TOLERANCE..=latest).contains(&(day - transaction.day))
                 && (!has_other_payer(row, transaction)
                     || is_unmatched(*index) && has_same_wording())
+                && !names_another()
         };
         let mut near = Vec::from_iter(open.iter().copied().filter(could_be));
         near.sort_by_key(|index| (day - self.expected[*index].day).abs());

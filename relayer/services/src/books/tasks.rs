@@ -13,8 +13,8 @@ use super::payments::Due;
 use super::records::payer_of;
 use super::types::DebtStep;
 use super::{
-    bank_account, bank_details, cancelling, debts, dues, entries, obligations, shares, to_check,
-    transfers,
+    accounts, bank_account, bank_details, cancelling, debts, entries, obligations, shares,
+    to_check, transfers,
 };
 use crate::context::Context;
 use crate::error::Error;
@@ -46,17 +46,7 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
         Box::pin(tasks.of_member()).await?;
     }
     let mut all = tasks.all;
-    if let Some((period, owed)) = dues::reminder(cx, home).await? {
-        let path = paths::below(home.address(), "dues");
-        all.push(Notice::need(
-            cx,
-            home,
-            "pay-dues",
-            &period,
-            words.money(&owed),
-            path,
-        ));
-    }
+    all.extend(Box::pin(accounts::tasks(cx, home)).await?);
     if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
         let about = say!(words, "backup-from", at = words.moment(from, cx.now()));
         let path = paths::below(home.address(), "bank-details");

@@ -36,6 +36,10 @@ pub(crate) enum TransferKind {
     Discarded,
     /// Takes back the row whose number is the amount.
     TakenBack,
+    /// Changes what members owe, or their share capital. See [`super::accounts`].
+    Charged,
+    /// A line of members' accounts that has no amount, such as a rate.
+    Noted,
     /// Has no effect. Another site has withdrawn the row, or a later release wrote it.
     #[serde(other)]
     Void,

@@ -43,6 +43,8 @@ const DELETIONS: &[&str] = &[
     "UPDATE payments_made SET reference = '', \
      revision = (SELECT max(revision) + 1 FROM payments_made) \
      WHERE (grp = $1 AND receiver = '') OR (payee = $1 AND receiver != '')",
+    "UPDATE payments_made SET kind = 'void', reference = '', source = '', amount = 0, \
+     revision = (SELECT max(revision) + 1 FROM payments_made) WHERE grp = $1 || '/members'",
     "DELETE FROM api_tokens WHERE grp = $1",
     // Those that also cover another group stay.
     "DELETE FROM mailed WHERE wallet IN (SELECT wallet FROM subscriptions WHERE groups = $1)",

@@ -35,6 +35,7 @@ pub async fn all(reader: Reader<'_>) -> Result<Vec<Notice>, Error> {
         }
     }
     all.extend(funding::after_leaving(cx).await);
+    all.extend(crate::books::accounts::after_leaving(cx).await?);
     let mut keys = HashSet::new();
     all.retain(|notice| keys.insert(notice.key.clone()));
     Ok(all)
@@ -78,6 +79,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(committees::notices(cx, group, seat));
     all.extend(crate::books::tasks(cx, group).await?);
     all.extend(crate::books::updates(cx, group).await?);
+    all.extend(crate::books::accounts::updates(cx, group).await?);
     all.extend(crate::books::bank_account::notices(cx, group).await?);
     Ok(all)
 }

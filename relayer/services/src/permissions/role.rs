@@ -40,7 +40,8 @@ pub enum Office {
     Secretary,
     /// The inviter of a batch that is still open.
     Inviter,
-    /// The holder of any role. While there is none, the longest-standing core member, who is usually the founder.
+    /// The holder of any role. Until a role is first filled, the longest-standing core member, who is usually the
+    /// founder. A later vacancy passes the office to nobody.
     Any,
 }
 
@@ -103,7 +104,9 @@ impl Office {
     pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
         let holders = self.holders(group, now);
         match holders.is_empty() {
-            true if self == Self::Any => longest_standing(group) == Some(seat.seat),
+            true if self == Self::Any => {
+                longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
+            }
             true => self != Self::Inviter && seat.standing.is_core(),
             false => holders.contains(&seat.seat),
         }
@@ -133,6 +136,11 @@ impl Office {
             }
         }
     }
+}
+
+fn has_had_officers(group: &Group, now: u64) -> bool {
+    let mut roles = group.state.about.roles.iter();
+    roles.any(|view| group.last_ended_term(&view.role.name, now).is_some())
 }
 
 fn longest_standing(group: &Group) -> Option<SeatId> {

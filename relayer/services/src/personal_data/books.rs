@@ -5,7 +5,7 @@ use sqlx::AnyConnection;
 
 use super::subject::Subject;
 use super::types::{BooksMention, BooksMentionKind, rfc3339};
-use crate::books::{erase_payee_names, payee_name_of};
+use crate::books::{accounts, erase_payee_names, payee_name_of};
 use crate::database::Database;
 use crate::error::Error;
 
@@ -95,5 +95,6 @@ pub(super) async fn erase(db: &mut AnyConnection, subject: Subject<'_>) -> Resul
         .bind(subject.number())
         .execute(&mut *db)
         .await?;
+    accounts::erase_reasons(db, subject.group, subject.seat.seat).await?;
     erase_payee_names(db, subject.address(), subject.seat.seat, subject.since()).await
 }

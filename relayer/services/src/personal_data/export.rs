@@ -9,6 +9,7 @@ use super::types::{MembershipData, OwnData, OwnPost, rfc3339};
 use super::{books, contact, notifications, posts, texts, tokens};
 use crate::api_tokens;
 use crate::archive::awaits_import;
+use crate::books::accounts;
 use crate::context::Context;
 use crate::discussion::Post;
 use crate::error::Error;
@@ -128,6 +129,7 @@ async fn membership(
         posts: exported(&posts::posts(db, subject).await?, origin),
         poll_answers: exported(&posts::answers(db, subject).await?, origin),
         books: books::mentions(db, subject).await?,
+        account: accounts::export_lines(cx, subject.group, subject.seat.seat).await?,
         join_requests,
         founder_links: contact::founder_links(db, subject).await?,
         subscriptions: notifications::subscriptions(db, subject, cx.wallet()?).await?,

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::api_tokens::routes::ApiToken;
+use crate::books::accounts::AccountLine;
 use crate::register::unsigned::UnsignedText;
 
 /// Formats a Unix timestamp in seconds as RFC 3339.
@@ -52,6 +53,9 @@ pub struct MembershipData {
     pub poll_answers: Vec<OwnPost>,
     /// The payments, the income and the lines of the bank statement that name the member.
     pub books: Vec<BooksMention>,
+    /// The member's dues and share capital. It is left out if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub account: Vec<AccountLine>,
     /// The names under which the member's address has asked to join.
     pub join_requests: Vec<String>,
     /// The host's labels of the links with which the member created the group.

@@ -7,6 +7,7 @@ mod bank_account;
 mod books;
 mod default_site;
 mod discussion;
+mod dues;
 mod links;
 mod meetings;
 mod notices;

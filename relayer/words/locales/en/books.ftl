@@ -436,53 +436,6 @@ problem-cancellation-repeated = You have already proposed to cancel this payment
 problem-payment-on-hold = This payment is on hold while the members vote on cancelling it. If you have already transferred it, say so in that vote's discussion, and ask its proposer to withdraw it.
 problem-return-needs-decision = A funding round paid this, so it takes a vote to give the money back to the round.
 
-## Standing dues
-
-dues-not-set = The treasurer hasn't set any dues.
-submit-set-dues = Set the dues
-dues-change = Change the dues
-dues-saved = The dues are set. Members who owe anything are reminded.
-field-dues-amount = Amount for each member
-hint-dues-amount = 0 ends the dues.
-field-dues-every = How often?
-dues-every-month = Every month
-dues-every-quarter = Every three months
-dues-every-year = Every year
-field-dues-from = First due on
-hint-dues-from = Payments dated before the dues begin don't count towards them, unless they were made after the dues were first set. Earlier periods keep their amount.
-field-dues-bank = The group's bank details
-field-dues-who = Who pays (optional)
-hint-dues-who = Otherwise all members do.
-dues-voters-only = Only voting members
-fault-dues-day = The first day is { $day }, and must be a date in the years { $first } to { $last }.
-fault-dues-changes = The dues can be changed at most { $limit } times.
-dues-rate = Each member pays { $amount } { $every ->
-    [month] a month
-    [quarter] every three months
-   *[year] a year
-    }, from { $day }.
-dues-rate-voters = Each voting member pays { $amount } { $every ->
-    [month] a month
-    [quarter] every three months
-   *[year] a year
-    }, from { $day }.
-dues-rate-none = No dues are charged from { $day }.
-dues-set-by = { $name } set this on { $day }.
-dues-you-owe = You owe { $amount }
-dues-up-to-date = You owe nothing
-dues-so-far = You have paid { $paid } of { $due } so far.
-dues-next = The next payment is due on { $day }.
-dues-pay-to = Pay to
-col-dues-reference = Reference
-dues-reference-about = Put this reference on every transfer, so that it is credited to you. A payment appears here once the treasurer has recorded it.
-dues-arrears = { $paid } of { $all } members are up to date. { $total } is outstanding.
-dues-officers-only = Only officers see this. While the group has none, its longest-standing voting member does.
-table-arrears = Who is behind
-dues-compare = Check another amount or period
-need-pay-dues = Pay your dues
-problem-officers-only = Only the group's officers can see this.
-problem-archive-shows-dues = The archive shows who has paid their dues, so only an officer can download it. Appoint a secretary to move the group.
-
 ## The year's report
 
 page-report = Income and spending

@@ -436,53 +436,6 @@ problem-cancellation-repeated = Ya has propuesto anular este pago. Solo otro mie
 problem-payment-on-hold = Este pago queda en espera mientras los miembros votan si se anula. Si ya lo has transferido, dilo en los comentarios de esa votación y pide a quien la propuso que la retire.
 problem-return-needs-decision = Lo pagó una ronda de financiación, así que hace falta una votación para devolverle el dinero.
 
-## Standing dues
-
-dues-not-set = La tesorería no ha fijado ninguna cuota.
-submit-set-dues = Fijar las cuotas
-dues-change = Cambiar las cuotas
-dues-saved = Las cuotas están fijadas. Se avisará a quienes deban algo.
-field-dues-amount = Importe por miembro
-hint-dues-amount = Con 0 dejan de cobrarse.
-field-dues-every = ¿Con qué frecuencia?
-dues-every-month = Cada mes
-dues-every-quarter = Cada tres meses
-dues-every-year = Cada año
-field-dues-from = Primer vencimiento
-hint-dues-from = Los pagos con fecha anterior al inicio de las cuotas no cuentan, salvo los hechos después de fijarlas por primera vez. Los periodos anteriores conservan su importe.
-field-dues-bank = Datos bancarios del grupo
-field-dues-who = Quién paga (opcional)
-hint-dues-who = Si no, pagan todos los miembros.
-dues-voters-only = Solo los miembros con voto
-fault-dues-day = El primer día es { $day }, y debe ser una fecha entre los años { $first } y { $last }.
-fault-dues-changes = Las cuotas se pueden cambiar como máximo { $limit } veces.
-dues-rate = Cada miembro paga { $amount } { $every ->
-    [month] al mes
-    [quarter] cada tres meses
-   *[year] al año
-    }, desde el { $day }.
-dues-rate-voters = Cada miembro con voto paga { $amount } { $every ->
-    [month] al mes
-    [quarter] cada tres meses
-   *[year] al año
-    }, desde el { $day }.
-dues-rate-none = No se cobran cuotas desde el { $day }.
-dues-set-by = Lo fijó { $name } el { $day }.
-dues-you-owe = Debes { $amount }
-dues-up-to-date = No debes nada
-dues-so-far = Hasta ahora has pagado { $paid } de { $due }.
-dues-next = El próximo pago vence el { $day }.
-dues-pay-to = Paga a
-col-dues-reference = Referencia
-dues-reference-about = Pon esta referencia en cada transferencia para que se te abone. Un pago aparece aquí cuando la tesorería lo ha registrado.
-dues-arrears = { $paid } de { $all } miembros están al día. Quedan pendientes { $total }.
-dues-officers-only = Solo lo ven quienes tienen un cargo. Mientras nadie tenga uno, lo ve el miembro con voto más antiguo.
-table-arrears = Quién va con retraso
-dues-compare = Comprobar otro importe o periodo
-need-pay-dues = Paga tu cuota
-problem-officers-only = Solo pueden verlo quienes tienen un cargo en el grupo.
-problem-archive-shows-dues = El archivo muestra quién ha pagado sus cuotas, así que solo puede descargarlo quien tenga un cargo. Para trasladar el grupo, hay que nombrar a alguien para la secretaría.
-
 ## The year's report
 
 page-report = Ingresos y gastos

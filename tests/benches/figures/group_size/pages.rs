@@ -78,6 +78,7 @@ pub fn all(group: &Group) -> Vec<(&'static str, Viewer, String)> {
             Viewer::Inviter,
             group.at("dues?amount=20&first-day=2025-01-01"),
         ),
+        ("Dues, who is behind", Viewer::Inviter, group.at("dues")),
         ("A meeting", Viewer::Inviter, group.meeting.clone()),
         (
             "A list of invitations",

@@ -102,6 +102,17 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
         member::join(&mut member::visitor(site, FIRST_INVITEE + nth).await, &link).await?;
     }
     mark_paid(&inviter, &group).await?;
+    let dues = [
+        ("dues-amount", "30"),
+        ("dues-every", "year"),
+        ("dues-from", "2025-01-01"),
+    ];
+    inviter
+        .open(&group.at("dues"))
+        .await
+        .send("set-dues", &dues)
+        .await
+        .shows(200, "are up to date");
     group.meeting = discuss(site, &mut inviter, &group).await?;
     Ok(group)
 }

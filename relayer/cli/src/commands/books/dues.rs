@@ -55,12 +55,18 @@ struct SetArgs {
     /// Ask nothing of members without a vote
     #[arg(long)]
     voters_only: bool,
+    /// Charge member groups too
+    #[arg(long)]
+    groups_too: bool,
 }
 
 #[derive(ValueEnum, Clone, Copy, Debug)]
 enum Period {
+    Week,
+    TwoWeeks,
     Month,
     Quarter,
+    HalfYear,
     Year,
 }
 
@@ -106,12 +112,16 @@ async fn set(app: &WebApp, args: &SetArgs) -> Result<OwnDues, CliError> {
         rate: DuesRate {
             amount: units(&amount, &status)?,
             every: match args.every {
+                Period::Week => Frequency::Week,
+                Period::TwoWeeks => Frequency::TwoWeeks,
                 Period::Month => Frequency::Month,
                 Period::Quarter => Frequency::Quarter,
+                Period::HalfYear => Frequency::HalfYear,
                 Period::Year => Frequency::Year,
             },
             first_day: args.from.clone(),
             voters_only: args.voters_only,
+            groups_too: args.groups_too,
         },
         bank_details: bank_details.unwrap_or_default(),
     };

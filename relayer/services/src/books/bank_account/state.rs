@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::{AnyConnection, AnyExecutor};
 
-use crate::books::dues_plan::Plan;
 use crate::books::second_member::Endorsements;
 use crate::context::Context;
 use crate::database::Database;
@@ -183,8 +182,15 @@ impl State {
     }
 }
 
+/// Where release 0.1.1 told members to pay. It counts only until the group's bank account is first saved.
+#[derive(Deserialize)]
+struct ReleasedDues {
+    bank_details: String,
+    set_by: SeatId,
+}
+
 fn from_dues(stored: Option<String>) -> Option<Account> {
-    let plan: Plan = serde_json::from_str(&stored?).ok()?;
+    let plan: ReleasedDues = serde_json::from_str(&stored?).ok()?;
     let details = Some(normalise(&plan.bank_details)).filter(|details| !details.is_empty())?;
     Some(Account {
         id: DUES.to_owned(),

@@ -34,7 +34,7 @@ pub async fn request(cx: Context<'_>, group: &Group, details: &str) -> Result<St
 
 /// Like [`request`], for the details that come with the dues. Empty details leave the account alone.
 ///
-/// It also saves an account that release 0.1.1 stored with the dues, so call it before replacing those.
+/// It also saves an account that release 0.1.1 stored with the dues.
 pub(in crate::books) async fn set_with_dues(
     cx: Context<'_>,
     group: &Group,

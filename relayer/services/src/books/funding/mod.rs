@@ -3,6 +3,7 @@
 //! The contract holds all of it, so there are no private records here. `summary` and `own` read it, `orders` prepares
 //! the members' steps, and `proposals` the decisions.
 
+mod offering;
 mod orders;
 mod own;
 pub(super) mod proposals;
@@ -10,6 +11,7 @@ mod rounds;
 mod summary;
 mod types;
 
+pub use offering::{offers_stakes, switch_stakes, uses_stakes};
 pub use orders::{take_back_limit, take_step};
 pub use own::own_money;
 pub use rounds::{can_start_round, running_round, stakes_denom};

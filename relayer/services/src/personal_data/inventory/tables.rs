@@ -102,7 +102,14 @@ pub const WEB_APP: &[Class<&str>] = &[
             ..OF_THE_GROUP
         },
     ),
-    (&["payments_made", "books_settings"], OF_THE_GROUP),
+    (&["books_settings"], OF_THE_GROUP),
+    (
+        &["payments_made"],
+        Treatment {
+            erasure: Partly("an account loses its reasons, and keeps the amounts that are owed"),
+            ..EVERYWHERE
+        },
+    ),
     (
         &["link_evidence"],
         only_in_backups("it has only groups' votes, with member numbers and keys but no names"),

@@ -48,6 +48,13 @@ impl DefaultSite {
         address
     }
 
+    /// Sends a new link to somebody whose founding invitation has expired, and has them join.
+    pub async fn join_late(&self, founder: &str, address: &str, name: &str) {
+        let links = Box::pin(self.issue_links(founder, address)).await;
+        let link = links.iter().find(|link| link.name == name).unwrap();
+        Box::pin(self.join(link)).await;
+    }
+
     /// Sends the messages that create a group, and serves the group from then on.
     pub(super) async fn create(&self, address: &str, messages: Vec<Any>) {
         self.relayer.sponsor(address, messages).await;

@@ -1,0 +1,93 @@
+//! The card that tells a member what she owes, and how to pay.
+
+use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_services::books::accounts::{self, Fund, MemberAccount};
+use folkmoot_words::say;
+
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::Text;
+
+#[derive(Template)]
+#[template(path = "screens/member_account_card.html")]
+pub(crate) struct AccountCard<'a> {
+    req: &'a RequestContext,
+    pub(super) heading: String,
+    is_behind: bool,
+    /// A page can have several cards. Only the first has the reference's ID.
+    is_first: bool,
+    details: Vec<String>,
+    bank_details: String,
+    /// Empty for somebody who has nothing but share capital.
+    reference: String,
+    warning: Option<String>,
+    bank_account: Text,
+    pub(super) link: Option<Text>,
+}
+
+impl askama::filters::HtmlSafe for AccountCard<'_> {}
+
+impl<'a> AccountCard<'a> {
+    pub(crate) async fn own(req: &'a RequestContext, group: &Group) -> Result<Vec<Self>, Refusal> {
+        let mut cards = Vec::new();
+        for view in Box::pin(accounts::own_views(req.services(), group)).await? {
+            let is_first = cards.is_empty();
+            cards.push(Self {
+                is_first,
+                ..Self::new(req, group, &view)
+            });
+        }
+        Ok(cards)
+    }
+
+    pub(super) fn new(req: &'a RequestContext, group: &Group, view: &MemberAccount) -> Self {
+        let words = &req.words;
+        let own = req
+            .services()
+            .caller
+            .wallet()
+            .and_then(|wallet| group.state.seats.last_of(wallet));
+        let is_own = own.is_some_and(|seat| seat.seat == view.account);
+        let key = match (is_own, view.owed > 0) {
+            (true, true) => "dues-you-owe",
+            (true, false) => "dues-up-to-date",
+            (false, true) => "dues-owes",
+            (false, false) => "dues-owes-nothing",
+        };
+        let amount = req.price(view.owed.saturating_abs(), &view.currency);
+        let capital = req.price(view.capital, &view.currency);
+        let details = [
+            (view.owed < 0).then(|| say!(words, "dues-in-advance", amount = amount)),
+            view.next_day
+                .as_ref()
+                .map(|day| say!(words, "dues-next", day = req.full_day(day))),
+            (view.capital != 0).then(|| say!(words, "capital-held", amount = capital)),
+        ];
+        let has_dues =
+            view.next_day.is_some() || view.lines.iter().any(|line| line.fund == Fund::Dues);
+        Self {
+            req,
+            heading: say!(words, key, name = view.name, amount = amount),
+            is_behind: view.owed > 0,
+            is_first: true,
+            details: details.into_iter().flatten().collect(),
+            bank_details: view.bank_details.clone(),
+            reference: if has_dues || view.capital == 0 {
+                view.reference.clone()
+            } else {
+                String::new()
+            },
+            warning: view.bank_warning.clone(),
+            bank_account: req.link(
+                "page-bank-account",
+                paths::below(group.address(), "bank-account"),
+            ),
+            link: Some(req.link(
+                "dues-see-account",
+                accounts::account_path(group, view.account),
+            )),
+        }
+    }
+}

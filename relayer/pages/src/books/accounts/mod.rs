@@ -1,0 +1,9 @@
+//! The pages of members' accounts: their dues and their share capital.
+
+pub(crate) mod account;
+pub(crate) mod card;
+mod corrections;
+mod fields;
+pub(crate) mod lists;
+pub(crate) mod overview;
+pub(crate) mod payments;

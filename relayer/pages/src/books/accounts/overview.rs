@@ -1,0 +1,178 @@
+//! The dues of a group with books: what the visitor owes, who is behind, and the treasurer's forms.
+
+use askama::Template;
+use cosmwasm_std::Coin;
+use folkmoot_journal::Group;
+use folkmoot_services::books::accounts::{DuesAccounts, Fund, WaitingCorrection};
+use folkmoot_services::books::{self, DuesRate, DuesTerms, NewDues};
+use folkmoot_services::permissions::Operation;
+use folkmoot_words::say;
+
+use super::card::AccountCard;
+use super::corrections::{self, Corrections, Folds};
+use super::{fields, lists};
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Bar, Form, Page, Table, Text};
+
+#[derive(Template)]
+#[template(path = "screens/standing_dues.html")]
+pub(crate) struct StandingDues<'a> {
+    req: &'a RequestContext,
+    terms: Option<DuesTerms>,
+    own: Vec<AccountCard<'a>>,
+    waiting: Vec<(WaitingCorrection, Form<'a>)>,
+    arrears: Option<Arrears>,
+    form: Option<Form<'a>>,
+    folds: Folds<'a>,
+    links: Vec<Text>,
+}
+
+impl askama::filters::HtmlSafe for StandingDues<'_> {}
+
+struct Arrears {
+    summary: String,
+    bar: Bar,
+    /// Set while the figures may lack payments that the treasurer has yet to credit.
+    to_review: Option<Text>,
+    members: Table,
+}
+
+impl<'a> StandingDues<'a> {
+    pub(crate) async fn new(
+        page: &mut Page<'a>,
+        group: &Group,
+        denom: &str,
+    ) -> Result<Self, Refusal> {
+        let req = page.req;
+        let cx = req.services();
+        let terms = books::own_dues(cx, group).await?.terms;
+        let (form, new) = form(req, group, denom, terms.as_ref());
+        let may_set = page
+            .permitted(&form, books::require_statement(cx, group))
+            .is_some();
+        if may_set {
+            page.check(&form);
+            if let Some(new) = new {
+                let result = books::set_dues(cx, group, new).await;
+                corrections::finish(page, result, "yes");
+            }
+        }
+        corrections::report_outcome(page);
+        let mut folds = Folds::default();
+        if terms.is_some()
+            && let Some(mut corrections) = Corrections::new(req, group, None).await?
+        {
+            corrections.add_charge("change-all-charges", None, denom);
+            corrections.add_list("opening-arrears", group, Fund::Dues, denom);
+            folds = corrections.handle(page, group).await;
+        }
+        let is_officer = cx.may(group, Operation::ReadArrears);
+        let mut arrears = None;
+        if is_officer && terms.is_some() {
+            let accounts = DuesAccounts::of_all(cx, group).await?;
+            arrears = Some(Arrears::new(page, group, &accounts, denom));
+        }
+        let mut links = Vec::new();
+        for (key, path, is_offered) in [
+            (
+                "page-member-accounts",
+                "dues/accounts",
+                is_officer || may_set,
+            ),
+            ("page-member-payments", "dues/payments", is_officer),
+            ("page-capital", "dues/capital", is_officer || may_set),
+        ] {
+            links.extend(is_offered.then(|| req.link(key, paths::below(group.address(), path))));
+        }
+        Ok(Self {
+            req,
+            own: AccountCard::own(req, group).await?,
+            waiting: corrections::waiting(page, group).await?,
+            arrears,
+            terms,
+            form: may_set.then_some(form),
+            folds,
+            links,
+        })
+    }
+}
+
+impl Arrears {
+    fn new(page: &mut Page<'_>, group: &Group, accounts: &DuesAccounts<'_>, denom: &str) -> Self {
+        let req = page.req;
+        let words = &req.words;
+        let (behind, total) = accounts.with_balance(Fund::Dues);
+        let all = accounts.count_with(&behind);
+        let settled = all.saturating_sub(behind.len());
+        let total = words.money(&Coin::new(total.unsigned_abs(), denom));
+        let count = accounts.payments_to_review();
+        Self {
+            summary: say!(
+                words,
+                "dues-arrears",
+                paid = settled,
+                all = all,
+                total = total
+            ),
+            bar: Bar::new(&[("yes", settled as u128)], all as u128),
+            to_review: (count > 0).then(|| {
+                Text::link(
+                    say!(words, "dues-count-payments", count = count),
+                    paths::below(group.address(), "dues/review"),
+                )
+            }),
+            members: lists::dues_table(page, "arrears", group, accounts, behind),
+        }
+    }
+}
+
+fn form<'a>(
+    req: &'a RequestContext,
+    group: &Group,
+    denom: &str,
+    terms: Option<&DuesTerms>,
+) -> (Form<'a>, Option<NewDues>) {
+    let mut form = Form::new(req, "set-dues");
+    let earlier = terms.and_then(|terms| terms.rates.last());
+    if let Some((terms, rate)) = terms.zip(earlier) {
+        form.preset("dues-bank", &terms.bank_details);
+        // An earlier day would bring a rate forward that has yet to begin.
+        form.preset(
+            "dues-from",
+            terms
+                .next_day
+                .as_ref()
+                .unwrap_or(&rate.first_day)
+                .max(&rate.first_day),
+        );
+    }
+    let rate = fields::rate(&mut form, "dues-amount", denom, earlier);
+    let bank_details = form.optional(|form| form.bank_details("dues-bank"));
+    let mut options = vec![(
+        "voters",
+        "dues-voters-only",
+        earlier.is_some_and(|rate| rate.voters_only),
+    )];
+    if group.state.seats.held_by_groups().next().is_some() {
+        options.push((
+            "groups",
+            "dues-groups-too",
+            earlier.is_none_or(|rate| rate.groups_too),
+        ));
+    }
+    let options = options
+        .into_iter()
+        .map(|(value, key, is_set)| (value, value.to_owned(), req.t(key), is_set));
+    let ticked = form.checkboxes("dues-who", options);
+    let new = form.submitted(rate).map(|rate| NewDues {
+        rate: DuesRate {
+            voters_only: ticked.contains(&"voters"),
+            groups_too: ticked.contains(&"groups"),
+            ..rate
+        },
+        bank_details: bank_details.unwrap_or_default(),
+    });
+    (form, new)
+}

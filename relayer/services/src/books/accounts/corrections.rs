@@ -1,0 +1,247 @@
+//! Makes corrections, and has a second member confirm those that need one.
+
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::directory::own_accounts;
+use super::effects::Effects;
+use super::ledger::Ledger;
+use super::line::{Event, Line};
+use super::load::{Purpose, load};
+use super::store;
+use super::types::{AccountChange, Corrected, CorrectionAnswer, Fund, NewCorrection};
+use super::waiting::visible;
+use crate::books::access::{require_books, require_statement};
+use crate::books::input::{check_line, invalid};
+use crate::books::invited;
+use crate::books::second_member::{endorse, require_session, require_voter};
+use crate::context::Context;
+use crate::error::Error;
+use crate::permissions::{Office, Operation};
+
+const MAX_WAITING: usize = 100;
+
+/// Whether a change of the group's rate leaves past months and whole charges alone.
+fn is_ordinary_rate(change: &AccountChange, lines: &[Line], ledger: &Ledger, now: u64) -> bool {
+    let this_month = ledger.offset.day_of(now).first_of_month();
+    let rewrites = |line: &Line| matches!(line.event, Event::Overlap { first, from } if from == first || from < this_month);
+    matches!(change, AccountChange::Rate { account: None, .. }) && !lines.iter().any(rewrites)
+}
+
+/// Whether a lower usual rate begins during a period that has been charged, which waives part of it.
+fn lowers_charges(change: &AccountChange, ledger: &Ledger) -> bool {
+    let AccountChange::Rate {
+        account: None,
+        rate,
+    } = change
+    else {
+        return false;
+    };
+    let from = rate.first();
+    let earlier = ledger.rates.set_for(None, from);
+    earlier.is_some_and(|earlier| rate.yearly() < earlier.yearly())
+        && ledger.lines.iter().any(|line| match line.event {
+            Event::Charge { period, is_own } => !is_own && from < period.end,
+            _ => false,
+        })
+}
+
+fn needs_second(effects: Effects<'_>, change: &AccountChange, lines: &[Line]) -> bool {
+    let Effects { cx, group, ledger } = effects;
+    let is_vacant = Office::Treasurer.holders(group, cx.now()).is_empty();
+    if is_vacant && lowers_charges(change, ledger) {
+        return true;
+    }
+    let only_answers = lines
+        .iter()
+        .all(|line| matches!(line.event, Event::Reviewed(_)));
+    if only_answers && matches!(change, AccountChange::Credit(_))
+        || is_ordinary_rate(change, lines, ledger, cx.now())
+    {
+        return false;
+    }
+    let own = own_accounts(cx, group);
+    let mut authored = lines.iter().filter(|line| line.by.is_some());
+    is_vacant
+        || authored.any(|line| {
+            line.fund == Fund::Capital || own.iter().any(|account| line.covers(*account))
+        })
+}
+
+fn needs_reason(ledger: &Ledger, change: &AccountChange) -> bool {
+    match change {
+        AccountChange::Credit(credits) => credits.iter().any(|credit| {
+            let item = ledger.item(&credit.id);
+            item.is_some_and(|item| !ledger.is_question(item) && !ledger.parts(item).is_empty())
+        }),
+        AccountChange::Rate { account: None, .. } | AccountChange::Overlap { .. } => false,
+        _ => true,
+    }
+}
+
+fn concerned(group: &Group, change: &AccountChange, lines: &[Line]) -> Vec<SeatId> {
+    let account = match change {
+        AccountChange::Add(_) | AccountChange::Credit(_) => {
+            let authored = lines.iter().filter(|line| line.by.is_some());
+            return authored.flat_map(Line::accounts).collect();
+        }
+        AccountChange::Charge { account, .. } | AccountChange::Rate { account, .. } => *account,
+        AccountChange::UsualRate { account, .. } => Some(*account),
+        AccountChange::Overlap { .. } => None,
+    };
+    Vec::from_iter(account.map(|number| invited::resolve(group, number)))
+}
+
+async fn append(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &Ledger,
+    lines: &[Line],
+) -> Result<(), Error> {
+    match store::append(
+        cx.db,
+        group.address(),
+        ledger.revision,
+        ledger.next_number(),
+        lines,
+    )
+    .await?
+    {
+        true => Ok(()),
+        false => Err(Error::conflict("accounts-changed")),
+    }
+}
+
+/// Applies a correction, or stores it until a second member has confirmed it.
+pub async fn correct(
+    cx: Context<'_>,
+    group: &Group,
+    new: NewCorrection,
+) -> Result<Corrected, Error> {
+    Box::pin(submit(cx, group, new, None)).await
+}
+
+/// `prepared` is the number of the site's own request that this one replaces.
+async fn submit(
+    cx: Context<'_>,
+    group: &Group,
+    new: NewCorrection,
+    prepared: Option<u32>,
+) -> Result<Corrected, Error> {
+    require_statement(cx, group)?;
+    let NewCorrection {
+        change,
+        reason,
+        version,
+    } = new;
+    if matches!(change, AccountChange::Credit(_)) {
+        cx.require(group, Operation::ReadArrears)?;
+    }
+    let by = Some(cx.member_of(group)?.seat);
+    let ledger = load(cx, group, Purpose::Change).await?;
+    if version.is_some_and(|version| version != ledger.version) {
+        return Err(Error::conflict("accounts-changed"));
+    }
+    if needs_reason(&ledger, &change) || !reason.is_empty() {
+        check_line("reason", &reason, MAX_TITLE)?;
+    }
+    let effects = Effects {
+        cx,
+        group,
+        ledger: &ledger,
+    };
+    let mut lines = effects.of(&change, by, &reason)?;
+    let answer = prepared.map(|request| Event::Answered {
+        request,
+        is_applied: true,
+    });
+    let answer = answer.map(|event| Line::new(event, cx.now()));
+    if !needs_second(effects, &change, &lines) {
+        lines.extend(answer);
+        append(cx, group, &ledger, &lines).await?;
+        return Ok(Corrected { is_waiting: false });
+    }
+    let concerns = concerned(group, &change, &lines);
+    let mut request = Line::new(Event::Requested { change, concerns }, cx.now());
+    request.number = ledger.next_number();
+    request.reason = reason;
+    request.by = by;
+    let is_repeat = ledger.waiting.values().any(|index| {
+        let other = &ledger.lines[*index];
+        other.event == request.event && other.by == by && other.reason == request.reason
+    });
+    if is_repeat {
+        return Ok(Corrected { is_waiting: true });
+    }
+    if ledger.waiting.len() >= MAX_WAITING {
+        return Err(invalid(say!(
+            cx.words,
+            "fault-corrections-waiting",
+            limit = MAX_WAITING
+        )));
+    }
+    let mut lines = vec![request.clone()];
+    lines.extend(answer);
+    append(cx, group, &ledger, &lines).await?;
+    drop(ledger);
+    match require_session(cx) {
+        Ok(()) => confirm(cx, group, &request).await,
+        Err(_) => Ok(Corrected { is_waiting: true }),
+    }
+}
+
+async fn confirm(cx: Context<'_>, group: &Group, request: &Line) -> Result<Corrected, Error> {
+    endorse(cx, group, &request.subject()).await?;
+    let ledger = load(cx, group, Purpose::Change).await?;
+    Ok(Corrected {
+        is_waiting: ledger.waiting.contains_key(&request.number),
+    })
+}
+
+pub async fn answer_correction(
+    cx: Context<'_>,
+    group: &Group,
+    answer: CorrectionAnswer,
+) -> Result<Corrected, Error> {
+    require_books(cx, group)?;
+    let seat = require_voter(cx, group)?;
+    let ledger = load(cx, group, Purpose::Change).await?;
+    let all = visible(cx, group, &ledger).await?;
+    let found = all
+        .into_iter()
+        .find(|(request, _)| request.number == answer.id);
+    let (request, may_confirm) = found.ok_or_else(|| Error::missing("not-waiting"))?;
+    let Event::Requested { change, .. } = &request.event else {
+        return Err(Error::missing("not-waiting"));
+    };
+    if !answer.confirm {
+        let event = Event::Answered {
+            request: answer.id,
+            is_applied: false,
+        };
+        let mut line = Line::new(event, cx.now()).for_account(request.by);
+        line.by = Some(seat);
+        append(cx, group, &ledger, &[line]).await?;
+        return Ok(Corrected { is_waiting: false });
+    }
+    if !may_confirm {
+        return Err(Error::forbidden("correction-needs-another"));
+    }
+    if request.by.is_none() {
+        let new = NewCorrection {
+            change: change.clone(),
+            reason: String::new(),
+            version: None,
+        };
+        return Box::pin(submit(cx, group, new, Some(answer.id))).await;
+    }
+    Effects {
+        cx,
+        group,
+        ledger: &ledger,
+    }
+    .of(change, request.by, "")?;
+    confirm(cx, group, request).await
+}

@@ -1,0 +1,218 @@
+//! Whose each account is.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::OnceLock;
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use crate::books::access::belongs_to;
+use crate::books::names::member_name;
+use crate::books::payer::Payers;
+use crate::books::{dues_reference, invited};
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::{group_in_seat, has_joined};
+use crate::permissions::Operation;
+use crate::query::simplified;
+use crate::register::Reference;
+
+/// Returns the caller's accounts, newest first, and then those of their groups.
+pub fn own_accounts(cx: Context<'_>, group: &Group) -> Vec<SeatId> {
+    let Some(wallet) = cx
+        .caller
+        .wallet()
+        .filter(|_| cx.caller.covers(group.address()))
+    else {
+        return Vec::new();
+    };
+    let seats = &group.state.seats;
+    let through_groups = seats.of_groups().filter(|seat| {
+        has_joined(seat) && group_in_seat(cx.chain, seat).is_some_and(|own| belongs_to(cx, own))
+    });
+    let all = seats
+        .with_key(wallet)
+        .into_iter()
+        .rev()
+        .chain(through_groups);
+    all.map(|seat| seat.seat).collect()
+}
+
+/// Returns the account with a number, if it is the caller's own or the caller is an officer.
+pub(super) fn require_account(
+    cx: Context<'_>,
+    group: &Group,
+    number: SeatId,
+) -> Result<SeatId, Error> {
+    let account = invited::resolve(group, number);
+    if !own_accounts(cx, group).contains(&account) {
+        cx.require(group, Operation::ReadArrears)?;
+    }
+    match invited::is_known(group, account) {
+        true => Ok(account),
+        false => Err(Error::missing("no-such-account")),
+    }
+}
+
+/// The names of members, former members and invited people. Each index is built on first use.
+pub struct Directory<'a> {
+    cx: Context<'a>,
+    group: &'a Group,
+    invited: OnceLock<BTreeMap<SeatId, String>>,
+    by_name: OnceLock<HashMap<String, Vec<SeatId>>>,
+    payers: OnceLock<Payers<'a>>,
+}
+
+impl<'a> Directory<'a> {
+    pub const fn new(cx: Context<'a>, group: &'a Group) -> Self {
+        Self {
+            cx,
+            group,
+            invited: OnceLock::new(),
+            by_name: OnceLock::new(),
+            payers: OnceLock::new(),
+        }
+    }
+
+    /// Returns the people who haven't used their invitation.
+    fn invited(&self) -> &BTreeMap<SeatId, String> {
+        self.invited.get_or_init(|| {
+            let mut all = BTreeMap::new();
+            let Some(register) = self.cx.readable.get(self.group.address()) else {
+                return all;
+            };
+            for batch in self
+                .group
+                .batches()
+                .iter()
+                .filter(|batch| batch.claimed < batch.spec.count)
+            {
+                let list = Reference::from_bytes(batch.spec.list.as_slice());
+                let names: Option<Vec<String>> = list.and_then(|list| register.record(list));
+                let claims = self.group.claims(batch.batch);
+                for (place, name) in (0..batch.spec.count).zip(names.unwrap_or_default()) {
+                    let name = register.name(&name);
+                    if !name.is_empty() && !claims.contains_key(&place) {
+                        all.extend(
+                            invited::number(batch.batch, place)
+                                .map(|number| (number, name.to_owned())),
+                        );
+                    }
+                }
+            }
+            all
+        })
+    }
+
+    /// Returns every account's number and name, in order.
+    pub fn all(&self) -> Vec<(SeatId, &str)> {
+        let members = self
+            .group
+            .state
+            .seats
+            .iter()
+            .map(|seat| (seat.seat, seat.name.as_str()));
+        let invited = self
+            .invited()
+            .iter()
+            .map(|(number, name)| (*number, name.as_str()));
+        members.chain(invited).collect()
+    }
+
+    /// Returns the name as it was written. It is empty if an invited person's has been deleted.
+    pub fn plain_name(&self, account: SeatId) -> &str {
+        match self
+            .group
+            .state
+            .seats
+            .get(invited::resolve(self.group, account))
+        {
+            Some(seat) => &seat.name,
+            None => self.invited().get(&account).map_or("", String::as_str),
+        }
+    }
+
+    /// Returns the name for a sentence, and marks somebody who isn't a member now.
+    pub fn name(&self, account: SeatId) -> String {
+        let words = self.cx.words;
+        let account = invited::resolve(self.group, account);
+        let name = member_name(words, self.group, account);
+        match (
+            self.group.state.seats.get(account),
+            self.plain_name(account),
+        ) {
+            (Some(seat), _) if seat.left_at.is_some() => {
+                say!(words, "dues-name-former", name = name)
+            }
+            (Some(_), _) | (None, "") => name,
+            (None, invited) => say!(words, "dues-name-invited", name = words.foreign(invited)),
+        }
+    }
+
+    /// A current member is preferred to a former or invited namesake, who is usually the same person.
+    fn prefer_members(&self, mut accounts: Vec<SeatId>) -> Vec<SeatId> {
+        let seats = &self.group.state.seats;
+        let is_member = |account: &SeatId| {
+            seats
+                .get(*account)
+                .is_some_and(|seat| seat.left_at.is_none())
+        };
+        if accounts.iter().any(is_member) {
+            accounts.retain(is_member);
+        }
+        accounts
+    }
+
+    /// Returns the accounts whose names are in a bank's description.
+    pub(in crate::books) fn named_in(&self, description: &str) -> Vec<SeatId> {
+        let payers = self
+            .payers
+            .get_or_init(|| Payers::among(self.group, self.all()));
+        self.prefer_members(payers.named(description))
+    }
+
+    /// Finds the account that a treasurer means by `Ada Quill`, `Ada Quill (2)`, `2` or a reference. The error is a sentence.
+    pub fn find(&self, typed: &str) -> Result<SeatId, String> {
+        let typed = typed.trim();
+        let by_name = self.by_name.get_or_init(|| {
+            let mut all: HashMap<_, Vec<_>> = HashMap::new();
+            for (account, name) in self.all() {
+                all.entry(simplified(name)).or_default().push(account);
+            }
+            all
+        });
+        let in_brackets = typed
+            .strip_suffix(')')
+            .and_then(|rest| rest.rsplit_once('('));
+        let (name, number) = in_brackets.unwrap_or(("", typed));
+        // A number that was left behind when the name was typed over must not decide.
+        let number = number.parse().map(SeatId).ok().filter(|number| {
+            name.is_empty() || simplified(name.trim()) == simplified(self.plain_name(*number))
+        });
+        let mut found = match (number, by_name.get(&simplified(typed))) {
+            (Some(number), _) => vec![number],
+            (None, Some(named)) => named.clone(),
+            (None, None) => dues_reference::find(self.group.address(), typed),
+        };
+        found.retain(|number| invited::is_known(self.group, *number));
+        let words = self.cx.words;
+        match found.as_slice() {
+            [account] => Ok(*account),
+            [] => Err(say!(
+                words,
+                "fault-account-unknown",
+                name = words.quoted(typed)
+            )),
+            several => {
+                let numbers = words.list(several.iter().map(SeatId::to_string));
+                Err(say!(
+                    words,
+                    "fault-account-namesakes",
+                    name = words.quoted(typed),
+                    numbers = numbers
+                ))
+            }
+        }
+    }
+}

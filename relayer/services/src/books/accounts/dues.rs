@@ -1,0 +1,297 @@
+//! Sets the group's dues, and lists the accounts for its officers.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use cosmwasm_std::Uint256;
+use folkmoot_api::books::currency;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::corrections::correct;
+use super::directory::Directory;
+use super::effects::Effects;
+use super::ledger::Ledger;
+use super::line::Event;
+use super::load::{Purpose, load};
+use super::review::open_questions;
+use super::types::{
+    AccountChange, Corrected, DuesAccount, DuesTerms, Fund, NewCorrection, NewDues, OwnDues,
+};
+use super::{store, wording};
+use crate::books::access::{require_books, require_statement};
+use crate::books::names::member_name;
+use crate::books::{bank_account, dues_reference, invited};
+use crate::context::Context;
+use crate::error::Error;
+use crate::paging::{PageQuery, PageRequest, Paged};
+use crate::permissions::Operation;
+use crate::query::Query;
+
+/// The most periods that a form offers.
+const MAX_PERIODS: usize = 120;
+
+/// Whether the group has dues or share capital, so that its records show who is behind.
+pub(crate) async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+    let (revision, has_plan) = store::status(cx.db.readers(), group.address()).await?;
+    Ok(revision > 0 || has_plan)
+}
+
+/// Sets the dues from a day on. Every member is then reminded whenever they owe anything.
+pub async fn set_dues(cx: Context<'_>, group: &Group, new: NewDues) -> Result<Corrected, Error> {
+    require_statement(cx, group)?;
+    let change = AccountChange::Rate {
+        account: None,
+        rate: new.rate,
+    };
+    // A rate that is refused must leave the bank account alone.
+    let ledger = load(cx, group, Purpose::Change).await?;
+    Effects {
+        cx,
+        group,
+        ledger: &ledger,
+    }
+    .of(&change, None, "")?;
+    drop(ledger);
+    bank_account::set_with_dues(cx, group, &new.bank_details).await?;
+    correct(
+        cx,
+        group,
+        NewCorrection {
+            change,
+            reason: String::new(),
+            version: None,
+        },
+    )
+    .await
+}
+
+/// What the forms for corrections need. It shows nobody's debt.
+pub struct CorrectionChoices {
+    pub version: u32,
+    /// The first day and the label of each period that has been charged, newest first.
+    pub periods: Vec<(String, String)>,
+}
+
+/// Only an officer is offered the periods of a member's own rate.
+pub async fn correction_choices(
+    cx: Context<'_>,
+    group: &Group,
+    account: Option<SeatId>,
+) -> Result<CorrectionChoices, Error> {
+    require_statement(cx, group)?;
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let periods = match account.filter(|_| cx.may(group, Operation::ReadArrears)) {
+        Some(account) => {
+            let charges = ledger.charges(invited::resolve(group, account)).into_iter();
+            BTreeMap::from_iter(charges.map(|charge| (charge.period.first, charge.period)))
+        }
+        None => BTreeMap::from_iter(ledger.lines.iter().filter_map(|line| match line.event {
+            Event::Charge {
+                period,
+                is_own: false,
+            } => Some((period.first, period)),
+            _ => None,
+        })),
+    };
+    let newest = periods.into_values().rev().take(MAX_PERIODS);
+    let labelled = newest.map(|period| {
+        (
+            period.first.to_string(),
+            wording::period(cx, "dues-line-charge", period),
+        )
+    });
+    Ok(CorrectionChoices {
+        version: ledger.version,
+        periods: labelled.collect(),
+    })
+}
+
+/// The accounts of all of a group's members.
+pub struct DuesAccounts<'a> {
+    pub directory: Directory<'a>,
+    group: &'a Group,
+    ledger: Arc<Ledger>,
+}
+
+impl<'a> DuesAccounts<'a> {
+    async fn load(cx: Context<'a>, group: &'a Group) -> Result<Self, Error> {
+        require_books(cx, group)?;
+        let ledger = load(cx, group, Purpose::Balances).await?;
+        Ok(Self {
+            directory: Directory::new(cx, group),
+            group,
+            ledger,
+        })
+    }
+
+    /// Only officers may read them.
+    pub async fn of_all(cx: Context<'a>, group: &'a Group) -> Result<Self, Error> {
+        cx.require(group, Operation::ReadArrears)?;
+        Self::load(cx, group).await
+    }
+
+    /// Returns the accounts that owe dues or have share capital, in order, and their total.
+    pub fn with_balance(&self, fund: Fund) -> (Vec<SeatId>, i64) {
+        let mut found = Vec::new();
+        let mut total = 0_i64;
+        for (number, account) in &self.ledger.accounts {
+            let balance = match fund {
+                Fund::Dues if self.ledger.has_dues() => account.totals.owed().max(0),
+                Fund::Dues => 0,
+                Fund::Capital => account.totals.capital,
+            };
+            if balance != 0 {
+                found.push(*number);
+                total = total.saturating_add(balance);
+            }
+        }
+        (found, total)
+    }
+
+    /// Counts the people who are members now, and the other accounts in a sorted list.
+    pub fn count_with(&self, behind: &[SeatId]) -> usize {
+        let seats = &self.group.state.seats;
+        let others = seats.ended_since(0).chain(seats.held_by_groups());
+        let others = others.filter(|seat| behind.binary_search(&seat.seat).is_ok());
+        let invited = behind.len() - behind.partition_point(|number| *number < invited::FIRST);
+        seats.held_count() - seats.held_by_groups().count() + others.count() + invited
+    }
+
+    pub fn payments_to_review(&self) -> usize {
+        open_questions(&self.ledger).len()
+    }
+
+    /// Returns the accounts whose names match a search, in order.
+    pub fn search(&self, typed: &str) -> Vec<SeatId> {
+        let query = Query::new(typed);
+        let mut all = self.directory.all();
+        all.retain(|(_, name)| query.is_empty() || query.matches(&[*name]));
+        let mut found = Vec::from_iter(all.into_iter().map(|(number, _)| number));
+        if query.is_empty() {
+            // An invited person's name is deleted after a time, but their money stays.
+            found.extend(
+                self.ledger
+                    .accounts
+                    .range(invited::FIRST..)
+                    .map(|(number, _)| *number),
+            );
+            found.sort_unstable();
+            found.dedup();
+        }
+        found
+    }
+
+    pub fn account(&self, number: SeatId) -> DuesAccount {
+        let totals = self.ledger.totals(number);
+        let unsigned = |amount: i64| Uint256::from(amount.max(0).unsigned_abs());
+        DuesAccount {
+            member: number,
+            name: self.directory.plain_name(number).to_owned(),
+            reference: dues_reference::of(self.group.address(), number),
+            due: unsigned(totals.due),
+            paid: unsigned(totals.paid),
+            owed: unsigned(totals.owed()),
+            capital: (totals.capital != 0).then_some(totals.capital),
+        }
+    }
+
+    fn page(&self, numbers: Vec<SeatId>, query: &PageQuery) -> Result<Paged<DuesAccount>, Error> {
+        let page = PageRequest::<u32>::new(query)?;
+        let rest = numbers
+            .into_iter()
+            .filter(|number| Some(number.0) > page.after);
+        Ok(page
+            .take(rest, |number| number.0)
+            .map(|number| self.account(number)))
+    }
+}
+
+fn sentences(cx: Context<'_>, group: &Group, ledger: &Ledger, own: Option<SeatId>) -> Vec<String> {
+    let words = cx.words;
+    let today = ledger.offset.day_of(cx.now());
+    let rates = ledger.rates.usual();
+    let current = rates
+        .iter()
+        .rposition(|rate| rate.first() <= today)
+        .unwrap_or(0);
+    let mut all = Vec::from_iter(
+        rates[current..]
+            .iter()
+            .map(|rate| wording::usual_rate(cx, group, rate)),
+    );
+    let own_rate = own.and_then(|_| ledger.rates.set_for(own, today));
+    all.extend(own_rate.map(|rate| wording::own_rate(cx, group, rate)));
+    for index in ledger.waiting.values() {
+        if let Event::Requested {
+            change:
+                AccountChange::Rate {
+                    account: None,
+                    rate,
+                },
+            ..
+        } = &ledger.lines[*index].event
+        {
+            all.push(say!(
+                words,
+                "dues-rate-waiting",
+                rate = wording::usual_rate(cx, group, rate)
+            ));
+        }
+    }
+    if let Some(line) = ledger.last_rate.map(|index| &ledger.lines[index]) {
+        let name = member_name(words, group, line.by.unwrap_or_default());
+        all.push(say!(
+            words,
+            "dues-set-by",
+            name = name,
+            day = words.full_date(line.at)
+        ));
+    }
+    all
+}
+
+pub async fn own_dues(cx: Context<'_>, group: &Group) -> Result<OwnDues, Error> {
+    let denom = require_books(cx, group)?;
+    let mut dues = OwnDues {
+        currency: currency(&denom).unwrap_or_default().to_owned(),
+        terms: None,
+        own: None,
+    };
+    let accounts = DuesAccounts::load(cx, group).await?;
+    let ledger = &accounts.ledger;
+    if ledger.has_dues() {
+        let (bank_details, bank_warning) = bank_account::for_dues(cx, group).await?;
+        let own = cx.member_of(group).ok().map(|member| member.seat);
+        let next_day = ledger.rates.next_day(None, ledger.offset.day_of(cx.now()));
+        dues.own = own.map(|seat| accounts.account(seat));
+        dues.terms = Some(DuesTerms {
+            sentences: sentences(cx, group, ledger, own),
+            rates: ledger.rates.usual().into_iter().cloned().collect(),
+            bank_details,
+            bank_warning,
+            next_day: next_day.map(|day| day.to_string()),
+        });
+    }
+    Ok(dues)
+}
+
+/// Returns a page of the accounts that owe anything, by number. A former member's stays until it is paid or waived.
+pub async fn arrears_page(
+    cx: Context<'_>,
+    group: &Group,
+    query: &PageQuery,
+) -> Result<Paged<DuesAccount>, Error> {
+    let accounts = DuesAccounts::of_all(cx, group).await?;
+    accounts.page(accounts.with_balance(Fund::Dues).0, query)
+}
+
+pub async fn accounts_page(
+    cx: Context<'_>,
+    group: &Group,
+    query: &PageQuery,
+) -> Result<Paged<DuesAccount>, Error> {
+    let accounts = DuesAccounts::of_all(cx, group).await?;
+    accounts.page(accounts.search(""), query)
+}

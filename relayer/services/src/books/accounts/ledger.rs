@@ -1,0 +1,325 @@
+//! Adds up a group's lines and payments. Each is added once, so a page's cost doesn't grow with them.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+
+use super::item::{Basis, Item};
+use super::line::{Event, Line};
+use super::period::{Offset, Period};
+use super::rates::Rates;
+use super::types::{AccountAmount, Fund};
+use crate::books::invited;
+use crate::secret::id_of;
+
+/// A line with more accounts than this isn't listed in each of them, to save memory.
+const MAX_LISTED: usize = 16;
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Totals {
+    pub(super) due: i64,
+    pub(super) paid: i64,
+    pub(super) capital: i64,
+}
+
+impl Totals {
+    pub(super) const fn owed(self) -> i64 {
+        self.due.saturating_sub(self.paid)
+    }
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Account {
+    pub(super) totals: Totals,
+    /// Indices of lines, without the shared ones.
+    lines: Vec<usize>,
+    /// Indices of the items that name the account as their payer.
+    pub(super) items: Vec<usize>,
+}
+
+/// A charge after its corrections.
+#[derive(Clone, Copy)]
+pub(super) struct Charge {
+    pub(super) period: Period,
+    pub(super) amount: i64,
+    /// Whether its amount was set for this member alone.
+    pub(super) is_own: bool,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Ledger {
+    pub(super) revision: i64,
+    pub(super) lines: Vec<Line>,
+    pub(super) items: Vec<Item>,
+    pub(super) accounts: BTreeMap<SeatId, Account>,
+    pub(super) rates: Rates,
+    pub(super) offset: Offset,
+    /// The Unix time up to which everything has been charged. `None` until the group has dues.
+    pub(super) billed_at: Option<u64>,
+    /// The index of the line with the group's latest rate.
+    pub(super) last_rate: Option<usize>,
+    /// The index of each waiting correction, by its number.
+    pub(super) waiting: BTreeMap<u32, usize>,
+    /// The indices of the items that the treasurer is asked about.
+    pub(super) questions: BTreeSet<usize>,
+    /// The indices of the items that have ever counted as share capital.
+    pub(super) capital_items: BTreeSet<usize>,
+    /// The number after that of the last line that a member wrote.
+    pub(super) version: u32,
+    /// The account of each invited person's number that occurs.
+    pub(super) aliases: BTreeMap<SeatId, SeatId>,
+    shared_lines: Vec<usize>,
+    item_by_id: HashMap<String, usize>,
+    /// The indices of the lines about each item, which the books may not have at present.
+    about_item: HashMap<String, Vec<usize>>,
+}
+
+impl Ledger {
+    pub(super) const fn has_dues(&self) -> bool {
+        self.billed_at.is_some()
+    }
+
+    pub(super) fn next_number(&self) -> u32 {
+        self.lines
+            .last()
+            .map_or(0, |line| line.number.saturating_add(1))
+    }
+
+    /// Until a group has dues, its members' payments are ordinary income.
+    pub(super) fn totals(&self, account: SeatId) -> Totals {
+        let mut totals = self
+            .accounts
+            .get(&account)
+            .map(|own| own.totals)
+            .unwrap_or_default();
+        if !self.has_dues() {
+            totals.paid = 0;
+        }
+        totals
+    }
+
+    pub(super) fn item(&self, id: &str) -> Option<&Item> {
+        let item = &self.items[*self.item_by_id.get(id)?];
+        (!item.is_reversed).then_some(item)
+    }
+
+    pub(super) fn lines_of(&self, account: SeatId) -> Vec<&Line> {
+        let shared = self.shared_lines.iter().copied();
+        let mut indices = Vec::from_iter(shared.filter(|index| self.lines[*index].covers(account)));
+        if let Some(own) = self.accounts.get(&account) {
+            indices.extend(&own.lines);
+        }
+        indices.sort_unstable();
+        indices
+            .into_iter()
+            .map(|index| &self.lines[index])
+            .collect()
+    }
+
+    /// Returns an account's charges, without those that another rate has replaced entirely.
+    pub(super) fn charges(&self, account: SeatId) -> Vec<Charge> {
+        let mut all: Vec<Charge> = Vec::new();
+        for line in self.lines_of(account) {
+            let (first, end, is_own) = match line.event {
+                Event::Charge { period, is_own } => {
+                    all.push(Charge {
+                        period,
+                        amount: line.amount,
+                        is_own,
+                    });
+                    continue;
+                }
+                Event::Overlap { first, from } => (first, from, false),
+                Event::Changed { period, is_own } => (period.first, period.end, is_own),
+                _ => continue,
+            };
+            if let Some(charge) = all.iter_mut().rfind(|charge| charge.period.first == first) {
+                charge.amount = charge.amount.saturating_add(line.amount);
+                charge.period.end = charge.period.end.min(end);
+                charge.is_own |= is_own;
+            }
+        }
+        all.retain(|charge| charge.period.first < charge.period.end);
+        all
+    }
+
+    pub(super) fn lines_about(&self, item: &Item) -> Vec<&Line> {
+        let indices = self.about_item.get(&item.id).into_iter().flatten();
+        indices.map(|index| &self.lines[*index]).collect()
+    }
+
+    /// Returns whose an item is now. The amounts have the item's sign.
+    pub(super) fn parts(&self, item: &Item) -> Vec<AccountAmount> {
+        self.parts_after(item, &self.lines_about(item))
+    }
+
+    /// Like [`Self::parts`], with only some of the lines about the item.
+    pub(super) fn parts_after(&self, item: &Item, lines: &[&Line]) -> Vec<AccountAmount> {
+        let fund = match item.basis {
+            Basis::Named | Basis::NameAlone => Some(Fund::Dues),
+            Basis::Repaid(fund) => Some(fund),
+            Basis::None | Basis::Guess => None,
+        };
+        let mut sums = BTreeMap::from_iter(item.payer.zip(fund).map(|key| (key, item.amount)));
+        for line in lines {
+            for number in line.accounts() {
+                let account = self.aliases.get(&number).copied().unwrap_or(number);
+                let sum = sums.entry((account, line.fund)).or_default();
+                *sum = sum.saturating_add(line.amount);
+            }
+        }
+        sums.retain(|_, amount| *amount != 0 && !item.is_reversed);
+        sums.into_iter()
+            .map(|((account, fund), amount)| AccountAmount {
+                account,
+                fund,
+                amount,
+            })
+            .collect()
+    }
+
+    pub(super) fn is_question(&self, item: &Item) -> bool {
+        let lines = self.lines_about(item);
+        if item.is_reversed
+            || lines
+                .iter()
+                .any(|line| matches!(line.event, Event::Reviewed(_)))
+        {
+            return false;
+        }
+        let is_original_moved = item.returns.is_some_and(|index| {
+            let lines = self.lines_about(&self.items[index]);
+            lines.iter().any(|line| line.amount != 0)
+        });
+        matches!(item.basis, Basis::Guess | Basis::NameAlone)
+            || is_original_moved
+            || !lines.is_empty()
+    }
+
+    fn resolve(&mut self, group: &Group, number: SeatId) -> SeatId {
+        if number < invited::FIRST {
+            return number;
+        }
+        *self
+            .aliases
+            .entry(number)
+            .or_insert_with(|| invited::resolve(group, number))
+    }
+
+    /// Adds an item's parts to their accounts, or takes them out if `sign` is -1.
+    fn count(&mut self, index: usize, sign: i64) {
+        for part in self.parts(&self.items[index]) {
+            let totals = &mut self.accounts.entry(part.account).or_default().totals;
+            let total = match part.fund {
+                Fund::Dues => &mut totals.paid,
+                Fund::Capital => {
+                    self.capital_items.insert(index);
+                    &mut totals.capital
+                }
+            };
+            *total = total.saturating_add(part.amount.saturating_mul(sign));
+        }
+        self.update_question(index);
+    }
+
+    fn update_question(&mut self, index: usize) {
+        match self.is_question(&self.items[index]) {
+            true => self.questions.insert(index),
+            false => self.questions.remove(&index),
+        };
+    }
+
+    pub(super) fn add_item(&mut self, group: &Group, mut item: Item) {
+        let index = self.items.len();
+        // Members can confirm one reference twice.
+        while self.item_by_id.contains_key(&item.id) {
+            item.id = id_of(&item.id);
+        }
+        item.payer = item.payer.map(|payer| self.resolve(group, payer));
+        if let Some(payer) = item.payer {
+            let earlier = &mut self.accounts.entry(payer).or_default().items;
+            if item.amount < 0 && !matches!(item.basis, Basis::Repaid(_)) {
+                item.returns = earlier.iter().copied().rfind(|other| {
+                    let other = &self.items[*other];
+                    other.amount == -item.amount && !other.is_reversed
+                });
+                // Another amount may be the bank's fee, or include it.
+                item.basis = item.returns.map_or(Basis::Guess, |_| item.basis);
+            }
+            earlier.push(index);
+        }
+        self.item_by_id.insert(item.id.clone(), index);
+        self.items.push(item);
+        self.count(index, 1);
+    }
+
+    pub(super) fn reverse(&mut self, id: &str) {
+        if let Some(&index) = self.item_by_id.get(id) {
+            self.count(index, -1);
+            self.items[index].is_reversed = true;
+            self.questions.remove(&index);
+        }
+    }
+
+    pub(super) fn add_line(&mut self, group: &Group, line: Line) {
+        let index = self.lines.len();
+        let is_shared = line.accounts().nth(MAX_LISTED).is_some()
+            && line.accounts().next_back() < Some(invited::FIRST);
+        self.shared_lines.extend(is_shared.then_some(index));
+        let accounts = Vec::from_iter(line.accounts().map(|number| self.resolve(group, number)));
+        for number in &accounts {
+            let account = self.accounts.entry(*number).or_default();
+            account.lines.extend((!is_shared).then_some(index));
+            let total = match (&line.event, line.fund) {
+                (Event::Credit(_), _) => continue,
+                (_, Fund::Dues) => &mut account.totals.due,
+                (_, Fund::Capital) => &mut account.totals.capital,
+            };
+            *total = total.saturating_add(line.amount);
+        }
+        self.lines.push(line.clone());
+        if line.by.is_some() {
+            self.version = self.next_number();
+        }
+        match line.event {
+            Event::Credit(id) | Event::Reviewed(id) => self.add_about_item(id, index),
+            Event::Rate { from, rate } => {
+                self.rates.set(accounts.first().copied(), from, rate);
+                if accounts.is_empty() {
+                    self.last_rate = Some(index);
+                }
+            }
+            Event::Billed(offset) => {
+                self.offset = offset;
+                self.billed_at = Some(line.at);
+            }
+            Event::Requested { .. } => {
+                self.waiting.insert(line.number, index);
+            }
+            Event::Answered { request, .. } => {
+                self.waiting.remove(&request);
+            }
+            Event::Charge { .. } | Event::Overlap { .. } | Event::Changed { .. } | Event::Added => {
+            }
+        }
+    }
+
+    fn add_about_item(&mut self, id: String, line: usize) {
+        let Some(&index) = self.item_by_id.get(&id) else {
+            return self.about_item.entry(id).or_default().push(line);
+        };
+        self.count(index, -1);
+        self.about_item.entry(id).or_default().push(line);
+        self.count(index, 1);
+        // If the payment has been returned, the return may have to move too.
+        let payer = self.items[index]
+            .payer
+            .and_then(|payer| self.accounts.get(&payer));
+        for other in payer.map(|payer| payer.items.clone()).unwrap_or_default() {
+            if self.items[other].returns == Some(index) {
+                self.update_question(other);
+            }
+        }
+    }
+}

@@ -1,0 +1,192 @@
+//! A stored line of the accounts. One line covers all the members who are charged alike, so a period takes one row.
+
+use std::collections::BTreeMap;
+
+use folkmoot_rules::SeatId;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use super::period::{Offset, Period, day};
+use super::types::{AccountAmount, AccountChange, DuesRate, Fund};
+use crate::books::transfers::{Transfer, TransferKind};
+
+/// The ranges are part of the row's key, whose size PostgreSQL limits.
+const MAX_RANGES: usize = 80;
+const MAX_RANGE_LENGTH: u32 = 50_000;
+
+/// Lines that are written together are sorted by this, which puts a charge before its credits.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Event {
+    Charge {
+        period: Period,
+        is_own: bool,
+    },
+    /// Credits the charge that begins on `first` for the days that another rate covers.
+    Overlap {
+        #[serde(with = "day")]
+        first: Date,
+        #[serde(with = "day")]
+        from: Date,
+    },
+    Changed {
+        period: Period,
+        is_own: bool,
+    },
+    Added,
+    /// Moves part of the item with this ID to an account, or away from it.
+    Credit(String),
+    /// Ends the question about the item with this ID.
+    Reviewed(String),
+    /// Without accounts, it is the group's rate. Without a rate, it ends the account's own.
+    Rate {
+        #[serde(with = "day")]
+        from: Date,
+        rate: Option<DuesRate>,
+    },
+    /// Everything that was due at the line's time has been charged.
+    Billed(Offset),
+    /// A correction that waits for a second member, with the accounts that it names or takes a payment from.
+    Requested {
+        change: AccountChange,
+        concerns: Vec<SeatId>,
+    },
+    Answered {
+        request: u32,
+        is_applied: bool,
+    },
+}
+
+#[derive(Clone)]
+pub(super) struct Line {
+    /// Counts the group's lines. It is set when the line is stored.
+    pub(super) number: u32,
+    pub(super) event: Event,
+    pub(super) fund: Fund,
+    /// The first and the last account of each range, in order.
+    ranges: Vec<(u32, u32)>,
+    /// For each of the accounts.
+    pub(super) amount: i64,
+    /// In Unix seconds.
+    pub(super) at: u64,
+    pub(super) reason: String,
+    /// `None` if the site wrote it.
+    pub(super) by: Option<SeatId>,
+}
+
+impl Line {
+    pub(super) const fn new(event: Event, at: u64) -> Self {
+        Self {
+            number: 0,
+            event,
+            fund: Fund::Dues,
+            ranges: Vec::new(),
+            amount: 0,
+            at,
+            reason: String::new(),
+            by: None,
+        }
+    }
+
+    pub(super) fn of_part(event: Event, part: AccountAmount, at: u64) -> Self {
+        Self {
+            fund: part.fund,
+            amount: part.amount,
+            ..Self::new(event, at).for_account(Some(part.account))
+        }
+    }
+
+    pub(super) fn for_account(mut self, account: Option<SeatId>) -> Self {
+        self.ranges = Vec::from_iter(account.map(|account| (account.0, account.0)));
+        self
+    }
+
+    pub(super) fn accounts(&self) -> impl DoubleEndedIterator<Item = SeatId> {
+        self.ranges
+            .iter()
+            .flat_map(|(first, last)| *first..=*last)
+            .map(SeatId)
+    }
+
+    pub(super) fn covers(&self, account: SeatId) -> bool {
+        let place = self.ranges.partition_point(|(_, last)| *last < account.0);
+        self.ranges
+            .get(place)
+            .is_some_and(|(first, _)| *first <= account.0)
+    }
+
+    /// Names a request for a second member's agreement.
+    pub(super) fn subject(&self) -> String {
+        format!("correction/{}/{}", self.number, self.at)
+    }
+
+    pub(super) fn to_row(&self, payer: &str, number: u32) -> Transfer {
+        let key = serde_json::json!([self.fund, self.ranges]).to_string();
+        Transfer {
+            number,
+            kind: match self.event {
+                Event::Credit(_) => TransferKind::Carried,
+                _ if self.amount == 0 => TransferKind::Noted,
+                _ => TransferKind::Charged,
+            },
+            amount: self.amount,
+            reference: self.reason.clone(),
+            source: serde_json::json!(self.event).to_string(),
+            seat: self.by.map_or(0, |seat| seat.0.into()),
+            ..Transfer::mark(payer, &key, false, self.at)
+        }
+    }
+
+    /// Returns `None` for a void or malformed row.
+    pub(super) fn from_row(row: &Transfer) -> Option<Self> {
+        let (fund, ranges): (Fund, Vec<(u32, u32)>) = serde_json::from_str(&row.key).ok()?;
+        let is_bounded = ranges.len() <= MAX_RANGES
+            && ranges
+                .iter()
+                .all(|(first, last)| first <= last && last - first <= MAX_RANGE_LENGTH);
+        if !is_bounded || row.kind == TransferKind::Void {
+            return None;
+        }
+        Some(Self {
+            number: row.number,
+            event: serde_json::from_str(&row.source).ok()?,
+            fund,
+            ranges,
+            amount: row.amount,
+            at: row.at,
+            reason: row.reference.clone(),
+            by: u32::try_from(row.seat)
+                .ok()
+                .filter(|seat| *seat > 0)
+                .map(SeatId),
+        })
+    }
+}
+
+/// Collects the accounts that get the same line.
+#[derive(Default)]
+pub(super) struct Batch(BTreeMap<(Event, i64), Vec<SeatId>>);
+
+impl Batch {
+    pub(super) fn add(&mut self, account: SeatId, event: Event, amount: i64) {
+        self.0.entry((event, amount)).or_default().push(account);
+    }
+
+    pub(super) fn into_lines(self, at: u64) -> Vec<Line> {
+        let mut lines = Vec::new();
+        for ((event, amount), mut accounts) in self.0 {
+            accounts.sort_unstable();
+            let runs = accounts.chunk_by(|account, next| account.next() == *next);
+            let runs = runs.flat_map(|run| run.chunks(MAX_RANGE_LENGTH as usize));
+            let ranges = Vec::from_iter(runs.map(|run| (run[0].0, run[run.len() - 1].0)));
+            for chunk in ranges.chunks(MAX_RANGES) {
+                lines.push(Line {
+                    ranges: chunk.to_vec(),
+                    amount,
+                    ..Line::new(event.clone(), at)
+                });
+            }
+        }
+        lines
+    }
+}

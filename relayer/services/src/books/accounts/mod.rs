@@ -1,0 +1,55 @@
+//! Each member's account: the dues that she owes, her payments and her share capital.
+//!
+//! Charges and corrections are rows of the table of transfers, and only a later row corrects one. A payment is an item of
+//! the books, and counts while the books have it. `ledger` adds both up, and `load` keeps that sum current.
+//!
+//! An account has its member's number. An invited person has a provisional one, from `books::invited`.
+
+mod billing;
+mod cache;
+mod corrections;
+mod directory;
+mod dues;
+mod effects;
+mod item;
+mod ledger;
+mod line;
+mod load;
+mod notices;
+mod opening;
+mod period;
+mod period_report;
+mod personal;
+mod rates;
+mod reading;
+mod repaying;
+mod review;
+pub mod routes;
+mod store;
+mod types;
+mod views;
+mod waiting;
+mod wording;
+
+pub(crate) use cache::AccountsCache;
+pub use corrections::{answer_correction, correct};
+pub use directory::{Directory, own_accounts};
+pub(crate) use dues::has_dues;
+pub use dues::{
+    CorrectionChoices, DuesAccounts, accounts_page, arrears_page, correction_choices, own_dues,
+    set_dues,
+};
+pub use effects::MAX_PARTS;
+pub(super) use load::capital_in;
+pub(super) use notices::tasks;
+pub(crate) use notices::{after_leaving, updates};
+pub use period_report::dues;
+pub(crate) use personal::{erase_reasons, export_lines};
+pub use repaying::propose_repayment;
+pub(super) use review::protect;
+pub use review::{payment, payments_page};
+pub(crate) use store::{export_rows, import_rows};
+pub use types::*;
+pub use views::{account, account_path, own_views};
+pub(super) use views::{debtor_name, own_obligations};
+pub use waiting::waiting_corrections;

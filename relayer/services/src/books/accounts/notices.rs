@@ -1,0 +1,196 @@
+//! Reminds members of their dues, and reports corrections. No notice names another member's account.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::ledger::Ledger;
+use super::line::{Event, Line};
+use super::load::{Purpose, load};
+use super::review::open_questions;
+use super::views::account_path;
+use super::waiting::visible;
+use super::wording;
+use crate::books::access::{denom, has_own_account};
+use crate::books::dues_reference;
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::has_joined;
+use crate::notices::Notice;
+use crate::paths;
+use crate::permissions::Operation;
+use crate::updates::RECENT;
+
+fn has_accounts(cx: Context<'_>, group: &Group) -> bool {
+    has_own_account(group)
+        && group.remote().is_none()
+        && denom(cx, group).is_some()
+        && cx.caller.covers(group.address())
+}
+
+fn reminder(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &Ledger,
+    account: SeatId,
+    what: &str,
+    path: String,
+) -> Option<Notice> {
+    let owed = Some(ledger.totals(account).owed()).filter(|owed| *owed > 0)?;
+    let latest = ledger
+        .charges(account)
+        .iter()
+        .map(|charge| charge.period.first)
+        .max();
+    let mut id = latest.map(|day| day.to_string()).unwrap_or_default();
+    // A returned payment reopens a debt whose reminder has been mailed.
+    let mut items = ledger
+        .accounts
+        .get(&account)?
+        .items
+        .iter()
+        .map(|index| &ledger.items[*index]);
+    if let Some(returned) = items.rfind(|item| item.returns.is_some()) {
+        id.push_str(&returned.id);
+    }
+    let mut notice = Notice::need(cx, group, what, &id, wording::money(cx, group, owed), path);
+    let reference = dues_reference::of(group.address(), account);
+    notice.details.push(format!(
+        "{}: {reference}",
+        say!(cx.words, "col-dues-reference")
+    ));
+    Some(notice)
+}
+
+/// Returns the tasks that come with the caller's seat, including the dues that the group owes as a member of another.
+pub(in crate::books) async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {
+    let seat = cx.member_of(home)?.seat;
+    let ledger = load(cx, home, Purpose::Balances).await?;
+    let dues_page = paths::below(home.address(), "dues");
+    let mut all = Vec::from_iter(reminder(
+        cx,
+        home,
+        &ledger,
+        seat,
+        "pay-dues",
+        dues_page.clone(),
+    ));
+    let mut waiting = visible(cx, home, &ledger).await?;
+    waiting.retain(|(_, may_confirm)| *may_confirm);
+    if let Some((last, _)) = waiting.last() {
+        let about = say!(cx.words, "dues-count-corrections", count = waiting.len());
+        all.push(Notice::need(
+            cx,
+            home,
+            "confirm-correction",
+            &last.number.to_string(),
+            about,
+            dues_page,
+        ));
+    }
+    if !cx.may(home, Operation::KeepBooks) {
+        return Ok(all);
+    }
+    let questions = open_questions(&ledger);
+    if !questions.is_empty() && cx.may(home, Operation::ReadArrears) {
+        let about = say!(cx.words, "dues-count-payments", count = questions.len());
+        let path = paths::below(home.address(), "dues/review");
+        all.push(Notice::need(cx, home, "review-payments", "", about, path));
+    }
+    for (parent, seat) in Vec::from_iter(cx.chain.seats_of(home.address())) {
+        if has_joined(seat) && has_accounts(cx, parent) {
+            let ledger = load(cx, parent, Purpose::Balances).await?;
+            let path = account_path(parent, seat.seat);
+            all.extend(reminder(
+                cx,
+                parent,
+                &ledger,
+                seat.seat,
+                "pay-group-dues",
+                path,
+            ));
+        }
+    }
+    Ok(all)
+}
+
+/// Reports a new rate, the latest correction of the caller's account, and their last request that came to nothing.
+pub(crate) async fn updates(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    if !has_accounts(cx, group) {
+        return Ok(all);
+    }
+    let seat = cx.member_of(group)?.seat;
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let mut add = |line: &Line, title: String, path: String| {
+        if RECENT.after(line.at) > cx.now() && line.by != Some(seat) {
+            let key = format!("dues/{}/{}", group.address(), line.number);
+            all.push(Notice::update(cx, group, key, title, path, line.at));
+        }
+    };
+    let dues_page = paths::below(group.address(), "dues");
+    if let Some(line) = ledger.last_rate.map(|index| &ledger.lines[index])
+        && let Event::Rate {
+            rate: Some(rate), ..
+        } = &line.event
+    {
+        add(
+            line,
+            wording::usual_rate(cx, group, rate),
+            dues_page.clone(),
+        );
+    }
+    let lines = ledger.lines_of(seat);
+    let is_correction =
+        |line: &Line| !line.reason.is_empty() || line.by.is_some() && line.amount < 0;
+    if let Some(line) = lines.iter().copied().rfind(|line| is_correction(line)) {
+        add(
+            line,
+            say!(cx.words, "update-account-corrected"),
+            account_path(group, seat),
+        );
+    }
+    if let Some(line) = lines.iter().copied().rfind(|line| {
+        matches!(
+            line.event,
+            Event::Answered {
+                is_applied: false,
+                ..
+            }
+        )
+    }) {
+        add(
+            line,
+            say!(cx.words, "update-correction-discarded"),
+            dues_page,
+        );
+    }
+    Ok(all)
+}
+
+/// Leads a former member to each account that still has a balance.
+pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    let Some(wallet) = cx.caller.wallet() else {
+        return Ok(all);
+    };
+    for (group, seat) in Vec::from_iter(cx.chain.seats_of(wallet)) {
+        let Some(left_at) = seat.left_at.filter(|_| has_accounts(cx, group)) else {
+            continue;
+        };
+        let totals = load(cx, group, Purpose::Balances).await?.totals(seat.seat);
+        if totals.owed() != 0 || totals.capital != 0 {
+            let key = format!("account/{}/{left_at}", group.address());
+            let title = say!(cx.words, "update-account-open");
+            all.push(Notice::update(
+                cx,
+                group,
+                key,
+                title,
+                account_path(group, seat.seat),
+                left_at,
+            ));
+        }
+    }
+    Ok(all)
+}

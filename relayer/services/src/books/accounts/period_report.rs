@@ -1,0 +1,132 @@
+//! Compares the members' payments in any period with any amount. It is the only report for dues in coins.
+
+use std::collections::HashMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+use cosmwasm_std::Coin;
+use folkmoot_api::books::is_booked;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_rules::SeatId;
+use jiff::civil::Date;
+
+use super::item::Item;
+use super::ledger::Ledger;
+use super::load::{Purpose, load};
+use super::types::Fund;
+use crate::books::access::denom;
+use crate::books::input::date_of;
+use crate::context::Context;
+use crate::dues_cache::{DuesKey, DuesReport};
+use crate::error::Error;
+use crate::permissions::Operation;
+
+/// `period` is in Unix seconds.
+pub async fn dues(
+    cx: Context<'_>,
+    group: &Group,
+    amount: &Coin,
+    period: &Range<u64>,
+) -> Result<Arc<DuesReport>, Error> {
+    // Only the register says who paid what into the books. Coins are public.
+    if is_booked(amount) {
+        cx.require(group, Operation::ReadArrears)?;
+    }
+    if denom(cx, group).as_ref() == Some(&amount.denom) {
+        let ledger = load(cx, group, Purpose::Payments).await?;
+        return Ok(Arc::new(from_books(cx, group, &ledger, amount, period)));
+    }
+    let key = DuesKey {
+        movements: Arc::downgrade(&group.history.movements),
+        seats: Arc::downgrade(&group.state.seats),
+        amount: amount.clone(),
+        period: period.clone(),
+    };
+    let compute = || DuesReport::new(&group.state.seats, &group.history.movements, amount, period);
+    Ok(cx.ledgers.dues.get(key, compute))
+}
+
+/// Unlike an account, the report also counts the payments from before the group had dues.
+fn payers(ledger: &Ledger, item: &Item) -> Vec<(SeatId, i64)> {
+    let is_corrected = ledger
+        .lines_about(item)
+        .iter()
+        .any(|line| line.by.is_some());
+    if is_corrected || item.amount < 0 {
+        let dues = ledger
+            .parts(item)
+            .into_iter()
+            .filter(|part| part.fund == Fund::Dues);
+        return dues.map(|part| (part.account, part.amount)).collect();
+    }
+    Vec::from_iter(item.payer.map(|payer| (payer, item.amount)))
+}
+
+/// Returns the membership that a payment counts for. Somebody who left and came back owes only once.
+fn membership(group: &Group, account: SeatId, period: &Range<u64>) -> Option<SeatId> {
+    let seats = &group.state.seats;
+    let seat = seats.get(account)?;
+    if seat.left_at.is_none() {
+        return (seat.since < period.end).then_some(account);
+    }
+    let mut all = seats.with_key(seat.holder.keys().first()?).into_iter();
+    let held = all.rfind(|seat| {
+        seat.since < period.end && seat.left_at.is_none_or(|at| at >= period.start)
+    })?;
+    Some(held.seat)
+}
+
+fn from_books(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &Ledger,
+    amount: &Coin,
+    period: &Range<u64>,
+) -> DuesReport {
+    let last = match period.end {
+        u64::MAX => Date::MAX,
+        end => date_of(cx, end.saturating_sub(1)),
+    };
+    let days = date_of(cx, period.start)..=last;
+    let mut report = DuesReport::new(&group.state.seats, &[], amount, period);
+    let mut paid: HashMap<SeatId, (i64, u64)> = HashMap::new();
+    for item in ledger
+        .items
+        .iter()
+        .filter(|item| !item.is_reversed && days.contains(&item.date))
+    {
+        let midnight = cx
+            .words
+            .zone
+            .to_timestamp(item.date.into())
+            .unwrap_or_default();
+        let at = u64::try_from(midnight.as_second()).unwrap_or_default();
+        let mut rest = item.amount;
+        for (account, part) in payers(ledger, item) {
+            if let Some(seat) = membership(group, account, period) {
+                let (total, last_paid_at) = paid.entry(seat).or_default();
+                *total = total.saturating_add(part);
+                *last_paid_at = at;
+                rest = rest.saturating_sub(part);
+            }
+        }
+        if rest > 0
+            && let Some(movement) = group.history.movements.get(item.position.0)
+        {
+            let payer = movement
+                .other
+                .split_once('/')
+                .map_or("", |(address, _)| address);
+            report.from_others.push(Movement {
+                at,
+                other: payer.to_owned(),
+                coin: Coin::new(rest.unsigned_abs(), &amount.denom),
+                ..movement.clone()
+            });
+        }
+    }
+    for (seat, (total, at)) in paid {
+        report.add_payer(seat, total.max(0).unsigned_abs().into(), at);
+    }
+    report
+}

@@ -1,0 +1,53 @@
+//! Exports a member's account, and erases its reasons. The lines name her only by number, and their amounts stay.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use sqlx::AnyConnection;
+
+use super::line::{Event, Line};
+use super::load::{Purpose, load};
+use super::types::AccountLine;
+use super::{store, views};
+use crate::books::invited;
+use crate::context::Context;
+use crate::error::Error;
+
+pub(crate) async fn export_lines(
+    cx: Context<'_>,
+    group: &Group,
+    seat: SeatId,
+) -> Result<Vec<AccountLine>, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    Ok(views::lines(cx, group, &ledger, seat))
+}
+
+/// Keeps the reason of a correction for everybody. That of a split payment goes from all its parts, as it may name her.
+pub(crate) async fn erase_reasons(
+    db: &mut AnyConnection,
+    group: &Group,
+    seat: SeatId,
+) -> Result<(), Error> {
+    let invitation = group.invitation_of(seat);
+    let provisional = invitation.and_then(|(batch, place)| invited::number(batch.batch, place));
+    let rows = store::rows(&mut *db, group.address(), 0, i64::MAX).await?;
+    let lines = Vec::from_iter(rows.iter().filter_map(Line::from_row));
+    for number in with_reason(&lines, [seat, provisional.unwrap_or(seat)]) {
+        store::clear_reason(db, group.address(), number).await?;
+    }
+    Ok(())
+}
+
+fn with_reason(lines: &[Line], own: [SeatId; 2]) -> Vec<u32> {
+    let is_own = |line: &Line| match &line.event {
+        Event::Requested { concerns, .. } => concerns.iter().any(|account| own.contains(account)),
+        _ => line.accounts().nth(1).is_none() && own.iter().any(|account| line.covers(*account)),
+    };
+    let credits = lines
+        .iter()
+        .filter(|line| matches!(line.event, Event::Credit(_)) && is_own(line));
+    let credits = Vec::from_iter(credits.map(|line| &line.event));
+    let found = lines
+        .iter()
+        .filter(|line| !line.reason.is_empty() && (is_own(line) || credits.contains(&&line.event)));
+    found.map(|line| line.number).collect()
+}

@@ -1,0 +1,312 @@
+//! One account, as its member and the officers see it.
+
+use std::collections::BTreeMap;
+
+use cosmwasm_std::Coin;
+use folkmoot_api::books::currency;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+use jiff::civil::Date;
+
+use super::directory::{Directory, own_accounts, require_account};
+use super::item::{Basis, Item};
+use super::ledger::Ledger;
+use super::line::{Event, Line};
+use super::load::{Purpose, load};
+use super::types::{AccountLine, Fund, MemberAccount};
+use super::wording;
+use crate::books::access::denom;
+use crate::books::names::member_name;
+use crate::books::obligation::Obligation;
+use crate::books::obligation_types::{ObligationKind, Role};
+use crate::books::side::Side;
+use crate::books::transfers::{Transfer, TransferKind};
+use crate::books::{bank_account, dues_reference};
+use crate::context::Context;
+use crate::error::Error;
+use crate::paths;
+use crate::permissions::Operation;
+
+/// The start of an obligation's key. The account's number follows.
+const KEY: &str = "dues/";
+
+pub fn account_path(group: &Group, account: SeatId) -> String {
+    paths::below(group.address(), &format!("dues/accounts/{account}"))
+}
+
+/// A payment lowers the debt, and raises the share capital.
+const fn effect_of_payment(fund: Fund, amount: i64) -> i64 {
+    match fund {
+        Fund::Dues => amount.saturating_neg(),
+        Fund::Capital => amount,
+    }
+}
+
+fn of_line(cx: Context<'_>, group: &Group, ledger: &Ledger, line: &Line) -> Option<AccountLine> {
+    let words = cx.words;
+    let mut shown = AccountLine {
+        date: ledger.offset.day_of(line.at).to_string(),
+        fund: line.fund,
+        heading: String::new(),
+        note: None,
+        amount: line.amount,
+        balance: 0,
+        payment: None,
+    };
+    shown.heading = match &line.event {
+        Event::Charge { period, .. } => {
+            shown.date = period.first.to_string();
+            wording::period(cx, "dues-line-charge", *period)
+        }
+        Event::Overlap { from, .. } if line.amount != 0 => {
+            shown.date = from.to_string();
+            say!(words, "dues-line-overlap", day = wording::day(cx, from))
+        }
+        Event::Changed { period, .. } => wording::period(cx, "dues-line-changed", *period),
+        Event::Added if line.amount > 0 => {
+            say!(words, "dues-line-added", fund = line.fund.as_str())
+        }
+        Event::Added => say!(words, "dues-line-lowered"),
+        Event::Rate {
+            rate: Some(rate), ..
+        } => wording::own_rate(cx, group, rate),
+        Event::Rate { from, .. } => say!(words, "dues-rate-usual", day = wording::day(cx, from)),
+        Event::Credit(id) if line.by.is_some() => {
+            let item = ledger.item(id)?;
+            shown.amount = effect_of_payment(line.fund, line.amount);
+            shown.payment = Some(id.clone());
+            let key = match (item.amount > 0, line.amount > 0) {
+                (true, true) => "dues-line-credited",
+                (true, false) => "dues-line-moved",
+                (false, false) => "dues-line-return-added",
+                (false, true) => "dues-line-return-moved",
+            };
+            say!(words, key, day = wording::day(cx, item.date))
+        }
+        _ => return None,
+    };
+    if let Some(by) = line.by.filter(|_| !line.reason.is_empty()) {
+        shown.note = Some(format!(
+            "{}: {}",
+            member_name(words, group, by),
+            words.quoted(&line.reason)
+        ));
+    }
+    Some(shown)
+}
+
+/// Returns an item as it was credited before anybody corrected it.
+fn of_item(cx: Context<'_>, ledger: &Ledger, account: SeatId, item: &Item) -> Option<AccountLine> {
+    let mut opening = ledger.lines_about(item);
+    opening.retain(|line| line.by.is_none());
+    let part = ledger
+        .parts_after(item, &opening)
+        .into_iter()
+        .find(|part| part.account == account)?;
+    let key = match item.basis {
+        Basis::Repaid(_) => "dues-line-repaid",
+        _ if item.amount < 0 => "dues-line-returned",
+        _ => "dues-line-payment",
+    };
+    Some(AccountLine {
+        date: item.date.to_string(),
+        fund: part.fund,
+        heading: say!(cx.words, key),
+        note: None,
+        amount: effect_of_payment(part.fund, part.amount),
+        balance: 0,
+        payment: Some(item.id.clone()),
+    })
+}
+
+pub(super) fn lines(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &Ledger,
+    account: SeatId,
+) -> Vec<AccountLine> {
+    // The account goes with the membership, but the reasons concern its previous holder.
+    let succession = group
+        .successions()
+        .remove(&account)
+        .filter(|_| !cx.may(group, Operation::ReadArrears));
+    let indices = ledger
+        .accounts
+        .get(&account)
+        .into_iter()
+        .flat_map(|own| &own.items);
+    let mut items = Vec::from_iter(indices.map(|index| &ledger.items[*index]));
+    // On one day, credits for a new rate come first, and then charges, payments and corrections.
+    let mut ranked = Vec::new();
+    for line in ledger.lines_of(account) {
+        if let Event::Credit(id) = &line.event {
+            items.extend(ledger.item(id));
+        }
+        let Some(mut shown) = of_line(cx, group, ledger, line) else {
+            continue;
+        };
+        if succession.is_some_and(|succession| line.at < succession.at) {
+            shown.note = None;
+        }
+        let rank = match line.event {
+            Event::Overlap { first, from } if first < from => 0,
+            Event::Overlap { .. } | Event::Charge { .. } => 1,
+            _ => 3,
+        };
+        ranked.push((rank, shown));
+    }
+    items.sort_by_key(|item| item.position);
+    items.dedup_by_key(|item| item.position);
+    ranked.extend(
+        items
+            .into_iter()
+            .filter_map(|item| Some((2, of_item(cx, ledger, account, item)?))),
+    );
+    ranked.retain(|(_, line)| ledger.has_dues() || line.fund == Fund::Capital);
+    ranked.sort_by_cached_key(|(rank, line)| (line.date.clone(), *rank));
+    let mut balances: BTreeMap<Fund, i64> = BTreeMap::new();
+    let with_balance = ranked.into_iter().map(|(_, line)| {
+        let balance = balances.entry(line.fund).or_default();
+        *balance = balance.saturating_add(line.amount);
+        AccountLine {
+            balance: *balance,
+            ..line
+        }
+    });
+    with_balance.collect()
+}
+
+/// Returns an account's dues. A member has no side, so the obligation is filed under the group that she owes.
+fn obligation<'a>(
+    cx: Context<'_>,
+    group: &'a Group,
+    account: SeatId,
+    lines: &[AccountLine],
+) -> Obligation<'a> {
+    let key = format!("{KEY}{account}");
+    let time_of = |line: &AccountLine| cx.words.read_date(&line.date).unwrap_or_default();
+    let mut due = 0_i64;
+    let mut transfers = Vec::new();
+    for (number, line) in (0..).zip(lines.iter().filter(|line| line.fund == Fund::Dues)) {
+        match line.payment {
+            None => due = due.saturating_add(line.amount),
+            Some(_) => transfers.push(Transfer {
+                number,
+                kind: TransferKind::Moved,
+                amount: line.amount.saturating_neg(),
+                ..Transfer::mark(group.address(), &key, false, time_of(line))
+            }),
+        }
+    }
+    let amount = Coin::new(
+        due.max(0).unsigned_abs(),
+        denom(cx, group).unwrap_or_default(),
+    );
+    let mut dues = Obligation::new(
+        ObligationKind::Dues,
+        group,
+        key,
+        amount,
+        lines.first().map_or(0, time_of),
+    );
+    dues.sides
+        .push(Side::new(cx, Role::Payee, (group, group), due, transfers));
+    dues
+}
+
+/// Returns the dues that the caller has been charged.
+pub(in crate::books) async fn own_obligations<'a>(
+    cx: Context<'_>,
+    group: &'a Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let mut all = Vec::new();
+    for account in own_accounts(cx, group) {
+        if ledger.totals(account).due != 0 {
+            all.push(obligation(
+                cx,
+                group,
+                account,
+                &lines(cx, group, &ledger, account),
+            ));
+        }
+    }
+    Ok(all)
+}
+
+/// Names the member who owes an obligation, if it is dues.
+pub(in crate::books) fn debtor_name(
+    cx: Context<'_>,
+    obligation: &Obligation<'_>,
+) -> Option<String> {
+    let number = obligation.key.strip_prefix(KEY)?.parse().ok()?;
+    Some(member_name(cx.words, obligation.payer, SeatId(number)))
+}
+
+async fn view(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &Ledger,
+    account: SeatId,
+) -> Result<MemberAccount, Error> {
+    let denom = denom(cx, group).ok_or_else(|| Error::missing("no-books"))?;
+    let (bank_details, bank_warning) = bank_account::for_dues(cx, group).await?;
+    let lines = lines(cx, group, ledger, account);
+    let dues = obligation(cx, group, account, &lines);
+    let today = ledger.offset.day_of(cx.now());
+    let has_left = group
+        .state
+        .seats
+        .get(account)
+        .is_some_and(|seat| seat.left_at.is_some());
+    let next_day = ledger
+        .rates
+        .next_day(Some(account), today)
+        .filter(|_| !has_left);
+    Ok(MemberAccount {
+        account,
+        name: Directory::new(cx, group).name(account),
+        currency: currency(&denom).unwrap_or_default().to_owned(),
+        reference: dues_reference::of(group.address(), account),
+        owed: dues.side(Role::Payee).map_or(0, Side::owed),
+        capital: ledger.totals(account).capital,
+        next_day: next_day.map(|day| day.to_string()),
+        own_rate: ledger.rates.set_for(Some(account), Date::MAX).cloned(),
+        lines,
+        bank_details,
+        bank_warning,
+        version: ledger.version,
+    })
+}
+
+/// It takes the group's address, because a former member may read her account but not the group.
+pub async fn account(
+    cx: Context<'_>,
+    address: &str,
+    number: SeatId,
+) -> Result<MemberAccount, Error> {
+    let group = cx.model.group(address).or_else(|| cx.chain.group(address));
+    let group = group.ok_or_else(Error::members_only)?;
+    let account = require_account(cx, group, number)?;
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    view(cx, group, &ledger, account).await
+}
+
+/// Returns the caller's accounts that have a balance, and her current one if the group has dues.
+pub async fn own_views(cx: Context<'_>, group: &Group) -> Result<Vec<MemberAccount>, Error> {
+    let accounts = own_accounts(cx, group);
+    let mut all = Vec::new();
+    if accounts.is_empty() || denom(cx, group).is_none() {
+        return Ok(all);
+    }
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    for account in accounts {
+        let totals = ledger.totals(account);
+        let is_current = cx.member_of(group).is_ok_and(|own| own.seat == account);
+        if totals.owed() != 0 || totals.capital != 0 || is_current && ledger.has_dues() {
+            all.push(view(cx, group, &ledger, account).await?);
+        }
+    }
+    Ok(all)
+}

@@ -1,0 +1,191 @@
+//! Who is asked about a waiting correction, and how much of it they see.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_words::say;
+
+use super::directory::{Directory, own_accounts};
+use super::effects::Effects;
+use super::ledger::Ledger;
+use super::line::{Event, Line};
+use super::load::{Purpose, load};
+use super::types::{AccountAmount, AccountChange, PaymentCredit, WaitingCorrection};
+use super::wording;
+use crate::books::access::require_books;
+use crate::books::invited;
+use crate::books::second_member::Endorsements;
+use crate::context::Context;
+use crate::error::Error;
+use crate::permissions::Operation;
+
+/// How long only the other officers are asked. Afterwards any voter can confirm.
+const OFFICERS_FIRST: Seconds = Seconds::days(14);
+
+/// Returns the waiting corrections that the caller may see and discard, and whether they may confirm each.
+pub(super) async fn visible<'l>(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &'l Ledger,
+) -> Result<Vec<(&'l Line, bool)>, Error> {
+    let own = cx.member_of(group).ok().map(|seat| seat.seat);
+    let mut all = Vec::new();
+    for index in ledger.waiting.values() {
+        let request = &ledger.lines[*index];
+        if request.by.is_none() {
+            all.extend(
+                cx.may(group, Operation::KeepBooks)
+                    .then_some((request, true)),
+            );
+            continue;
+        }
+        let endorsements = Endorsements::load(cx, group, &request.subject()).await?;
+        let is_insider = request.by == own || cx.may(group, Operation::ReadArrears);
+        let is_late = OFFICERS_FIRST.after(request.at) <= cx.now();
+        let may_confirm =
+            endorsements.may_endorse(cx) && (is_insider || is_late || endorsements.asks(cx));
+        if may_confirm || is_insider {
+            all.push((request, may_confirm));
+        }
+    }
+    Ok(all)
+}
+
+/// Returns the corrections that wait for a second member, and those that the upgrade has prepared for the treasurer.
+pub async fn waiting_corrections(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Vec<WaitingCorrection>, Error> {
+    require_books(cx, group)?;
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let requests = visible(cx, group, &ledger).await?;
+    let directory = Directory::new(cx, group);
+    let effects = Effects {
+        cx,
+        group,
+        ledger: &ledger,
+    };
+    let all = requests
+        .into_iter()
+        .map(|(request, may_confirm)| WaitingCorrection {
+            id: request.number,
+            heading: match request.by {
+                Some(seat) => say!(cx.words, "correction-by", name = directory.name(seat)),
+                None => say!(cx.words, "correction-prepared"),
+            },
+            details: details(effects, &directory, request),
+            may_confirm,
+        });
+    Ok(all.collect())
+}
+
+/// A member without an office learns only whether an account is her own or the author's.
+fn details(effects: Effects<'_>, directory: &Directory<'_>, request: &Line) -> Vec<String> {
+    let Effects { cx, group, .. } = effects;
+    let Event::Requested { change, concerns } = &request.event else {
+        return Vec::new();
+    };
+    let own = own_accounts(cx, group);
+    let reads_all =
+        cx.may(group, Operation::ReadArrears) || request.by.is_some_and(|by| own.contains(&by));
+    let is_shown =
+        |account: SeatId| reads_all || own.contains(&account) || request.by == Some(account);
+    let name = |account: SeatId| match is_shown(invited::resolve(group, account)) {
+        true => directory.name(account),
+        false => say!(cx.words, "correction-a-member"),
+    };
+    let mut all = Describer {
+        effects,
+        name: &name,
+    }
+    .change(change);
+    if !request.reason.is_empty() && concerns.iter().all(|account| is_shown(*account)) {
+        all.push(cx.words.quoted(&request.reason));
+    }
+    all
+}
+
+struct Describer<'a> {
+    effects: Effects<'a>,
+    name: &'a dyn Fn(SeatId) -> String,
+}
+
+impl Describer<'_> {
+    fn part(&self, key: &str, part: &AccountAmount) -> String {
+        let Effects { cx, group, .. } = self.effects;
+        let name = (self.name)(part.account);
+        let amount = wording::money(cx, group, part.amount);
+        let fund = part.fund.as_str();
+        say!(cx.words, key, name = name, amount = amount, fund = fund)
+    }
+
+    fn credit(&self, credit: &PaymentCredit) -> String {
+        let Effects { cx, group, ledger } = self.effects;
+        let words = cx.words;
+        let Some(item) = ledger.item(&credit.id) else {
+            return say!(words, "problem-no-such-payment");
+        };
+        let list = |parts: &[AccountAmount]| match parts {
+            [] => say!(words, "dues-part-none"),
+            _ => words.list(parts.iter().map(|part| self.part("dues-part", part))),
+        };
+        let key = match item.amount > 0 {
+            true => "correction-credit",
+            false => "correction-return",
+        };
+        say!(
+            words,
+            key,
+            amount = wording::money(cx, group, item.amount),
+            before = list(&ledger.parts(item)),
+            after = list(&credit.parts)
+        )
+    }
+
+    fn change(&self, change: &AccountChange) -> Vec<String> {
+        let Effects { cx, group, .. } = self.effects;
+        let words = cx.words;
+        let (account, sentence) = match change {
+            AccountChange::Add(parts) => {
+                let sentences = parts.iter().map(|part| match part.amount > 0 {
+                    true => self.part("correction-add", part),
+                    false => self.part("correction-lower", part),
+                });
+                return sentences.collect();
+            }
+            AccountChange::Credit(credits) => {
+                return credits.iter().map(|credit| self.credit(credit)).collect();
+            }
+            AccountChange::Rate {
+                account: None,
+                rate,
+            } => return vec![wording::usual_rate(cx, group, rate)],
+            AccountChange::Rate { account, rate } => (*account, wording::own_rate(cx, group, rate)),
+            AccountChange::UsualRate { account, first_day } => (
+                Some(*account),
+                say!(words, "dues-rate-usual", day = wording::day(cx, first_day)),
+            ),
+            AccountChange::Charge {
+                account,
+                first_day,
+                amount,
+            } => {
+                let day = wording::day(cx, first_day);
+                let amount = wording::money(cx, group, amount.cast_signed());
+                (
+                    *account,
+                    say!(words, "correction-charge", day = day, amount = amount),
+                )
+            }
+            AccountChange::Overlap { first_day, from } => {
+                let first = wording::day(cx, first_day);
+                let day = wording::day(cx, from);
+                (
+                    None,
+                    say!(words, "correction-overlap", first = first, day = day),
+                )
+            }
+        };
+        let name = account.map_or_else(|| say!(words, "correction-everybody"), self.name);
+        vec![format!("{name}: {sentence}")]
+    }
+}

@@ -1,0 +1,65 @@
+//! Share capital can be spent, and only a decision repays it.
+
+use folkmoot_rules::{Choice, Status};
+use folkmoot_services::Error;
+use folkmoot_services::books::accounts;
+use serde_json::json;
+
+use super::Club;
+use crate::default_site::input;
+
+async fn propose_repayment(club: &Club, amount: i64) -> Result<(), Error> {
+    let visit = club.site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let part = input(json!({ "account": 3, "fund": "capital", "amount": amount }));
+    let order = accounts::propose_repayment(cx, group, part).await?;
+    club.site.sign("Hana", &order.group, order.message).await;
+    Ok(())
+}
+
+#[tokio::test]
+async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
+    let club = Club::new().await;
+    let Club {
+        site,
+        address,
+        voters,
+    } = &club;
+    club.pay(3, 300_000).await;
+    let id = club.payments(false).await.remove(0).id;
+    let parts =
+        [2, 3].map(|account| json!({ "account": account, "fund": "capital", "amount": 150_000 }));
+    assert!(
+        club.correct(json!({ "credit": [{ "id": id, "parts": parts }] }))
+            .await
+    );
+    club.answer("Hugo", true).await.unwrap();
+    site.request_payment("Hana", address, 300_000).await;
+    assert_eq!(
+        site.decide(address, voters, Choice::Yes).await,
+        Status::Executed
+    );
+
+    club.leave("Hedy").await;
+    site.fund(address, voters).await;
+    propose_repayment(&club, 100_000).await.unwrap();
+    let error = propose_repayment(&club, 50_001).await.unwrap_err();
+    assert!(error.detail.contains("at most $500"), "{error}");
+    assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 150_000);
+    site.decide(address, &voters[..2], Choice::Yes).await;
+    assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 50_000);
+    let to_pay = site.books("Hana", address).await.to_pay;
+    let repayment = to_pay
+        .iter()
+        .find(|payment| payment.payee == "Hedy")
+        .unwrap();
+
+    let cancellation = json!({ "payment": repayment.id, "amount": repayment.money.coin() });
+    club.decide_in(
+        address,
+        &voters[..2],
+        json!({ "cancel_payment": cancellation }),
+    )
+    .await;
+    assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 150_000);
+}

@@ -155,6 +155,7 @@ pub enum Action {
         proposal: ProposalId,
     },
     /// Cancels a passed proposal before it is executed. Must be the only action, and is decided by that proposal's procedure.
+    /// It can also cancel a motion that is waiting for its meeting, which the charter's last procedure decides.
     Rescind {
         /// The number of the proposal to cancel.
         proposal: ProposalId,

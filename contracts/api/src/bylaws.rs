@@ -130,7 +130,8 @@ pub struct Formalities {
     pub secret_on_demand: Option<Ratio>,
     /// Set if the proposal is an election.
     pub election: Option<Election>,
-    /// In an election, the share of the ballots that a winner needs.
+    /// In an election, the share of the ballots that a winner needs. For an amendment to a motion, the share of the
+    /// voters that must take part, unless the quorum is higher.
     pub min_support: Option<Ratio>,
     /// The election whose tied candidates this one decides between.
     pub runoff_of: Option<ProposalId>,

@@ -55,15 +55,14 @@ impl<'a> LoadedVote<'a> {
         Ok(vote)
     }
 
-    /// Takes over a motion's later times and its amended wording, which can change until the first ballot.
+    /// Takes over what can change until the first ballot: the times, the wording, the tellers and the officers who vote.
     fn follow(&mut self, current: Vote) {
         let settings = &mut self.settings;
-        let formalities = &mut settings.formalities;
-        let delay = (current.formalities.closes_at).saturating_sub(formalities.closes_at);
-        settings.deadline = settings.deadline.saturating_add(delay);
-        formalities.opens_at = current.formalities.opens_at;
-        formalities.closes_at = current.formalities.closes_at;
+        settings.formalities = current.formalities;
+        settings.deadline = current.deadline;
         settings.content_hash = current.content_hash;
+        settings.voters = current.voters;
+        settings.quorum = current.quorum;
     }
 
     pub fn save(mut self, storage: &mut dyn Storage) {

@@ -426,8 +426,8 @@ pub fn query(deps: Deps, env: Env, Json(msg): Json<QueryMsg>) -> StdResult<Binar
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn migrate(
     deps: DepsMut,
-    _env: Env,
+    env: Env,
     Json(msg): Json<MigrateMsg>,
 ) -> Result<Response, ContractError> {
-    migrations::migrate(deps, msg)
+    migrations::migrate(deps, &env, msg)
 }

@@ -96,7 +96,7 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
         QueryMsg::JointBooks {} => binary(&crate::ventures::state::may_load(deps.storage)?),
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
         QueryMsg::Formalities { proposal } => {
-            binary(&proposals::book::load(deps.storage, proposal)?.formalities())
+            binary(&proposals::voting_day::current(deps.storage, env, proposal)?.formalities())
         }
         QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
         QueryMsg::Meetings {} => binary(&proposals::motions::records::meetings(deps.storage)?),

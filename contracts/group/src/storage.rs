@@ -9,6 +9,7 @@
 //! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
 //! | `proposals::outdated` | `7` when the bylaws last changed, `^` the latest decision on other settings |
 //! | `proposals::motions::records` | `=` the rules for meetings, `@` motions |
+//! | `proposals::voting_day` | `{` when voting started after a notice |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
 //! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |
@@ -47,7 +48,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!%*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy";
+pub(crate) const TABLES: &[u8] = b"!%*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy{";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

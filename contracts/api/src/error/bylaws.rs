@@ -61,4 +61,8 @@ pub enum BylawsError {
     SecondAmendment,
     #[error("an election, or a motion on which a member is recused, can't be amended")]
     Unamendable,
+    #[error("a recall or an election can't be rescinded before its vote")]
+    Unrescindable,
+    #[error("the vote can't become secret, because too many of its voters have delegated")]
+    TooManyProxies,
 }

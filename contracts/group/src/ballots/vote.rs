@@ -18,9 +18,9 @@ use crate::json::binary;
 use crate::limits::{MAX_BATCH, MAX_REASON};
 use crate::msg::{BallotResult, Cast, Height, ProposalId, Resolution, SeatId, SignedBallot};
 use crate::permission::Caller;
-use crate::proposals::book;
 use crate::proposals::decision::later_phase;
 use crate::proposals::proposal::{Proposal, StoredBallot};
+use crate::proposals::{book, voting_day};
 use crate::seats::seat::Seat;
 use crate::wallet::compact;
 
@@ -40,6 +40,8 @@ pub fn vote(
 ) -> Result<Response, ContractError> {
     let seat = caller.seat(info)?;
     let mut round = OpenProposal::open(deps.storage, env, id)?;
+    let mut response = Response::new();
+    voting_day::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
     let ballot = Ballot {
         choice,
         reason: reason.unwrap_or_default(),
@@ -48,7 +50,7 @@ pub fn vote(
     };
     let events = round.cast(deps.storage, &seat, ballot)?;
     book::save(deps.storage, id, &round.proposal);
-    Ok(Response::new().add_events(events))
+    Ok(response.add_events(events))
 }
 
 /// Message: resolves the sender's own objection during the resolving phase. The proposal is decided once no block
@@ -108,8 +110,9 @@ pub fn cast_ballots(
         .into());
     }
     let mut round = OpenProposal::open(deps.storage, env, id)?;
-    let before = *round.tally();
     let mut response = Response::new();
+    voting_day::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
+    let before = *round.tally();
     let mut results = Vec::with_capacity(ballots.len());
     for (index, signed) in ballots.into_iter().enumerate() {
         match round.cast_signed(deps.storage, deps.api, env, signed) {
@@ -175,7 +178,7 @@ impl OpenProposal {
         env: &Env,
         id: ProposalId,
     ) -> Result<Self, ContractError> {
-        let proposal = book::load(storage, id)?;
+        let proposal = voting_day::current(storage, env, id)?;
         let phase = phase_for_ballots(storage, env, id, &proposal)?;
         Ok(Self {
             id,
@@ -184,6 +187,13 @@ impl OpenProposal {
             now: env.block.time.seconds(),
             height: Height(env.block.height),
         })
+    }
+
+    const fn moment(&self) -> Moment {
+        Moment {
+            at: self.now,
+            height: self.height,
+        }
     }
 
     /// Returns the tally of the current round.
@@ -221,6 +231,7 @@ impl OpenProposal {
         let revision = self.revision(seat_id, has_voted, next, ballot.revision)?;
         self.check_choice(seat_id, chosen.map(|chosen| chosen.choice), &ballot)?;
         let choice = ballot.choice;
+        voting_day::start(storage, self.moment(), id, &self.proposal)?;
         self.count(seat_id, chosen, Counted::own(choice, weight))?;
         let before = own.map(|own| own.choice);
         let objection = self.keep_objection(storage, seat_id, before, &ballot)?;
@@ -335,10 +346,7 @@ impl OpenProposal {
         tally.cast(voter, before, now)?;
         let no_block_is_left = tally.seats.block == 0;
         if self.phase == Phase::Resolving && no_block_is_left {
-            self.proposal.resolve(Moment {
-                at: self.now,
-                height: self.height,
-            });
+            self.proposal.resolve(self.moment());
         }
         Ok(())
     }

@@ -15,8 +15,9 @@ use crate::events::{BylawsEvent, Event};
 use crate::json::binary;
 use crate::msg::{Awaited, AwaitedRequest, SeatId};
 use crate::orders::carried;
-use crate::proposals::formalities;
+use crate::proposals::decision::moment;
 use crate::proposals::motions::records;
+use crate::proposals::{formalities, voting_day};
 use crate::seats::live::live;
 use crate::seats::seat::Seat;
 
@@ -42,7 +43,7 @@ impl Outbox {
         sender: &Seat,
         request: Forwarded,
     ) -> Result<(), ContractError> {
-        let ballot_box = authorise(storage, env, &mut self.cached, sender, &request)?;
+        let ballot_box = authorise(storage, env, response, &mut self.cached, sender, &request)?;
         if ballot_box != self.ballot_box {
             self.send(response);
             self.ballot_box = ballot_box;
@@ -97,8 +98,9 @@ pub(crate) fn forward(
 
 /// Checks that the proposal is open and that the request concerns its voters. Returns the box's address.
 fn authorise(
-    storage: &dyn Storage,
+    storage: &mut dyn Storage,
     env: &Env,
+    response: &mut Response,
     cached: &mut Option<OpenProposal>,
     senders_seat: &Seat,
     forwarded: &Forwarded,
@@ -114,8 +116,13 @@ fn authorise(
     }
     let open = match cached {
         Some(open) if open.id == proposal => open,
-        _ => cached.insert(OpenProposal::open(storage, env, proposal)?),
+        _ => {
+            let open = cached.insert(OpenProposal::open(storage, env, proposal)?);
+            voting_day::settle_wording(storage, env, response, proposal, &mut open.proposal)?;
+            open
+        }
     };
+    let storage: &dyn Storage = storage;
     let open: &OpenProposal = open;
     let formalities = open.proposal.formalities();
     let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
@@ -146,6 +153,9 @@ fn authorise(
                 || !secrecy::has_tellers(storage, &state)?
             {
                 return Err(BylawsError::TellersGone.into());
+            }
+            if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open.proposal)? {
+                return Err(BylawsError::TooManyProxies.into());
             }
         }
         Request::Nominate(seat) => check_voter(seat, &live(storage, seat)?)?,
@@ -186,6 +196,7 @@ pub(crate) fn answered(
     answers: &[Answer],
 ) -> Result<Response, ContractError> {
     let mut response = Response::new();
+    let mut last_started = None;
     for (request, answer) in awaited.iter().zip(answers) {
         let AwaitedRequest {
             proposal,
@@ -195,6 +206,12 @@ pub(crate) fn answered(
             expires,
         } = *request;
         let is_order = expires > 0;
+        // Once voting is open, the first request that the box accepts is a ballot.
+        if last_started != Some(proposal) && !matches!(answer, Answer::Refused(_)) {
+            let current = voting_day::current(storage, env, proposal)?;
+            voting_day::start(storage, moment(env), proposal, &current)?;
+            last_started = Some(proposal);
+        }
         match answer {
             Answer::Refused(reason) if is_order => {
                 carried::reopen(storage, (seat, expires, number));

@@ -6,11 +6,13 @@ use folkmoot_rules::BallotOptions;
 
 use crate::action::{ActionKind, Bill};
 use crate::charter::charters::charter_in_force;
-use crate::charter::{CharterSpec, Covers, ElectorateKind, Round};
+use crate::charter::{CharterSpec, Covers, Delegating, ElectorateKind, Round};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MIN_SECRET_BALLOTS;
 use crate::proposals::book;
-use crate::seats::registry;
+use crate::proposals::decision::terms;
+use crate::proposals::proposal::Proposal;
+use crate::seats::{delegations, registry};
 use crate::treasury::stakes::changed_holder_since;
 
 pub(crate) const NEEDS_TELLERS: &str = "enough tellers who have set up their key";
@@ -22,6 +24,33 @@ pub(crate) const fn obstacle(options: BallotOptions, voters: u32) -> Option<&'st
         BallotOptions::Vote => Some("at least 5 voters"),
         _ => Some("a threshold rule instead of consent"),
     }
+}
+
+/// Whether four people could cast most of the ballots with the proxies that hold at a time, in Unix seconds. A count needs
+/// five people, so the minority could then demand secrecy, and stop the decision by staying away.
+#[inline(never)]
+pub(crate) fn has_too_many_proxies(
+    storage: &dyn Storage,
+    at: u64,
+    proposal: &Proposal,
+) -> Result<bool, ContractError> {
+    const TOO_FEW: u32 = MIN_SECRET_BALLOTS - 1;
+    let harmless = (proposal.electorate().seats / 2).saturating_sub(TOO_FEW);
+    let max_proxies = proposal.formalities().map_or(0, |found| found.max_proxies);
+    if max_proxies.saturating_mul(TOO_FEW) <= harmless {
+        return Ok(false);
+    }
+    let terms = terms(storage, proposal)?;
+    let mut proxies: u32 = 0;
+    // One page bounds the work, and has enough proxies to decide this for 200 voters.
+    for (seat, given) in delegations::list(storage, None, Some(u32::MAX))? {
+        if given.covers(given.to, &terms.name, at)
+            && proposal.weight_of(storage, seat, &registry::load(storage, seat)?)? > 0
+        {
+            proxies = proxies.saturating_add(1);
+        }
+    }
+    Ok(proxies > harmless && terms.delegation != Delegating::Nowhere)
 }
 
 /// Whether enough of the current tellers are still members. The new holder of a teller's seat has no code.

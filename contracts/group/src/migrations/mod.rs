@@ -1,6 +1,6 @@
 //! Migrates stored state from one contract version to the next.
 
-use cosmwasm_std::{DepsMut, Response, StdError, StdResult, Storage};
+use cosmwasm_std::{DepsMut, Env, Response, StdError, StdResult, Storage};
 use cw_storage_plus::Item;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ use crate::charter::charters::charter_in_force;
 use crate::error::{ContractError, FoundingError};
 use crate::json::Json;
 use crate::msg::MigrateMsg;
-use crate::proposals::book;
+use crate::proposals::{book, voting_day};
 use crate::seats::registry;
 use crate::storage::TABLES;
 use crate::table;
@@ -60,7 +60,11 @@ const OLDEST: [u64; 3] = [0, 2, 0];
 
 /// Checks that the state is this contract's, of a version from [`OLDEST`] to this code's, and readable. Then marks it as
 /// this code's. An error makes the chain undo the whole upgrade.
-pub(crate) fn migrate(deps: DepsMut, _msg: MigrateMsg) -> Result<Response, ContractError> {
+pub(crate) fn migrate(
+    deps: DepsMut,
+    env: &Env,
+    _msg: MigrateMsg,
+) -> Result<Response, ContractError> {
     let (stored, code) = (stored_version(deps.storage)?, StoredVersion::of_code());
     let readable = matches!((stored.numbers(), code.numbers()), (Some(old), Some(new)) if OLDEST <= old && old <= new);
     if stored.contract != code.contract || !readable {
@@ -74,6 +78,9 @@ pub(crate) fn migrate(deps: DepsMut, _msg: MigrateMsg) -> Result<Response, Contr
         let (from, to) = (&stored.version, &code.version);
         StdError::msg(format!("can't migrate {from} to {to}: {error}"))
     })?;
+    if matches!(stored.numbers(), Some([0, 4, 0 | 1])) {
+        voting_day::note_upgrade(deps.storage, env)?;
+    }
     write_version(deps.storage)?;
     Ok(Response::new()
         .add_attribute("from", stored.version)

@@ -249,8 +249,8 @@ pub(crate) fn perform(
         Action::Elect(election) => seating::perform(deps, env, response, place.0, election),
         Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
         Action::FoundSubgroup(spec) => descent::found(deps, env, response, place, *spec),
-        Action::AmendMotion { motion, wording } => {
-            amendments::adopt(deps.storage, env, response, (place.0, motion), *wording)
+        Action::AmendMotion { motion, .. } => {
+            amendments::execute(deps.storage, env, response, motion)
         }
         Action::SetMeetingRules(rules) => records::set_rules(deps.storage, response, rules),
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),

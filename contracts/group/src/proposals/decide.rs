@@ -8,9 +8,9 @@ use crate::events::Event;
 use crate::joint::asks::Asks;
 use crate::limits::MAX_ASKED_A_CALL;
 use crate::msg::{Cast, Height, ProposalId, SeatId};
-use crate::proposals::book;
 use crate::proposals::decision::{Assessment, assess};
 use crate::proposals::proposal::{Proposal, StoredBallot};
+use crate::proposals::{book, voting_day};
 use crate::seats::registry;
 
 /// Message: advances a decided proposal to its next stage. A mirror is rolled up instead.
@@ -103,7 +103,7 @@ pub fn count_absent(
         }
         .into());
     }
-    let mut proposal = book::load(deps.storage, id)?;
+    let mut proposal = voting_day::current(deps.storage, env, id)?;
     let assessment = assess(deps.storage, env, &proposal)?;
     assessment.must_be_open(id)?;
     // Only the box knows who has voted, and its votes never wait for anybody.

@@ -11,6 +11,7 @@ use crate::charter::charters::charter_of;
 use crate::charter::{Charter, Delegating, LaterStage, Refer, Round, UPSTREAM};
 use crate::error::{ContractError, ProposalError};
 use crate::msg::{Height, ProposalId};
+use crate::proposals::motions::amendment_round;
 use crate::proposals::proposal::{Proposal, StoredOrigin};
 use crate::proposals::recusal;
 
@@ -170,6 +171,7 @@ pub(super) fn terms_under(
         let granted = Seconds(proposal.deadline.saturating_sub(proposal.opened_at));
         terms.round.period = terms.round.period.max(granted);
     }
+    amendment_round::adapt(&mut terms.round, proposal);
     recusal::tighten(&mut terms.round, proposal);
     Ok(terms)
 }

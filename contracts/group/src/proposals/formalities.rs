@@ -18,7 +18,7 @@ use crate::limits::{MAX_DELEGATORS, MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
 use crate::msg::{Height, ProposalId};
 use crate::proposals::decision::terms;
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::{book, equal_votes, recusal};
+use crate::proposals::{book, equal_votes, recusal, voting_day};
 
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
 const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
@@ -196,6 +196,7 @@ pub(crate) fn make_secret(storage: &mut dyn Storage, id: ProposalId) -> Result<(
         proposal.deadline = found.counting.after(found.closes_at);
     }
     book::save_record(storage, id, &proposal);
+    voting_day::note_demand(storage, id);
     Ok(())
 }
 

@@ -8,7 +8,8 @@
 //!   references to seats that the same proposal admits.
 //! - Checks: [`form`], [`action_list`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
 //! - Bylaws: [`formalities`] and [`recusal`] apply them, and [`runoff`] repeats a tied election.
-//! - Meetings: [`motions`] holds a vote until a meeting, and lets the meeting amend it.
+//! - Meetings: [`motions`] holds a vote until a meeting, and lets the meeting amend it. [`voting_day`] brings it up
+//!   to date when voting starts.
 //! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
 
 mod action_list;
@@ -44,3 +45,4 @@ pub(crate) mod unfinished;
 mod validation;
 mod verbs;
 pub(crate) mod versions;
+pub(crate) mod voting_day;

@@ -20,10 +20,10 @@ use crate::proposals::content::{hash, stored_text};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::decision::assess;
 use crate::proposals::form::check_together;
-use crate::proposals::motions::{amendments, schedule};
+use crate::proposals::motions::{amendment_round, amendments, schedule};
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
 use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors, proposer};
-use crate::proposals::rescind::check_rescindable;
+use crate::proposals::rescind::{Target, check_rescindable};
 use crate::proposals::{actions, book, foresight, formalities, newcomers, silent_removal};
 use crate::reviews::veto;
 use crate::treasury::deposits;
@@ -332,13 +332,21 @@ fn charter_at_start(storage: &dyn Storage, env: &Env) -> Result<Version, Contrac
 }
 
 /// Returns the procedure for rescinding a decision: the one that made the decision, under the same charter version.
+/// A waiting motion is rescinded by the members, under the last procedure of the current charter.
 fn rescinded_procedure(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
 ) -> Result<Found, ContractError> {
     let target = book::load(storage, id)?;
-    check_rescindable(storage, env, id, &target)?;
+    let is_waiting = target.is_in_notice(env.block.time.seconds());
+    if check_rescindable(storage, env, id, &target, is_waiting)? == Target::Motion {
+        // The motion's own rules may be months old, or leave it to an office.
+        let current = charter_at_start(storage, env)?;
+        let last = current.charter.spec().procedures.len().saturating_sub(1);
+        let index = u32::try_from(last).unwrap_or(u32::MAX);
+        return Found::at(current.number, current.charter, index, Vec::new());
+    }
     match target.origin {
         StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } => {
             let found = charter_version(storage, Some(target.charter))?;
@@ -379,7 +387,10 @@ pub fn withdraw(
         .into());
     }
     // Otherwise the proposer could call off an election that they are losing, or a count that they have seen as a teller.
-    if proposal.uses_box() && !proposal.is_in_notice(env.block.time.seconds()) {
+    // An amendment has no outcome before its deadline, so its author could also withdraw one that everybody backs.
+    let is_amendment =
+        now.status == Status::Open && amendment_round::min_turnout(&proposal).is_some();
+    if (proposal.uses_box() || is_amendment) && !proposal.is_in_notice(env.block.time.seconds()) {
         return Err(BylawsError::VotingStarted.into());
     }
     if veto::is_veto(deps.storage, id)? {
@@ -388,5 +399,5 @@ pub fn withdraw(
     proposal.end(Ended::Withdrawn, Height(env.block.height));
     book::save(deps.storage, id, &proposal);
     let response = Response::new().add_event(Event::ProposalWithdrawn { proposal: id });
-    schedule::withdrawn(deps.storage, env, response, id)
+    schedule::end_amendments(deps.storage, env, response, id)
 }

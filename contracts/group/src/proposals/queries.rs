@@ -12,9 +12,9 @@ use crate::msg::{
     AskState, AskView, BallotView, CarriedSeat, ConsentView, ContentView, Origin, ProposalId,
     ProposalView, Receipt, RollUpView, SeatId, SeatVoteView, StageView, TextView, WeightView,
 };
-use crate::proposals::book;
 use crate::proposals::decision::{assess, taken_back};
 use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
+use crate::proposals::{book, voting_day};
 use crate::seats::registry;
 use crate::storage::{page, walk};
 use crate::wallet::written;
@@ -41,8 +41,9 @@ fn describe(
     deps: Deps,
     env: &Env,
     id: ProposalId,
-    proposal: Proposal,
+    mut proposal: Proposal,
 ) -> Result<ProposalView, ContractError> {
+    voting_day::forecast(deps.storage, env, id, &mut proposal)?;
     let now = assess(deps.storage, env, &proposal)?;
     let roll_up = roll_up_view(&proposal);
     let of_consent = proposal.ballot_options != BallotOptions::Vote;
@@ -255,7 +256,7 @@ pub(crate) fn weight(
     id: ProposalId,
     seat: SeatId,
 ) -> Result<WeightView, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = voting_day::current(deps.storage, env, id)?;
     let holder = registry::load(deps.storage, seat)?;
     let weight = proposal.weight_of(deps.storage, seat, &holder)?;
     let carries = match holder.is_delegate() && weight > 0 {
@@ -289,7 +290,8 @@ pub(crate) fn seat_votes(
         }
         .into());
     }
-    let (proposal, turn) = (book::load(deps.storage, id)?, turn(deps, env, id)?);
+    let proposal = voting_day::current(deps.storage, env, id)?;
+    let turn = turn(deps, env, id)?;
     let mut votes = Vec::new();
     for &seat in seats {
         let holder = registry::load(deps.storage, seat)?;

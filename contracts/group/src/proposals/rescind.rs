@@ -1,29 +1,49 @@
-//! The action that cancels a passed proposal before it is executed.
+//! The action that cancels a passed proposal before it is executed, or a motion that is waiting for its meeting.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
-use folkmoot_rules::{Ended, Status};
+use folkmoot_api::meetings::is_recall_or_election;
+use folkmoot_rules::{Ended, Moved, Status, outcome};
 
 use crate::action::ActionError;
-use crate::error::ContractError;
+use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
 use crate::msg::{Height, ProposalId};
 use crate::proposals::book;
 use crate::proposals::decision::assess;
+use crate::proposals::motions::{records, schedule};
 use crate::proposals::proposal::Proposal;
 use crate::reviews::refer;
 
+/// What a rescission would cancel.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Target {
+    Decision,
+    /// A motion that hasn't been decided.
+    Motion,
+}
+
+/// `is_in_time` says whether the rescission was proposed before voting on a motion opened.
 pub(crate) fn check_rescindable(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
     target: &Proposal,
-) -> Result<(), ContractError> {
+    is_in_time: bool,
+) -> Result<Target, ContractError> {
     let status = assess(storage, env, target)?.status;
     match status {
         Status::Passed
         | Status::Delayed { .. }
         | Status::Referred { .. }
-        | Status::ExecutionFailed => Ok(()),
+        | Status::ExecutionFailed => Ok(Target::Decision),
+        Status::Open | Status::Resolving { .. }
+            if is_in_time && records::motion(storage, id)?.is_some() =>
+        {
+            match is_recall_or_election(&book::actions(storage, id)?) {
+                true => Err(BylawsError::Unrescindable.into()),
+                false => Ok(Target::Motion),
+            }
+        }
         _ => Err(ActionError::NotRescindable {
             proposal: id,
             status: status.as_str(),
@@ -35,11 +55,20 @@ pub(crate) fn check_rescindable(
 pub(crate) fn rescind(
     deps: &mut DepsMut,
     env: &Env,
-    response: Response,
+    mut response: Response,
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let mut target = book::load(deps.storage, id)?;
-    check_rescindable(deps.storage, env, id, &target)?;
+    if check_rescindable(deps.storage, env, id, &target, true)? == Target::Motion {
+        // Clients expect every rescinded proposal to have a receipt, whose outcome follows from its tally.
+        let vote = assess(deps.storage, env, &target)?;
+        let moved = Moved {
+            at: env.block.time.seconds(),
+            outcome: outcome(&vote.rule, target.electorate(), &vote.tally),
+        };
+        target.decide(moved, Height(env.block.height), false);
+        response = schedule::end_amendments(deps.storage, env, response, id)?;
+    }
     target.end(Ended::Rescinded, Height(env.block.height));
     book::save(deps.storage, id, &target);
     let response = response.add_event(Event::ProposalRescinded { proposal: id });

@@ -1,8 +1,8 @@
-//! Delegation: a seat lets another seat in the group vote for it. A change applies to proposals that open from the next
-//! block on. A delegate's ballot counts for the seats that delegated to it when the proposal opened. Delegation is not
-//! transitive, and a seat's own ballot always overrides its delegate's.
+//! Delegation: a seat lets another seat in the group vote for it. A change applies from the next block on. A delegate's
+//! ballot counts for the seats that delegated to it when the proposal opened or, if it had notice, when its first ballot
+//! arrived. Delegation is not transitive, and a seat's own ballot always overrides its delegate's.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
 use crate::ballots::vote::OpenProposal;
@@ -14,9 +14,9 @@ use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS};
 use crate::msg::{Cast, SeatId};
 use crate::permission::Caller;
-use crate::proposals::book;
 use crate::proposals::decision::{moment, terms};
 use crate::proposals::proposal::StoredBallot;
+use crate::proposals::{book, voting_day};
 use crate::seats::delegations::{self, Delegation};
 use crate::seats::keys::KeyChange;
 use crate::seats::live::live;
@@ -165,9 +165,11 @@ impl OpenProposal {
             Delegating::InVotes if by_consent => return Ok(seats),
             Delegating::InVotes | Delegating::Everywhere => {}
         }
+        let as_of = voting_day::proxies_as_of(storage, self.now, self.id, &self.proposal)?;
         let mut given = Vec::new();
         for (seat, _) in delegations::delegators(storage, delegate)? {
-            if self.was_given(storage, (delegate, &terms.name), seat)? {
+            let delegation = delegations::at(storage, seat, as_of.height)?;
+            if delegation.is_some_and(|found| found.covers(delegate, &terms.name, as_of.at)) {
                 given.push(seat);
             }
         }
@@ -189,18 +191,6 @@ impl OpenProposal {
             }
         }
         Ok(seats)
-    }
-
-    /// Whether the seat had delegated to this delegate when the proposal opened.
-    fn was_given(
-        &self,
-        storage: &dyn Storage,
-        (delegate, procedure): (SeatId, &str),
-        seat: SeatId,
-    ) -> StdResult<bool> {
-        let proposal = &self.proposal;
-        let given = delegations::at(storage, seat, proposal.electorate_height())?;
-        Ok(given.is_some_and(|given| given.covers(delegate, procedure, proposal.opened_at())))
     }
 
     /// Returns the seat's details if a delegate may vote for it, or `None` if it has voted itself.

@@ -234,7 +234,8 @@ impl Venture {
         for payment in std::mem::take(&mut self.accounts.period_mut(0).payments) {
             add(&mut self.accounts.period_mut(0).total, payment.amount);
             let id = payment.proposal;
-            if check_rescindable(deps.storage, env, id, &book::load(deps.storage, id)?).is_ok() {
+            let proposal = book::load(deps.storage, id)?;
+            if check_rescindable(deps.storage, env, id, &proposal, false).is_ok() {
                 self.response = rescind(deps, env, self.take_response(), id)?;
             }
         }

@@ -5,11 +5,11 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_api::amendment::is_within;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::meetings::MAX_AMENDMENTS;
-use folkmoot_rules::Tally;
+use folkmoot_rules::Ratio;
 use folkmoot_wire::to_json;
 
-use super::records;
 use super::schedule::{announce, waiting};
+use super::{adoption, records};
 use crate::action::{Action, Bill};
 use crate::bylaws::settings::check_range;
 use crate::checks::{check_given, check_title};
@@ -18,14 +18,14 @@ use crate::events::{Event, coin_list};
 use crate::msg::{ProposalId, ProposalSpec, SeatId};
 use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
-use crate::proposals::book;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::versions::{self, PastVersion};
-use crate::ventures::payments;
+use crate::proposals::{book, voting_day};
 
 /// The seconds between the vote on amendments and the vote on their motion, in which the new wording is put in place.
 const PAUSE: u64 = 60;
+/// The percentage of the voters that must take part in an amendment's short vote, unless the rules allow short votes.
+const MIN_TURNOUT_PERCENT: u64 = 51;
 
 pub(crate) fn is_among(actions: &[Action]) -> bool {
     (actions.iter()).any(|action| matches!(action, Action::AmendMotion { .. }))
@@ -56,7 +56,7 @@ pub(crate) fn suggest(
     let id = *id;
     let (seat, member) = caller.seat(info)?;
     let (mut proposal, mut motion) = waiting(deps.storage, env, id)?;
-    if proposal.weight_of(deps.storage, seat, &member)? == 0 {
+    if voting_day::current(deps.storage, env, id)?.weight_of(deps.storage, seat, &member)? == 0 {
         return Err(BallotError::NotInElectorate { seat, proposal: id }.into());
     }
     check_wording(deps.storage, id, &proposal, wording)?;
@@ -68,6 +68,10 @@ pub(crate) fn suggest(
     let mut formalities = Box::<Formalities>::default();
     formalities.opens_at = motion.meeting.opens_at;
     formalities.closes_at = motion_opens_at.saturating_sub(PAUSE);
+    formalities.min_support = match motion.closes_with_meeting {
+        true => Some(Ratio::LEAST),
+        false => Ratio::new(MIN_TURNOUT_PERCENT, 100).ok(),
+    };
     if let Some(found) = &mut proposal.formalities {
         found.opens_at = motion_opens_at;
         formalities.max_proxies = found.max_proxies;
@@ -160,59 +164,17 @@ fn standing(
     Ok(standing)
 }
 
-/// Action: gives a motion the wording of an amendment that has passed. Of several, the one with the most Yes votes
-/// prevails, or else the oldest, so that the order of execution doesn't matter.
+/// Action: executing any amendment applies the best one. After the motion's first ballot, it changes nothing.
 #[inline(never)]
-pub(crate) fn adopt(
+pub(crate) fn execute(
     storage: &mut dyn Storage,
     env: &Env,
-    response: Response,
-    (amendment, id): (ProposalId, ProposalId),
-    wording: ProposalSpec,
+    mut response: Response,
+    id: ProposalId,
 ) -> Result<Response, ContractError> {
     let mut proposal = book::load(storage, id)?;
-    let now = env.block.time.seconds();
-    // A vote that nobody has taken part in can still change. Only the ballot box knows that about a secret ballot.
-    let is_untouched =
-        proposal.is_in_notice(now) || (!proposal.uses_box() && proposal.tally == Tally::default());
-    let motion = records::motion(storage, id)?.filter(|motion| {
-        motion.amendments.contains(&amendment)
-            && is_untouched
-            && proposal.known_phase(now).is_some()
-    });
-    let mut motion = motion.ok_or(BylawsError::NotWaiting { proposal: id })?;
-    if let Some(rival) = motion.adopted {
-        let votes = |id| book::load(storage, id).map(|found| found.tally.weight.yes);
-        if (votes(rival)?, amendment) > (votes(amendment)?, rival) {
-            return Ok(response);
-        }
+    if voting_day::earliest_start(storage, env.block.time.seconds(), id, &proposal)?.is_some() {
+        adoption::adopt_best(storage, env, &mut response, id, &mut proposal)?;
     }
-    motion.adopted = Some(amendment);
-    records::save(storage, id, &motion);
-    let past = PastVersion {
-        title: std::mem::replace(&mut proposal.title, wording.title),
-        content_hash: proposal.content_hash,
-        opened_at: proposal.opened_at,
-        deadline: now,
-        seats: [0; 5],
-    };
-    versions::keep(storage, id, proposal.version, &past);
-    let text = stored_text(wording.text)?;
-    proposal.version = proposal.version.saturating_add(1);
-    proposal.content_hash = hash(
-        proposal.version,
-        &proposal.title,
-        text.as_ref(),
-        &wording.actions,
-    )?;
-    proposal.acts = !wording.actions.is_empty();
-    book::amend(storage, id, &proposal);
-    book::save_content(storage, id, text.as_ref(), &wording.actions);
-    payments::note(storage, env, id, &wording.actions)?;
-    Ok(response.add_event(Event::ProposalAmended {
-        proposal: id,
-        version: proposal.version,
-        deadline: proposal.deadline,
-        content_hash: &proposal.content_hash.to_string(),
-    }))
+    Ok(response)
 }

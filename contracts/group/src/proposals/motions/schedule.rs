@@ -5,7 +5,7 @@ use folkmoot_api::changes::quorum_of;
 use folkmoot_api::meetings::{
     MAX_AHEAD, MAX_MOTIONS, MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingSpec, Motion,
 };
-use folkmoot_rules::Ended;
+use folkmoot_rules::{Ended, Outcome};
 
 use super::records;
 use crate::action::Action;
@@ -17,6 +17,7 @@ use crate::events::{Event, MeetingEvent};
 use crate::msg::{Height, ProposalId};
 use crate::permission::Caller;
 use crate::proposals::book;
+use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
 use crate::roles::filling::persons_seat;
 
@@ -197,7 +198,10 @@ fn change_all(
 ) -> Result<Response, ContractError> {
     for &id in proposals {
         let mut proposal = book::load(storage, id)?;
-        if proposal.progress.ended.is_some() || proposal.progress.moved.is_some() {
+        // A blocked amendment is still undecided after its deadline.
+        let is_decided = proposal.deadline <= env.block.time.seconds()
+            && assess(storage, env, &proposal)?.outcome != Outcome::Undecided;
+        if is_decided || proposal.progress.ended.is_some() || proposal.progress.moved.is_some() {
             continue;
         }
         response = match (delay, &mut proposal.formalities) {
@@ -208,7 +212,6 @@ fn change_all(
                 book::save_record(storage, id, &proposal);
                 announce(response, id, &proposal)
             }
-            _ if proposal.deadline <= env.block.time.seconds() => response,
             _ => {
                 proposal.end(Ended::Withdrawn, Height(env.block.height));
                 book::save(storage, id, &proposal);
@@ -219,8 +222,9 @@ fn change_all(
     Ok(response)
 }
 
-/// Withdraws the undecided amendments to a proposal that was withdrawn.
-pub(crate) fn withdrawn(
+/// Withdraws the undecided amendments to a proposal, if it is a motion.
+#[inline(never)]
+pub(crate) fn end_amendments(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,

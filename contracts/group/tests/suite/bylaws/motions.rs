@@ -1,11 +1,20 @@
 //! Motions that are voted on at a meeting, and their amendments.
 
+mod amendments;
+mod rescinding;
+mod reviews;
+mod voting_day;
+
 use folkmoot_api::bylaws::{Election, Method};
 use folkmoot_api::changes::RuleChange;
 use folkmoot_api::meetings::{MeetingRules, MeetingSpec, Motion};
-use folkmoot_rules::{Choice, Status};
+use folkmoot_group::charter::{Covers, ElectorateKind};
+use folkmoot_presets::{Preset, Setting};
+use folkmoot_rules::{Choice, Rule, Status};
 
+use super::attempts::{WEEK, elect, marks, usual};
 use super::*;
+use crate::world::roles::{appoint, release};
 use crate::world::{Attempt, actions};
 
 const HOUR: u64 = 3_600;
@@ -13,6 +22,51 @@ const DAY: u64 = 24 * HOUR;
 const ORGANISER: u32 = 2;
 
 impl Coop {
+    fn of_preset(name: &str, members: usize) -> Self {
+        let preset = Preset::all().find(|preset| preset.name() == name).unwrap();
+        let rules = charter().with(|rules| {
+            *rules = preset.charter(&Setting::default());
+            rules.roles.retain(|role| role.name != "board");
+        });
+        let coop = Self::with_charter(rules, members, usual);
+        coop.group.receives(10_000);
+        coop
+    }
+
+    /// Returns a group in which member 1 is the manager for 60 days, and decides payments alone.
+    fn with_manager() -> Self {
+        let manager = Role {
+            term: Some(Seconds::days(60)),
+            ..role("manager")
+        };
+        let rules = charter()
+            .role(manager)
+            .procedure(
+                "payments",
+                Covers::Kinds(vec![ActionKind::Spend]),
+                Rule::majority(),
+                WEEK,
+            )
+            .electorate("payments", ElectorateKind::Role("manager".into()));
+        let coop = Self::with_charter(rules, 5, usual);
+        coop.group.receives(10_000);
+        coop.decides(appoint(1, "manager"));
+        coop
+    }
+
+    fn roof_for(&self, amount: u128) -> Vec<Action> {
+        vec![actions::spend(&self.world.account("roofer"), amount)]
+    }
+
+    fn paid_for_roof(&self) -> u128 {
+        self.world.balance(&self.world.account("roofer"))
+    }
+
+    fn amendment_by(&self, seat: u32, motion: &Proposal, actions: Vec<Action>) -> Proposal {
+        self.suggests(seat, motion, actions).ok();
+        self.group.newest()
+    }
+
     /// Returns a group whose votes close with a meeting of an hour that has two weeks of notice.
     fn with_meeting_rules(self) -> Self {
         let rules = MeetingRules::new(Seconds::days(14), Seconds(HOUR));

@@ -1,0 +1,112 @@
+//! Gives a motion the wording of its best supported amendment.
+
+use std::cmp::Reverse;
+use std::mem::take;
+
+use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::meetings::Motion;
+use folkmoot_rules::{Outcome, Status, Tally};
+
+use super::{records, schedule};
+use crate::action::Action;
+use crate::error::ContractError;
+use crate::events::Event;
+use crate::msg::{ProposalId, ProposalSpec};
+use crate::proposals::book;
+use crate::proposals::content::{hash, stored_text};
+use crate::proposals::decision::assess;
+use crate::proposals::proposal::Proposal;
+use crate::proposals::versions::{self, PastVersion};
+use crate::ventures::payments;
+
+/// Makes a motion's wording final. Amendments that are still blocked can no longer apply, so they end.
+pub(crate) fn settle(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: &mut Response,
+    id: ProposalId,
+    proposal: &mut Proposal,
+) -> Result<(), ContractError> {
+    adopt_best(storage, env, response, id, proposal)?;
+    *response = schedule::end_amendments(storage, env, take(response), id)?;
+    Ok(())
+}
+
+#[inline(never)]
+pub(super) fn adopt_best(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: &mut Response,
+    id: ProposalId,
+    proposal: &mut Proposal,
+) -> Result<(), ContractError> {
+    if let Some(mut motion) = records::motion(storage, id)?
+        && let Some(best) = best(storage, env, &motion)?
+        && motion.adopted != Some(best)
+        && let Some(Action::AmendMotion { wording, .. }) = book::actions(storage, best)?.pop()
+    {
+        motion.adopted = Some(best);
+        records::save(storage, id, &motion);
+        reword(storage, env, response, id, proposal, *wording)?;
+    }
+    Ok(())
+}
+
+/// Returns the passed amendment with the most Yes votes, and then the fewest against. The oldest wins an exact tie.
+/// An amendment that nobody executed in time still counts.
+fn best(
+    storage: &dyn Storage,
+    env: &Env,
+    motion: &Motion,
+) -> Result<Option<ProposalId>, ContractError> {
+    let mut best = None;
+    let mut most = (0, Reverse(0));
+    for &id in &motion.amendments {
+        let vote = assess(storage, env, &book::load(storage, id)?)?;
+        let support = (vote.tally.weight.yes, Reverse(vote.tally.weight.against()));
+        if vote.outcome == Outcome::Passed && vote.status != Status::Rescinded && support > most {
+            best = Some(id);
+            most = support;
+        }
+    }
+    Ok(best)
+}
+
+fn reword(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: &mut Response,
+    id: ProposalId,
+    proposal: &mut Proposal,
+    wording: ProposalSpec,
+) -> Result<(), ContractError> {
+    let past = PastVersion {
+        title: std::mem::replace(&mut proposal.title, wording.title),
+        content_hash: proposal.content_hash,
+        opened_at: proposal.opened_at,
+        deadline: env.block.time.seconds(),
+        seats: [0; 5],
+    };
+    versions::keep(storage, id, proposal.version, &past);
+    let text = stored_text(wording.text)?;
+    proposal.version = proposal.version.saturating_add(1);
+    proposal.content_hash = hash(
+        proposal.version,
+        &proposal.title,
+        text.as_ref(),
+        &wording.actions,
+    )?;
+    proposal.acts = !wording.actions.is_empty();
+    // Members who were counted as absent must be counted again for the new version.
+    proposal.tally = Tally::default();
+    book::amend(storage, id, proposal);
+    book::save_content(storage, id, text.as_ref(), &wording.actions);
+    payments::note(storage, env, id, &wording.actions)?;
+    *response = take(response).add_event(Event::ProposalAmended {
+        proposal: id,
+        version: proposal.version,
+        deadline: proposal.deadline,
+        content_hash: &proposal.content_hash.to_string(),
+    });
+    Ok(())
+}

@@ -30,8 +30,9 @@ pub async fn read_paper(
     let formalities = formalities(reader, proposal).await?;
     let ballot_box = BoxReader::new(client, &formalities.ballot_box, group);
     let vote = ballot_box.vote(proposal).await?;
+    // An older box keeps the tellers that it first read, even if the group has replaced them.
     let (VoteStage::Voting, Some(question), Some(appointed_by)) =
-        (vote.stage, vote.question, formalities.tellers)
+        (vote.stage, vote.question, vote.formalities.tellers)
     else {
         return Err(AuditError::NotVoting(proposal));
     };
@@ -75,7 +76,7 @@ pub async fn read_record(client: &Client, group: &str, proposal: ProposalId) -> 
     let ballot_box = BoxReader::new(client, address, group);
     let electorate = electorate(reader, proposal).await?;
     let (vote, stored) = snapshot(ballot_box, proposal, electorate.len()).await?;
-    let (ceremony, ballots) = match (&vote.question, formalities.tellers) {
+    let (ceremony, ballots) = match (&vote.question, vote.formalities.tellers) {
         (Some(asked), Some(appointed_by)) => (
             Some(ceremony(reader, address, appointed_by).await?),
             read_evidence(client, address, asked, stored).await?,

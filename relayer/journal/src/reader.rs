@@ -290,12 +290,16 @@ impl Reader<'_> {
             stale,
         };
         let vote = Box::pin(vote.read(self.now)).await?;
-        let mut electorate = match before {
+        let is_fixed =
+            |known: &&Proposal| !(view.electorate_kind.is_office() && known.awaits_first_ballot());
+        let mut electorate = match known.filter(is_fixed) {
             Some(before) => before.electorate.clone(),
             None => {
                 let formalities = vote.as_ref().map(|vote| &vote.formalities);
                 let first = match content.actions.as_slice() {
-                    [Action::AmendMotion { motion, .. }] => self.contract.proposal(*motion).await?,
+                    [Action::AmendMotion { motion, .. }] if !view.electorate_kind.is_office() => {
+                        self.contract.proposal(*motion).await?
+                    }
                     _ => self.first_opening(&view, &versions, formalities).await?,
                 };
                 let recused = formalities.and_then(|found| found.recused);

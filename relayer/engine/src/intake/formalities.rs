@@ -4,7 +4,10 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::ProposalView;
 use folkmoot_protocol::intake::{Code, Problem};
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, Status};
+
+use super::{Intake, lookup};
+use crate::contract::Roster;
 
 /// Checks that the group itself takes ballots on the proposal at `now`.
 pub(super) fn check_open_ballot(
@@ -36,6 +39,43 @@ pub(super) fn request_deadline(
         Request::Share(_) => Some(proposal.deadline),
         Request::KeyStep { .. } => None,
     })
+}
+
+/// Refuses ballots on a motion until a passed amendment has been executed. The first ballot would apply the amendment, and
+/// the contract would then refuse every signature of the old wording.
+pub(super) async fn check_wording_is_final(
+    intake: &Intake,
+    roster: &Roster,
+    group: &str,
+    proposal: &ProposalView,
+    formalities: &Formalities,
+) -> Result<(), Problem> {
+    let now = intake.context.pulse.moment().time;
+    let opens_at = formalities.opens_at;
+    let may_change = proposal.status == Status::Open
+        && proposal.version == 1
+        && proposal.tally.seats.present() == 0
+        && formalities.election.is_none()
+        && proposal.opened_at < opens_at;
+    if !may_change || now < opens_at {
+        return Ok(());
+    }
+    let id = proposal.proposal;
+    for amendment in lookup::amendments(intake, group, id).await? {
+        if lookup::proposal(intake, roster, group, amendment)
+            .await?
+            .status
+            == Status::Passed
+        {
+            let detail = format!(
+                "voting on proposal {id} starts once amendment {amendment} has been executed; try again soon"
+            );
+            return Err(Problem::new(Code::NoticePeriod, detail)
+                .with("opens_at", opens_at)
+                .with("now", now));
+        }
+    }
+    Ok(())
 }
 
 fn check_notice_ended(

@@ -123,6 +123,23 @@ pub(super) async fn formalities(
     intake.cached(cache_key, answer).await
 }
 
+/// Returns the amendments to a proposal, if it is a motion.
+pub(super) async fn amendments(
+    intake: &Intake,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<Vec<ProposalId>, Problem> {
+    let answer = async {
+        match intake.context.contract(group).motion(proposal).await {
+            Err(error) if error.is_unknown_query() => Ok(None),
+            answer => answer,
+        }
+    };
+    let cache_key = format!("motion {group}/{proposal}");
+    let motion = intake.cached(cache_key, answer).await?;
+    Ok(motion.map(|motion| motion.amendments).unwrap_or_default())
+}
+
 async fn view(
     intake: &Intake,
     group: &str,

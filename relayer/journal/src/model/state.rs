@@ -253,6 +253,16 @@ impl Proposal {
         self.view.status == Status::Open && self.period() == Period::Notice
     }
 
+    /// Whether the vote had to wait, and has no ballot yet. Its officers, tellers, secrecy and reviews can still change.
+    pub(crate) fn awaits_first_ballot(&self) -> bool {
+        let has_waited =
+            |found: &Formalities| found.opens_at > self.view.opened_at || found.runoff_of.is_some();
+        self.view.status == Status::Open
+            && self.formalities().is_some_and(has_waited)
+            && self.view.tally.seats.present() == 0
+            && self.box_ballots().is_empty()
+    }
+
     /// Returns when voting ends, in Unix seconds. A secret ballot's deadline is later, because it includes the count.
     pub fn closes_at(&self) -> u64 {
         let in_box = self.formalities().filter(|found| found.uses_box());

@@ -125,13 +125,9 @@ impl VoteReader<'_> {
     async fn formalities(&self) -> Read<Option<Formalities>> {
         let id = self.proposal.proposal;
         let before = self.state.proposals.get(&id);
-        let is_at_meeting =
-            before.is_some_and(|before| before.motion().is_some() || before.amends().is_some());
+        let can_change = before.is_some_and(|before| before.awaits_first_ballot());
         match before.and_then(|before| before.formalities()) {
-            // Only a demand for secrecy changes them, or a change to the times of a meeting.
-            Some(known) if !is_at_meeting && (known.secret || known.secret_on_demand.is_none()) => {
-                Ok(Some(known.clone()))
-            }
+            Some(known) if !can_change => Ok(Some(known.clone())),
             None if self.state.seats.bylaws.is_none() => Ok(None),
             _ => self.contract.formalities(id).await,
         }
@@ -142,7 +138,11 @@ impl VoteReader<'_> {
         let before = self.state.proposals.get(&id).and_then(|one| one.in_box());
         let view = ballot_box.vote(id).await?;
         let formalities = &view.formalities;
-        let mut tellers = before.and_then(|before| before.tellers.clone());
+        let mut tellers = before
+            .filter(|before| {
+                before.view.formalities.tellers == formalities.tellers && formalities.secret
+            })
+            .and_then(|before| before.tellers.clone());
         if let (None, true, Some(appointed_by)) =
             (&tellers, formalities.secret, formalities.tellers)
         {

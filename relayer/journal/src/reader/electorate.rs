@@ -35,7 +35,12 @@ impl ElectorateReader<'_> {
         let mut unconfirmed = candidates(view, self.state, &confirmed);
         unconfirmed.retain(|seat| Some(*seat) != recused);
         let size = view.electorate.seats as usize;
-        while confirmed.len() < size && confirmed.len() + unconfirmed.len() > size {
+        // An office that is vacant on the day of a motion still has a size of 1, so the size proves nobody's vote.
+        let is_office = view.electorate_kind.is_office();
+        while confirmed.len() < size
+            && !unconfirmed.is_empty()
+            && (is_office || confirmed.len() + unconfirmed.len() > size)
+        {
             let asked = unconfirmed.split_off(unconfirmed.len().saturating_sub(self.concurrency));
             let decides = |seat| async move {
                 let weight = self.contract.weight(view.proposal, seat).await?;
@@ -63,7 +68,9 @@ fn candidates(view: &ProposalView, state: &State, voted: &[SeatId]) -> Vec<SeatI
         // A mirror's electorate was fixed before the mirror opened.
         let was_gone =
             !view.origin.is_mirror() && seat.left_at.is_some_and(|at| at < view.opened_at);
-        (is_changed || (is_of_the_kind && seat.since <= view.opened_at))
+        // The officers who decide a motion may have joined after its notice.
+        let is_in_time = seat.since <= view.opened_at || view.electorate_kind.is_office();
+        (is_changed || (is_of_the_kind && is_in_time))
             && !was_gone
             && voted.binary_search(&seat.seat).is_err()
     };

@@ -221,11 +221,17 @@ impl Stale {
         let mut notices = state.notices.iter().map(|notice| &notice.view);
         self.notices |=
             notices.any(|one| one.runs && one.ends.at <= now.at && one.ends.height <= now.height);
+        // `treasury` rules out the frequent events, which change no rule.
+        let are_rules_stale = self.bylaws || self.delegations || (self.about && self.treasury);
+        let are_offices_stale = self.about;
         let has_changed = |proposal: &Proposal| {
             let Proposal { view, asks, .. } = proposal;
             let vote = proposal.electorate.vote.as_ref();
+            let is_forecast_stale =
+                are_rules_stale || (are_offices_stale && view.electorate_kind.is_office());
             (!asks.is_empty() && has_passed(view.ask_until))
                 || has_passed(view.deadline)
+                || (is_forecast_stale && proposal.awaits_first_ballot())
                 || vote.is_some_and(|vote| vote.is_outdated(view, now.at))
                 || (!view.status.is_final() && view.at(now).course.status != view.status)
         };

@@ -20,7 +20,7 @@ use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 use super::read_ahead::page_around;
 use super::voter::Voter;
 use crate::contract::{Contract, Roster};
-use crate::intake::formalities::check_open_ballot;
+use crate::intake::formalities::{check_open_ballot, check_wording_is_final};
 use crate::intake::{Intake, admission, lookup, problems};
 use crate::next_ballot;
 use crate::status::ChainPosition;
@@ -48,6 +48,10 @@ impl<'a> BallotValidator<'a> {
         intake.suspensions.check(group)?;
         let now = intake.context.pulse.moment();
         let view = lookup::proposal(intake, &roster, group, proposal).await?;
+        let formalities = lookup::formalities(intake, group, proposal).await?;
+        if let Some(found) = &formalities {
+            check_wording_is_final(intake, &roster, group, &view, found).await?;
+        }
         Ok(Self {
             intake,
             roster,
@@ -55,7 +59,7 @@ impl<'a> BallotValidator<'a> {
             chain: intake.context.client.chain_id(),
             group,
             proposal: view,
-            formalities: lookup::formalities(intake, group, proposal).await?,
+            formalities,
             now,
         })
     }
@@ -169,7 +173,8 @@ impl<'a> BallotValidator<'a> {
         let Some(seat) = found else {
             return Err(Problem::malformed("the ballot has no signature"));
         };
-        if seat.since > self.proposal.opened_at {
+        // The officers who decide a motion may have joined after its notice.
+        if seat.since > self.proposal.opened_at && !self.proposal.electorate_kind.is_office() {
             return Err(no_vote(seat.seat, self.proposal.proposal));
         }
         match &seat.holder {

@@ -10,7 +10,7 @@ use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{ProposalId, SeatId};
 
 use crate::contract::Roster;
-use crate::intake::formalities::request_deadline;
+use crate::intake::formalities::{check_wording_is_final, request_deadline};
 use crate::intake::signable::Signable;
 use crate::intake::{Intake, admission, lookup};
 
@@ -202,9 +202,11 @@ impl<'a> OrderValidator<'a> {
         let view = lookup::proposal(self.intake, &self.roster, self.group, *proposal).await?;
         let formalities = lookup::formalities(self.intake, self.group, *proposal).await?;
         let now = self.intake.context.pulse.moment().time;
-        formalities.map_or(Ok(None), |found| {
-            request_deadline(request, &view, &found, now)
-        })
+        let Some(found) = formalities else {
+            return Ok(None);
+        };
+        check_wording_is_final(self.intake, &self.roster, self.group, &view, &found).await?;
+        request_deadline(request, &view, &found, now)
     }
 
     /// Checks that the order hasn't expired, and doesn't outlast the contract's memory of it.

@@ -19,18 +19,38 @@ pub fn target() -> Checksum {
 pub struct Chain(pub App);
 
 impl Chain {
-    pub fn load(recording: &Recording) -> Self {
+    fn without_code(recording: &Recording) -> Self {
         let app = AppBuilder::new()
             .with_api(MockApi::default().with_prefix("wasm"))
             .with_block(recording.before.block.clone());
         let mut chain = Self(app.build(no_init));
+        chain.set(&recording.storage);
+        chain
+    }
+
+    /// Runs the wasm that was released with this version of the group contract.
+    pub fn load_with_wasm(recording: &Recording, version: &str) -> Self {
+        let releases = folkmoot_embedded::earlier_releases();
+        let codes = releases
+            .iter()
+            .find(|codes| codes[0].version == version)
+            .unwrap();
+        let mut chain = Self::without_code(recording);
+        for (id, _) in (1..).zip(&recording.codes) {
+            let code = &codes[usize::from(recording.box_codes.contains(&id))];
+            chain.0.store_code((code.contract)());
+        }
+        chain
+    }
+
+    pub fn load(recording: &Recording) -> Self {
+        let mut chain = Self::without_code(recording);
         for (id, checksum) in (1..).zip(&recording.codes) {
             match recording.box_codes.contains(&id) {
                 true => chain.store_box_code(),
                 false => chain.store_group_code(*checksum),
             };
         }
-        chain.set(&recording.storage);
         chain
     }
 

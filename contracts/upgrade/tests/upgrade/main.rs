@@ -9,6 +9,7 @@ mod answers;
 mod batches;
 mod chain;
 mod elections;
+mod motions;
 mod old_names;
 mod recording;
 mod releases;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::chain::{Chain, target};
+use crate::motions::is_intended;
 use crate::recording::{Recording, recordings};
 
 fn assert_replays(release: &str, prepare: impl Fn(&mut Chain, &Recording)) {
@@ -10,7 +11,8 @@ fn assert_replays(release: &str, prepare: impl Fn(&mut Chain, &Recording)) {
     for recording in recordings(release) {
         let mut chain = Chain::load(&recording);
         prepare(&mut chain, &recording);
-        differences.extend(chain.replay(&recording));
+        let found = chain.replay(&recording).into_iter();
+        differences.extend(found.filter(|difference| !is_intended(&recording, difference)));
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 }

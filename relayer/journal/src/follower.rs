@@ -409,7 +409,11 @@ impl Follower {
         let (id, timeline) = (view.proposal, history.timelines.get(&view.proposal));
         let about = || ("proposal", id.to_string());
         let mut events = Vec::new();
-        if view.rounds.resolving.is_some() && !view.origin.is_mirror() {
+        // The contract keeps only the current wording.
+        let has_amendments = proposal
+            .motion()
+            .is_some_and(|motion| !motion.amendments.is_empty());
+        if (view.rounds.resolving.is_some() || has_amendments) && !view.origin.is_mirror() {
             let hash = view.content_hash.to_hex();
             if !timeline.is_some_and(|timeline| timeline.contents.contains_key(&hash)) {
                 let content = serde_json::to_string(&proposal.content).unwrap_or_default();

@@ -1,10 +1,10 @@
-//! Compares two texts or two charters line by line.
+//! Compares two texts or two charters by line or by word.
 
 use std::time::{Duration, Instant};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::CharterSpec;
-use similar::{Algorithm, ChangeTag, capture_diff_slices_deadline};
+use similar::{Algorithm, ChangeTag, DiffTag, capture_diff_slices_deadline};
 
 use crate::words::Words;
 
@@ -49,6 +49,38 @@ fn change((is_new, line): (bool, String)) -> Change {
 /// Returns the lines that were removed or added.
 pub fn changes(old: &[String], new: &[String]) -> Vec<Change> {
     differing(old, new).into_iter().map(change).collect()
+}
+
+/// Internal. A run of words in the comparison of two texts.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Passage {
+    Kept(String),
+    Removed(String),
+    Added(String),
+}
+
+/// Internal. Compares two texts word by word. The passages cover both texts in full, with their spaces.
+#[doc(hidden)]
+pub fn changed_words(old: &str, new: &str) -> Vec<Passage> {
+    let old = Vec::from_iter(old.split_inclusive(char::is_whitespace));
+    let new = Vec::from_iter(new.split_inclusive(char::is_whitespace));
+    let deadline = Some(Instant::now() + DIFF_TIMEOUT);
+    let mut passages = Vec::new();
+    for step in capture_diff_slices_deadline(Algorithm::Myers, &old, &new, deadline) {
+        let (tag, removed, added) = step.as_tag_tuple();
+        if tag == DiffTag::Equal {
+            passages.push(Passage::Kept(new[added].concat()));
+            continue;
+        }
+        if !removed.is_empty() {
+            passages.push(Passage::Removed(old[removed].concat()));
+        }
+        if !added.is_empty() {
+            passages.push(Passage::Added(new[added].concat()));
+        }
+    }
+    passages
 }
 
 impl Words {

@@ -29,6 +29,8 @@ pub use argument::Argument;
 pub use catalog::Language;
 pub use denomination::{Denomination, DenominationError};
 pub use diff::{Change, changes};
+#[doc(hidden)]
+pub use diff::{Passage, changed_words};
 pub use explain::{Seated, Section};
 pub use heir::{is_nobody, nobody};
 pub use requirements::Test;

@@ -137,7 +137,7 @@ struct ActionArgs {
     /// Create the subgroup described in this JSON file
     #[arg(long, value_name = "FILE")]
     found_subgroup: Vec<PathBuf>,
-    /// Cancel a passed proposal that hasn't been executed yet
+    /// Cancel a waiting motion, or a passed proposal that hasn't been executed yet
     #[arg(long, value_name = "PROPOSAL")]
     rescind: Option<ProposalId>,
     /// Call a contract. The JSON file gives the contract, `msg` and `funds`

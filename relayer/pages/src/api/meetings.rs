@@ -6,7 +6,8 @@ use folkmoot_services::deletion::delete_post_in;
 use folkmoot_services::discussion::Kind;
 use folkmoot_services::meetings::routes::{
     self, AttendanceChange, MeetingCancellation, MeetingChange, MeetingDetails, MeetingNotice,
-    MeetingSummary, MinutesSignatures, NewAgenda, NewAmendment, NewMeeting, NewMinutes,
+    MeetingSummary, MinutesSignatures, MotionDetails, NewAgenda, NewAmendment, NewMeeting,
+    NewMinutes,
 };
 use folkmoot_services::meetings::{self, Meeting};
 use folkmoot_services::paging::{PageQuery, Paged};
@@ -31,6 +32,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::SEND_NOTICE, send_notice),
         operation!(routes::TAKE_ATTENDANCE, take_attendance),
         operation!(routes::CHECK_IN, check_in),
+        operation!(routes::MOTION, show_motion),
         operation!(routes::WORD_AMENDMENT, word_amendment),
         operation!(routes::SET_AGENDA, set_agenda),
         operation!(routes::DRAW_UP_MINUTES, draw_up_minutes),
@@ -91,6 +93,11 @@ async fn take_attendance(req: &RequestContext, change: AttendanceChange) -> Deta
 async fn check_in(req: &RequestContext, _: Done) -> Details {
     meetings::check_in(req.services(), req.group()?, req.id()?).await?;
     show(req, ()).await
+}
+
+async fn show_motion(req: &RequestContext, (): ()) -> Result<MotionDetails, Refusal> {
+    let (group, motion) = req.proposal()?;
+    Ok(meetings::describe_motion(group, motion)?)
 }
 
 async fn word_amendment(req: &RequestContext, new: NewAmendment) -> Result<ProposalSpec, Refusal> {

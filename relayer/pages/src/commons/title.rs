@@ -6,6 +6,7 @@ use folkmoot_api::msg::{ContentView, NoticeView, ProposalSpec, Text, TextView};
 use folkmoot_commons::Kind;
 use folkmoot_hub::Hub;
 use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_services::meetings::title_with_amount;
 use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
@@ -50,6 +51,9 @@ pub(crate) fn title_of(
     group: &Group,
     proposal: &Proposal,
 ) -> String {
+    if let Some(title) = title_with_amount(words, group, proposal) {
+        return title;
+    }
     let original = hub.and_then(|_| model.original(group, proposal));
     let content = &original.map_or(proposal, |(_, original)| original).content;
     localised(hub, words, &proposal.view.title, content)

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{Origin, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
+use folkmoot_services::meetings::can_rescind;
 use folkmoot_words::say;
 
 use super::{charter, document, keys, oversight, rule};
@@ -209,7 +210,8 @@ fn cancel_invitations(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn rescind(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let is_pending = |one: &Proposal| one.receipt.is_some() && one.mirrors().is_none();
+    let is_pending =
+        |one: &Proposal| can_rescind(one) || (one.receipt.is_some() && one.mirrors().is_none());
     Some(Action::Rescind {
         proposal: proposal(form, group, is_pending)?,
     })

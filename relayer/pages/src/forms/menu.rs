@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::OversightSide;
 use folkmoot_services::books::funding::can_start_round;
 use folkmoot_services::committees;
+use folkmoot_services::meetings::can_rescind;
 use folkmoot_services::oversight::{ReviewState, state_as_team};
 use folkmoot_services::remote::{self, LinkNews};
 use folkmoot_services::ventures::check_ready;
@@ -264,7 +265,7 @@ fn has_choices(req: &RequestContext, kind: &str, group: &Group) -> bool {
 fn applies(kind: &str, group: &Group) -> bool {
     let about = &group.state.about;
     match kind {
-        "rescind" => group.approved().next().is_some(),
+        "rescind" => group.approved().next().is_some() || group.unfinished().any(can_rescind),
         "cancel-invitations" => !group.batches().is_empty(),
         "settle-recovery" => crate::recovery::settlement::contested(group)
             .next()

@@ -5,6 +5,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::{Group, reveal_proposal};
 use folkmoot_protocol::procedure::effective_procedure;
+use folkmoot_services::meetings::can_rescind;
 use folkmoot_services::ventures::PlannedPartner;
 
 use super::charter::seated;
@@ -41,6 +42,11 @@ impl<'a> Preview<'a> {
             .map(|bylaws| req.words.bylaws(bylaws))
             .unwrap_or_default();
         let requirements = match first {
+            Some(Action::Rescind { proposal })
+                if group.proposal(*proposal).is_some_and(can_rescind) =>
+            {
+                vec![req.t("motion-rescind-requirements")]
+            }
             Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
             Some(Action::AmendMotion { .. }) => vec![req.t("amendment-requirements")],
             Some(Action::Elect(_)) => bylaws,

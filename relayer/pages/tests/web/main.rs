@@ -54,6 +54,7 @@ mod mail;
 mod meetings;
 mod member_accounts;
 mod minutes;
+mod motions;
 mod names;
 mod new_group;
 mod new_wallets;

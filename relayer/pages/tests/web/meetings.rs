@@ -53,7 +53,7 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 }
 
 impl Club {
-    async fn waits_until(&self, at: u64) {
+    pub(super) async fn waits_until(&self, at: u64) {
         self.world.advance(at - self.world.now().await).await;
         self.settles().await;
     }
@@ -75,7 +75,7 @@ impl Club {
     }
 
     /// Like `signs`, for a member who is signed in.
-    async fn has_signed(
+    pub(super) async fn has_signed(
         &self,
         member: &mut Browser,
         page: &str,

@@ -17,9 +17,12 @@ fn allows_wasm(browser: &Browser) -> bool {
 async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_count() {
     let (club, page) = (
         Club::assembly(&["notice-for-statement"]).await,
-        "proposals/3",
+        "proposals/4",
     );
     club.appoints_tellers().await;
+    // With a proxy among only nine voters, a demand for secrecy would be refused.
+    let admit = json!({ "admit_seat": { "seat": super::signer("Max") } });
+    super::motions::decide(&club, vec![serde_json::from_value(admit).unwrap()]).await;
     club.signs(
         "Lou",
         "do/delegate",
@@ -56,12 +59,12 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
         Vec::from_iter(fields.map(|rest| between(rest, "", "\""))),
         ["csrf", "form", "booth-output"]
     );
-    eve.open(&club.at("proposals/3?for=7"))
+    eve.open(&club.at("proposals/4?for=7"))
         .await
         .shows(403, "their delegate")
         .lacks("form-ballot");
     for output in ["", "{", "\"decline\""] {
-        eve.open(&club.at("proposals/3/booth"))
+        eve.open(&club.at("proposals/4/booth"))
             .await
             .send("booth", &[("booth-output", output)])
             .await
@@ -75,7 +78,7 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
     club.visit("Lou", page)
         .await
         .shows(200, "cast by Eve as delegate")
-        .shows(200, "6 of 9 voted")
+        .shows(200, "6 of 10 voted")
         .lacks("in favour");
     let api = format!("/api/v1{}", club.at(page));
     let (_, proposal) = eve.api_get(&api).await;
@@ -88,7 +91,7 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
     eve.open(&club.at("proposals"))
         .await
         .shows(200, "being counted");
-    eve.open("/").await.shows(200, "proposals/3/count");
+    eve.open("/").await.shows(200, "proposals/4/count");
     club.counts("Eve", page).await;
     club.counts("Gus", page).await;
     eve.open(&club.at(page))
@@ -96,7 +99,7 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
         .shows(200, "Your ballot was counted")
         .shows(200, "83% in favour");
     assert!(!allows_wasm(&eve));
-    club.visit("Fay", "proposals/3/count")
+    club.visit("Fay", "proposals/4/count")
         .await
         .shows(200, "The count is complete");
 }

@@ -88,6 +88,15 @@ pub fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<Stri
     if may_propose(proposal) {
         return Some(say!(words, "outcome-may-propose"));
     }
+    if proposal.motion().is_some()
+        && proposal.view.status == Status::Rescinded
+        && proposal.view.outcome != Outcome::Passed
+    {
+        return Some(words.term("status", Status::Rescinded.as_str()));
+    }
+    if is_outvoted(group, proposal) {
+        return Some(say!(words, "amendment-outcome-outvoted"));
+    }
     if stage(proposal)? == VoteStage::NotCounted {
         return Some(say!(words, "outcome-not-counted"));
     }
@@ -106,6 +115,13 @@ pub fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<Stri
         (true, true) => "outcome-nobody-elected",
     };
     Some(say!(words, key, names = names))
+}
+
+/// Whether an amendment passed, but its motion took another one.
+pub fn is_outvoted(group: &Group, proposal: &Proposal) -> bool {
+    let adopted = || group.proposal(proposal.amends()?.0)?.motion()?.adopted;
+    proposal.view.outcome == Outcome::Passed
+        && adopted().is_some_and(|adopted| adopted != proposal.view.proposal)
 }
 
 pub fn is_joint(proposal: &Proposal) -> bool {

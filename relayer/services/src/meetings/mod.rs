@@ -3,6 +3,7 @@
 //! Any member calls a meeting. Its organiser, chair and secretary can edit it until both officers have signed the minutes.
 
 mod agenda;
+mod alternatives;
 mod attendance;
 mod editing;
 mod meeting;
@@ -17,6 +18,7 @@ mod signing;
 mod views;
 
 pub use agenda::{AgendaEntry, MAX_AGENDA, Subject};
+pub use alternatives::{awaits_wording, describe_motion, original_wording, title_with_amount};
 pub use attendance::{arriving, check_in, has_quorum, require_roll_keeper, take_attendance};
 pub(crate) use editing::erase;
 pub use editing::{
@@ -25,8 +27,8 @@ pub use editing::{
 };
 pub use meeting::{Meeting, USUAL_MINUTES, list};
 pub use motions::{
-    amendment, amendments_to, hold_for_meeting, lowerable_amount, meeting_of, open_to_motions,
-    parts_of, require_amendable,
+    amendment, amendments_to, can_rescind, hold_for_meeting, lowerable_amount, meeting_of,
+    open_to_motions, parts_of, require_amendable,
 };
 pub use notice::{Unreached, unreached_members};
 pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};

@@ -3,7 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
-use folkmoot_api::meetings::Motion;
+use folkmoot_api::meetings::{Motion, is_recall_or_election};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
@@ -61,15 +61,24 @@ pub async fn meeting_of(cx: Context<'_>, group: &Group, motion: &Motion) -> Opti
         .find(|meeting| meeting.spec() == motion.meeting)
 }
 
-/// Returns a motion's amendments that haven't been withdrawn, oldest first.
+/// Returns a motion's amendments that weren't withdrawn before their vote, oldest first.
 pub fn amendments_to<'g>(group: &'g Group, motion: &Proposal) -> Vec<&'g Proposal> {
     let ids = motion
         .motion()
         .into_iter()
         .flat_map(|motion| &motion.amendments);
     let all = ids.filter_map(|id| group.proposal(*id));
-    all.filter(|amendment| amendment.view.status != Status::Withdrawn)
-        .collect()
+    all.filter(|amendment| {
+        amendment.view.status != Status::Withdrawn || amendment.view.tally.seats.present() > 0
+    })
+    .collect()
+}
+
+/// Whether the proposal is a waiting motion that the members can cancel.
+pub fn can_rescind(proposal: &Proposal) -> bool {
+    proposal.motion().is_some()
+        && proposal.is_in_notice()
+        && !is_recall_or_election(&proposal.content.actions)
 }
 
 /// Refuses unless members can suggest amendments to this proposal now.

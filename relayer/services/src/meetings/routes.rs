@@ -2,9 +2,9 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::meetings::MeetingSpec;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec};
+use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec};
 use folkmoot_protocol::site_api::{Done, Route};
-use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_rules::{ProposalId, SeatId, Status, Tally};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -65,6 +65,12 @@ pub const CHECK_IN: Route<Done, MeetingDetails> = Route::post(
     "/api/v1/groups/{group}/meetings/{id}/check-in",
     "checkIn",
     "Record that you are present at a meeting",
+);
+
+pub const MOTION: Route<(), MotionDetails> = Route::get(
+    "/api/v1/groups/{group}/motions/{id}",
+    "motion",
+    "Get a motion's list of voters and its amendments",
 );
 
 pub const WORD_AMENDMENT: Route<NewAmendment, ProposalSpec> = Route::post(
@@ -190,6 +196,31 @@ pub struct NewAmendment {
     /// Why members should adopt the amendment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct MotionDetails {
+    pub original_title: String,
+    /// The text and actions in the notice. Omitted if the site never saw them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub original_content: Option<ContentView>,
+    /// Fixed when the motion was proposed. If an office decides, its holders can change until the first ballot.
+    pub voters: Vec<SeatId>,
+    /// Oldest first. At most one applies.
+    pub amendments: Vec<MotionAlternative>,
+    /// Whether the motion is waiting, and is neither a recall nor an election.
+    pub can_be_rescinded: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct MotionAlternative {
+    pub proposal: ProposalId,
+    pub author: SeatId,
+    /// The whole motion as it would read.
+    pub wording: ProposalSpec,
+    pub status: Status,
+    pub tally: Tally,
+    pub is_adopted: bool,
 }
 
 /// Motions stay on the agenda even if they aren't listed.

@@ -8,6 +8,7 @@ use folkmoot_services::meetings::{
 };
 use folkmoot_words::say;
 
+use super::alternatives;
 use super::wording::{proposer, title_of};
 use crate::books::Unpaid;
 use crate::error::Refusal;
@@ -57,6 +58,9 @@ impl<'a> Agenda<'a> {
                     .proposal()
                     .and_then(|motion| amended_by(req, group, motion)),
             );
+            if let Some(proposal) = entry.proposal() {
+                card.details.extend(voting_details(req, group, proposal));
+            }
             rows.push(numbered(format!("{number}."), card));
             let amendments = entry
                 .proposal()
@@ -64,12 +68,31 @@ impl<'a> Agenda<'a> {
             for (place, amendment) in (1_usize..).zip(amendments.unwrap_or_default()) {
                 rows.push(numbered(
                     format!("{number}.{place}"),
-                    cards::proposal(req, group, amendment),
+                    alternatives::card(req, group, amendment),
                 ));
             }
         }
         Ok(Self { req, rows })
     }
+}
+
+/// Each motion has its own voters and closing time, which depend on when it was proposed.
+fn voting_details(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
+    let Some(motion) = proposal.motion().filter(|_| proposal.is_undecided()) else {
+        return Vec::new();
+    };
+    let count = proposal.electorate.count_except(&[]);
+    let mut details = vec![say!(req.words, "motion-voter-count", count = count)];
+    if req
+        .seat_in(group)
+        .is_some_and(|own| !proposal.electorate.contains(own.seat))
+    {
+        details.push(req.t("motion-not-a-voter"));
+    }
+    if !motion.closes_with_meeting {
+        details.push(req.t("motion-outlasts-meeting"));
+    }
+    details
 }
 
 fn amended_by(req: &RequestContext, group: &Group, motion: &Proposal) -> Option<String> {

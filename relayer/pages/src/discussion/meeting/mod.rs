@@ -1,6 +1,7 @@
 //! The screen of one meeting, with its agenda, attendance and minutes.
 
 mod agenda;
+mod alternatives;
 mod attendance;
 mod changes;
 pub(super) mod fields;

@@ -6,16 +6,16 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::meetings::{MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingRules};
 use folkmoot_api::msg::TextView;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{Seconds, Status};
 use folkmoot_services::meetings::routes::NewAmendment;
 use folkmoot_services::meetings::{self, MAX_MINUTES, MAX_NOTES};
-use folkmoot_words::say;
+use folkmoot_words::{Passage, say};
 
+use super::alternatives::{self, Alternative};
 use super::wording;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Control, Form, FormScreen, Link, Page, ProposalCard};
-use crate::views::cards;
+use crate::ui::{Control, Form, FormScreen, Link, Page};
 use crate::views::effects::Effects;
 use crate::{paths, signing};
 
@@ -75,8 +75,8 @@ pub(crate) struct MotionPanel<'a> {
     /// The meeting of a motion, or the motion of an amendment.
     parent: Option<Link>,
     sentences: Vec<String>,
-    amendments: Vec<ProposalCard>,
-    suggest: Option<Link>,
+    alternatives: Vec<Alternative>,
+    buttons: Vec<Link>,
 }
 
 impl askama::filters::HtmlSafe for MotionPanel<'_> {}
@@ -92,8 +92,8 @@ impl<'a> MotionPanel<'a> {
             req,
             parent: None,
             sentences: Vec::from_iter(proposal.is_undecided().then_some(times)),
-            amendments: Vec::new(),
-            suggest: None,
+            alternatives: Vec::new(),
+            buttons: Vec::new(),
         };
         let Some(motion) = proposal.motion() else {
             let motion = group.proposal(proposal.amends()?.0)?;
@@ -108,6 +108,7 @@ impl<'a> MotionPanel<'a> {
             panel
                 .sentences
                 .extend(wording::effect_of_amendment(req, motion, proposal));
+            panel.alternatives = alternatives::of(req, group, motion);
             return Some(panel);
         };
         let meeting = meetings::meeting_of(req.services(), group, motion).await;
@@ -121,23 +122,37 @@ impl<'a> MotionPanel<'a> {
         });
         panel
             .sentences
-            .extend(motion.is_cancelled.then(|| req.t("motion-cancelled")));
-        panel
-            .sentences
-            .extend(proposal.is_undecided().then(|| req.t("motion-voters")));
-        let amendments = meetings::amendments_to(group, proposal).into_iter();
-        panel.amendments = amendments
-            .map(|one| cards::proposal(req, group, one))
-            .collect();
+            .extend(status_key(proposal).map(|key| req.t(key)));
+        panel.alternatives = alternatives::of(req, group, proposal);
         let is_voter = req
             .seat_in(group)
             .is_some_and(|own| proposal.electorate.contains(own.seat));
         if is_voter && meetings::require_amendable(req.services(), group, proposal).is_ok() {
             let path = paths::proposal(group.address(), proposal.view.proposal);
-            panel.suggest = Some(req.nav_link("suggest-amendment", format!("{path}/amend")));
+            panel
+                .buttons
+                .push(req.nav_link("suggest-amendment", format!("{path}/amend")));
+        }
+        if req.seat_in(group).is_some() && meetings::can_rescind(proposal) {
+            let id = proposal.view.proposal.to_string();
+            let title = say!(req.words, "motion-rescind-title", proposal = id.as_str());
+            let fields = [("proposal", id.as_str()), ("title", title.as_str())];
+            let href = paths::propose(group.address(), "rescind", &fields);
+            panel.buttons.push(req.nav_link("motion-rescind", href));
         }
         Some(panel)
     }
+}
+
+/// Returns the message that says who can vote on a motion, or why nobody will.
+fn status_key(proposal: &Proposal) -> Option<&'static str> {
+    Some(match proposal.view.status {
+        _ if proposal.motion()?.is_cancelled => "motion-cancelled",
+        Status::Rescinded => "motion-rescinded",
+        _ if !proposal.is_undecided() => return None,
+        _ if proposal.view.electorate_kind.is_office() => "motion-voters-office",
+        _ => "motion-voters",
+    })
 }
 
 /// Shows and handles the form for suggesting an amendment.
@@ -162,9 +177,11 @@ pub(crate) async fn amend(req: &RequestContext) -> Reply {
             },
         );
     }
-    FormScreen::new(form)
-        .intro([req.t("amendment-about")])
-        .show_on(&mut page);
+    let mut intro = vec![req.t("amendment-about")];
+    if !meetings::amendments_to(group, motion).is_empty() {
+        intro.push(req.t("amendment-has-rivals"));
+    }
+    FormScreen::new(form).intro(intro).show_on(&mut page);
     page.finish()
 }
 

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{Cast, ExecuteMsg};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
+use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
 use folkmoot_words::say;
 
@@ -94,6 +95,9 @@ impl<'a> VotePanel<'a> {
                 if one.is_undecided() && awaits_content(req.services(), own, one) =>
             {
                 panel.refusal = Some(req.t("problem-content-not-arrived"));
+            }
+            Some((own, one, _)) if awaits_wording(own, one) => {
+                panel.refusal = Some(req.t("motion-being-amended"));
             }
             Some((own, one, seat)) if Panel::applies(one) => {
                 panel.formal = Some(Panel::handle(page, own, one, *seat).await)

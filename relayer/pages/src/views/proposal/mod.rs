@@ -65,6 +65,7 @@ struct Screen<'a> {
     vote: Option<VotePanel<'a>>,
     results: Live,
     partner_votes: PartnerVotes,
+    voters_heading: String,
     voters: tables::Voters,
     aftermath: Aftermath<'a>,
     discussion: Discussion<'a>,
@@ -131,6 +132,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         vote,
         results,
         partner_votes: PartnerVotes::of(&mut page, group, proposal).await?,
+        voters_heading: tables::voters_heading(req, proposal),
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
@@ -248,6 +250,7 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
         view.origin == Origin::Own { seat },
         is_resolving || view.status == Status::Open,
     );
+    let must_finish = proposal.uses_box() || (proposal.amends().is_some() && !is_resolving);
     let acts = [
         (is_own && is_resolving && view.version < MAX_VERSIONS && proposal.amends().is_none())
             .then(|| {
@@ -256,7 +259,7 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
                     paths::below(group.address(), &format!("propose?amends={id}")),
                 )
             }),
-        (is_own && is_undecided && (proposal.is_in_notice() || !proposal.uses_box()))
+        (is_own && is_undecided && (proposal.is_in_notice() || !must_finish))
             .then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
         (is_undecided && proposal.has_objection_of(seat))
             .then(|| req.action_link(group, "resolve", &[("proposal", &id)])),

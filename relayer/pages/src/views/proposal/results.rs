@@ -126,7 +126,7 @@ fn banner(
     let Some(outcome) = outcome(req, group, proposal, names_group) else {
         return status.is_final().then(|| req.status_chip(status));
     };
-    if status::own_vote(proposal).is_some() {
+    if status::own_vote(proposal).is_some() || wording::is_outvoted(group, proposal) {
         return Some(Chip::new(outcome, Tone::Neutral));
     }
     let is_seated = status == Status::Executed && status::election(proposal).is_some();

@@ -67,11 +67,22 @@ impl<'a> Turnout<'a> {
         page.export("silent", ["member"], self.silent(), |seat| {
             [req.seat_link(self.group, seat)]
         });
-        if self.proposal.is_in_notice() {
-            return (Vec::new(), Pager::default());
-        }
         let all = self.voters.iter().copied().chain(self.silent());
         page.paginate_counted("ballots", self.voters.len() + self.count_silent(), all)
+    }
+}
+
+pub(super) fn voters_heading(req: &RequestContext, proposal: &Proposal) -> String {
+    match proposal.is_in_notice() {
+        true => req.t("motion-who-can-vote"),
+        false => req.t("see-who-voted"),
+    }
+}
+
+fn no_ballot_key(proposal: &Proposal) -> &'static str {
+    match proposal.is_in_notice() {
+        true => "motion-can-vote",
+        false => "has-not-voted",
     }
 }
 
@@ -106,7 +117,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
         Voter {
             avatar: Avatar::person(&name.text),
             name: Link::from(name),
-            vote: Chip::new(vote.unwrap_or_else(|| req.t("has-not-voted")), tone),
+            vote: Chip::new(vote.unwrap_or_else(|| req.t(no_ballot_key(proposal))), tone),
             reason: Text::quote(ballot.map_or("", |ballot| &ballot.reason)),
         }
     };
@@ -116,7 +127,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
     }
 }
 
-/// Like [`voters`], for an election or a secret ballot. Nobody is listed during a notice period.
+/// Like [`voters`], for an election or a secret ballot.
 fn box_voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters {
     let (req, ballots) = (page.req, proposal.box_ballots());
     let former = former_voters(req, group, proposal);
@@ -129,7 +140,7 @@ fn box_voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters
         let name = ballot
             .and(former(seat))
             .unwrap_or_else(|| req.member_cell(group, seat));
-        let (key, tone) = ballot.map_or(("has-not-voted", Tone::Neutral), |_| {
+        let (key, tone) = ballot.map_or((no_ballot_key(proposal), Tone::Neutral), |_| {
             ("has-voted", Tone::Info)
         });
         Voter {

@@ -32,7 +32,8 @@ pub fn vote(deps: Deps, env: &Env, group: &str, proposal: ProposalId) -> Result<
         quorum,
         candidates: Vec::new(),
         question: None,
-        has_current_rules: true,
+        since_second_edition: true,
+        since_third_edition: true,
     })
 }
 

@@ -44,7 +44,9 @@ pub struct Vote {
     /// Set when a secret ballot's voting starts.
     pub question: Option<SecretQuestion>,
     /// Records omit trailing zeros, so this is false for a vote that began under the first edition of the counting rules.
-    pub has_current_rules: bool,
+    pub since_second_edition: bool,
+    /// Likewise, false for a vote that began under the first or the second edition, and for its run-off.
+    pub since_third_edition: bool,
 }
 
 impl Vote {

@@ -45,7 +45,7 @@ impl<'a> LoadedVote<'a> {
             vote.follow(group::vote(deps, env, group, proposal)?);
         }
         if vote.tally.turnout == 0 && vote.stage() != VoteStage::Notice {
-            vote.settings.candidates = vote.standing(deps.storage)?;
+            vote.settings.candidates = vote.prepare_paper(deps.storage)?;
             vote.settings.question = vote.question(deps.storage)?;
             vote.settings_changed = true;
         }
@@ -157,12 +157,14 @@ impl<'a> LoadedVote<'a> {
         self.election().is_ok() && self.settings.candidates.is_empty()
     }
 
-    fn standing(&self, storage: &dyn Storage) -> Result<Vec<SeatId>> {
+    /// Returns the candidates for the ballot paper. A run-off also takes over the counting rules of its election.
+    fn prepare_paper(&mut self, storage: &dyn Storage) -> Result<Vec<SeatId>> {
         let scope = self.candidates_scope();
         if let Some(first) = self.settings.formalities.runoff_of {
             let settings = VOTES
                 .load(storage, scope)?
                 .ok_or(BoxError::OtherBox(first))?;
+            self.settings.since_third_edition = settings.since_third_edition;
             let tally = TALLIES.load(storage, scope)?.unwrap_or_default();
             return Ok(winners::count(storage, scope, &settings, &tally)?.tied);
         }

@@ -62,9 +62,10 @@ fn totals<'a>(vote: &Vote, tally: &'a Tally) -> Result<Totals<'a>> {
         .min_support
         .map_or(0, |share| share_of(tally.turnout, share));
     Ok(Totals {
-        edition: match vote.has_current_rules {
-            true => Edition::Current,
-            false => Edition::First,
+        edition: match (vote.since_second_edition, vote.since_third_edition) {
+            (_, true) => Edition::Current,
+            (true, false) => Edition::Second,
+            (false, false) => Edition::First,
         },
         places: election.places as usize,
         max_marks: (election.method != Method::ScottishStv).then(|| vote.max_marks()),

@@ -8,6 +8,8 @@ use crate::{CountError, Winners, approval};
 pub enum Edition {
     /// Blank ballots reject nobody, and an STV tie sends all continuing candidates to the run-off.
     First,
+    /// A candidate who leads a contested election needs only the bylaws' minimum support.
+    Second,
     /// The rules for new votes.
     Current,
 }
@@ -15,7 +17,7 @@ pub enum Edition {
 /// The settings and totals of an election.
 #[derive(Clone, Copy, Debug)]
 pub struct Totals<'a> {
-    /// Selects the rules for blank ballots and ties.
+    /// Selects the rules for blank ballots, ties and the support that a winner needs.
     pub edition: Edition,
     /// At least 1.
     pub places: usize,
@@ -25,7 +27,7 @@ pub struct Totals<'a> {
     pub is_runoff: bool,
     /// The number of ballots that mark or rank each candidate.
     pub support: &'a [u64],
-    /// The least support with which a candidate can win.
+    /// The least support with which the group lets a candidate win or enter a run-off.
     pub min_votes: u64,
     /// Includes blank ballots.
     pub turnout: u64,
@@ -68,30 +70,58 @@ impl Totals<'_> {
         }
     }
 
+    /// Returns the number of ballots that must mark or rank a candidate to elect them in this vote.
+    #[must_use]
+    pub fn votes_needed(&self) -> u64 {
+        let places = self.places as u64;
+        let by_method = match (self.edition, self.max_marks) {
+            (Edition::First, _) => 0,
+            (_, Some(max_marks)) if self.is_unopposed(max_marks) => more_than(self.turnout, 2),
+            (Edition::Second, _) => 0,
+            // The fewest voters who can be sure of a place. With a mark for each place, that is a majority.
+            (Edition::Current, Some(max_marks)) => {
+                let marks = places.min(max_marks as u64);
+                more_than(
+                    self.turnout.saturating_mul(marks),
+                    places.saturating_add(marks),
+                )
+            }
+            // Each candidate in a ranked run-off had a quota in the first vote.
+            (Edition::Current, None) if self.is_runoff => 0,
+            (Edition::Current, None) => {
+                let valid = self.turnout.saturating_sub(self.blank.unwrap_or(0));
+                more_than(valid, places.saturating_add(1))
+            }
+        };
+        by_method.max(self.min_votes)
+    }
+
     fn marks(&self) -> u64 {
         self.support.iter().copied().fold(0, u64::saturating_add)
     }
 
+    /// A voter who could have marked every candidate, at no cost to the others, has said No to the unmarked ones.
+    fn is_unopposed(&self, max_marks: usize) -> bool {
+        let contends = |votes: &&u64| **votes > 0 || self.edition != Edition::Current;
+        self.support.iter().filter(contends).count() <= self.places.min(max_marks)
+    }
+
+    /// Leaders with too few votes go to the run-off, unless the voters have already said No to them.
     fn by_marks(&self, max_marks: usize) -> Winners {
-        if self.edition == Edition::First {
-            return approval::count(self.support, self.places, self.min_votes);
+        let needed = self.votes_needed();
+        if self.edition == Edition::First || self.is_unopposed(max_marks) {
+            return approval::count(self.support, self.places, needed);
         }
-        // A voter who could have marked every candidate, at no cost to the others, has said No to the unmarked ones.
-        let min_votes = match self.support.len() <= self.places.min(max_marks) {
-            true => self.min_votes.max((self.turnout / 2).saturating_add(1)),
-            false => self.min_votes,
+        let leaders = approval::count(self.support, self.places, self.min_votes);
+        let is_doubtful = self.may_hide_blank_majority(max_marks);
+        let mut elected = leaders.elected.clone();
+        elected.retain(|leader| !is_doubtful && self.support.get(*leader) >= Some(&needed));
+        let is_undecided = |candidate: &usize| {
+            let leads = leaders.elected.contains(candidate) || leaders.tied.contains(candidate);
+            leads && !elected.contains(candidate)
         };
-        let winners = approval::count(self.support, self.places, min_votes);
-        if !self.may_hide_blank_majority(max_marks) {
-            return winners;
-        }
-        let leads = |candidate: &usize| {
-            winners.elected.contains(candidate) || winners.tied.contains(candidate)
-        };
-        Winners {
-            elected: Vec::new(),
-            tied: (0..self.support.len()).filter(leads).collect(),
-        }
+        let tied = (0..self.support.len()).filter(is_undecided).collect();
+        Winners { elected, tied }
     }
 
     /// Secret totals don't show whether many voters set one mark each, or a few voters set many.
@@ -101,10 +131,30 @@ impl Totals<'_> {
         self.blank.is_none() && fewest_marked.saturating_mul(2) < self.turnout
     }
 
-    /// Candidates with too little support are left out first, as if they had withdrawn.
-    fn by_rankings(&self, mut ballots: Vec<Ballot>) -> Result<Counted, CountError> {
-        let is_supported =
-            |candidate: &usize| self.support.get(*candidate) >= Some(&self.min_votes);
+    /// The usual Scottish count stands, unless it could elect somebody who isn't ranked on a quota of ballots.
+    fn by_rankings(&self, ballots: Vec<Ballot>) -> Result<Counted, CountError> {
+        let needed = self.votes_needed();
+        let falls_short = |votes: &u64| (self.min_votes..needed).contains(votes);
+        if self.support.iter().any(falls_short) {
+            let usual = self.among_supported(ballots.clone(), self.min_votes)?;
+            let leaders = usual.winners.elected.iter().chain(&usual.winners.tied);
+            if !leaders
+                .filter_map(|leader| self.support.get(*leader))
+                .any(falls_short)
+            {
+                return Ok(usual);
+            }
+        }
+        self.among_supported(ballots, needed)
+    }
+
+    /// Candidates with less support than `needed` are left out first, as if they had withdrawn.
+    fn among_supported(
+        &self,
+        mut ballots: Vec<Ballot>,
+        needed: u64,
+    ) -> Result<Counted, CountError> {
+        let is_supported = |candidate: &usize| self.support.get(*candidate) >= Some(&needed);
         let entered = Vec::from_iter((0..self.support.len()).filter(is_supported));
         if entered.len() <= self.places {
             let winners = Winners {
@@ -124,7 +174,9 @@ impl Totals<'_> {
         }
         let count = match self.edition {
             Edition::First => stv::count_to_first_tie(entered.len(), self.places, &ballots)?,
-            Edition::Current => stv::count_by_preferences(entered.len(), self.places, &ballots)?,
+            Edition::Second | Edition::Current => {
+                stv::count_by_preferences(entered.len(), self.places, &ballots)?
+            }
         };
         let candidates = |positions: &[usize]| {
             Vec::from_iter(
@@ -142,4 +194,9 @@ impl Totals<'_> {
             stv: Some((entered, count)),
         })
     }
+}
+
+/// Returns the smallest whole number above a quotient.
+fn more_than(dividend: u64, divisor: u64) -> u64 {
+    dividend.checked_div(divisor).unwrap_or(0).saturating_add(1)
 }

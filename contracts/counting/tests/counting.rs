@@ -6,4 +6,5 @@ mod counting {
     mod stv;
     mod stv_properties;
     mod stv_ties;
+    mod support;
 }

@@ -168,8 +168,8 @@ const PROBLEMS = {
     'La red del grupo cambió de {before} a {now} tras empezar la votación. Comprueba que el grupo de verdad se trasladó.',
   ],
   earlier_rules: [
-    'This result follows the earlier rules for blank ballots and ties. Check that the vote began before the ballot box was updated.',
-    'Este resultado sigue las reglas anteriores sobre votos en blanco y empates. Comprueba que la votación empezó antes de actualizar la urna.',
+    'This result follows earlier counting rules, which asked less support of a winner. Check that the vote began before the ballot box was updated.',
+    'Este resultado sigue reglas de recuento anteriores, que exigían menos apoyo para ganar. Comprueba que la votación empezó antes de actualizar la urna.',
   ],
   format: [
     'The booth can’t read this file. Save it from your group’s site again.',

@@ -1,7 +1,7 @@
 //! Finds an election's winners, by the same rules as the ballot box.
 
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
-use folkmoot_api::bylaws::Method;
+use folkmoot_api::bylaws::{Election, Method};
 use folkmoot_counting::election::{Edition, Totals};
 use folkmoot_counting::stv;
 use folkmoot_rules::SeatId;
@@ -32,7 +32,7 @@ pub fn count_election(vote: &VoteView, rankings: &[&[SeatId]]) -> Result<Electio
     count_under(Edition::Current, vote, rankings)
 }
 
-/// Internal: like [`count_election`], but follows the first edition of the rules if only that gives the `reported` result.
+/// Internal: like [`count_election`], but follows an earlier edition of the rules if only that gives the `reported` result.
 #[doc(hidden)]
 pub fn recount_election(
     vote: &VoteView,
@@ -41,32 +41,60 @@ pub fn recount_election(
 ) -> Result<(ElectionCount, Edition)> {
     let current = count_election(vote, rankings)?;
     if reported != Some(&current.result) {
-        let first = count_under(Edition::First, vote, rankings)?;
-        if reported == Some(&first.result) {
-            return Ok((first, Edition::First));
+        for edition in [Edition::Second, Edition::First] {
+            let earlier = count_under(edition, vote, rankings)?;
+            if reported == Some(&earlier.result) {
+                return Ok((earlier, edition));
+            }
         }
     }
     Ok((current, Edition::Current))
 }
 
-fn count_under(edition: Edition, vote: &VoteView, rankings: &[&[SeatId]]) -> Result<ElectionCount> {
+/// Internal: returns the number of ballots that had to mark or rank a winner, under the rules that give the `reported`
+/// result.
+#[doc(hidden)]
+pub fn votes_needed(
+    vote: &VoteView,
+    rankings: &[&[SeatId]],
+    reported: &ElectionResult,
+) -> Result<u64> {
+    let (_, edition) = recount_election(vote, rankings, Some(reported))?;
+    Ok(totals(edition, vote, rankings, &reported.support)?.votes_needed())
+}
+
+fn election(vote: &VoteView) -> Result<&Election> {
     let election = vote.formalities.election.as_ref();
-    let election = election.ok_or(BoothError::Inconsistent("only an election has winners"))?;
+    election.ok_or(BoothError::Inconsistent("only an election has winners"))
+}
+
+fn totals<'a>(
+    edition: Edition,
+    vote: &VoteView,
+    rankings: &[&[SeatId]],
+    support: &'a [u64],
+) -> Result<Totals<'a>> {
+    let election = election(vote)?;
+    let blank = rankings.iter().filter(|ranking| ranking.is_empty()).count();
+    Ok(Totals {
+        edition,
+        places: election.places as usize,
+        max_marks: (election.method != Method::ScottishStv).then(|| max_marks(vote)),
+        is_runoff: vote.formalities.runoff_of.is_some(),
+        support,
+        min_votes: min_votes(vote),
+        turnout: vote.turnout.into(),
+        blank: (!vote.formalities.secret).then_some(blank as u64),
+    })
+}
+
+fn count_under(edition: Edition, vote: &VoteView, rankings: &[&[SeatId]]) -> Result<ElectionCount> {
+    let election = election(vote)?;
     let places = election.places as usize;
     let candidates = candidates(vote);
     let mut support = vote.totals.clone();
     support.resize(candidates.len(), 0);
-    let blank = rankings.iter().filter(|ranking| ranking.is_empty()).count();
-    let totals = Totals {
-        edition,
-        places,
-        max_marks: (election.method != Method::ScottishStv).then(|| max_marks(vote)),
-        is_runoff: vote.formalities.runoff_of.is_some(),
-        support: &support,
-        min_votes: min_votes(vote),
-        turnout: vote.turnout.into(),
-        blank: (!vote.formalities.secret).then_some(blank as u64),
-    };
+    let totals = totals(edition, vote, rankings, &support)?;
     let ballots = rankings.iter().map(|seats| stv::Ballot {
         count: 1,
         ranking: seats

@@ -24,7 +24,7 @@ mod voter;
 mod warning;
 
 pub use ceremony::CeremonyRecord;
-pub use election::{ElectionCount, StvCount, count_election, recount_election};
+pub use election::{ElectionCount, StvCount, count_election, recount_election, votes_needed};
 pub use error::{BoothError, Result};
 pub use folkmoot_encryption::TellerCode;
 pub use member::Member;

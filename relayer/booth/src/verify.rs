@@ -53,7 +53,7 @@ pub fn verify(record: &Record) -> Result<Verified> {
     if is_counted && vote.formalities.election.is_some() {
         totals.resize(vote.candidates.len(), 0);
         let (count, edition) = recount_election(vote, &rankings, record.result.as_ref())?;
-        if edition == Edition::First {
+        if edition != Edition::Current {
             warnings.push(Warning::EarlierRules {});
         }
         election = Some(count);

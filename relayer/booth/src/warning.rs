@@ -38,7 +38,7 @@ pub enum Warning {
     )]
     ChainChanged { before: String, now: String },
     #[error(
-        "this result is right only under the first counting rules, which treat blank ballots and ties differently; check that the vote used the first ballot box"
+        "this result is right only under earlier counting rules, which asked less support of a winner; check that the vote began in an earlier ballot box"
     )]
     EarlierRules {},
 }

@@ -17,7 +17,10 @@ const PROXY_NAME: &str = "folkmoot-proxy";
 /// Anybody can create unusable instances of a code, so only this many are examined.
 const MAX_INSTANCES: usize = 20;
 /// The checksums of the boxes that earlier releases shipped. A deployed box can't be upgraded.
-const EARLIER: [&str; 1] = ["1a76499d34ee75c5471f75693594cc0aff0639fd07859c6e29fc79c8906801be"];
+const EARLIER: [&str; 2] = [
+    "1a76499d34ee75c5471f75693594cc0aff0639fd07859c6e29fc79c8906801be",
+    "85fb386946f5f2c0fa289be3e4a20d9ba55f0562a774981d85472e57966febff",
+];
 
 /// The ballot box that this release ships. The boxes of earlier releases count as standard too.
 #[derive(Debug, Clone, Copy)]

@@ -1,7 +1,7 @@
 //! Figures about an election that the ballot box doesn't store.
 
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
-use folkmoot_api::bylaws::Seating;
+use folkmoot_api::bylaws::{Method, Seating};
 use folkmoot_rules::SeatId;
 
 /// Counts the ballots that are known to be blank, given the marks on each open ballot. Secret totals reveal them only if
@@ -31,19 +31,19 @@ pub fn as_seated(count: &ElectionResult, seating: Option<&Seating>) -> ElectionR
     result
 }
 
-/// Internal: whether the candidates listed as tied lead a secret count that couldn't rule out a blank majority.
+/// Internal: whether the candidates listed as tied include a leader whose support a run-off has to confirm.
 #[doc(hidden)]
 #[must_use]
 pub fn needs_confirmation(vote: &VoteView, count: &ElectionResult) -> bool {
-    let places = vote
-        .formalities
-        .election
-        .as_ref()
-        .map_or(0, |election| election.places as usize);
+    let election = vote.formalities.election.as_ref();
+    let Some(election) = election.filter(|election| election.method != Method::ScottishStv) else {
+        return false;
+    };
+    let places = election.places as usize;
     let all = vote.candidates.iter().zip(&count.support);
     let tied = all.filter(|(candidate, _)| count.tied.contains(&candidate.seat));
     let votes = tied.map(|(_, votes)| votes);
     let is_tie =
         count.elected.len() + count.tied.len() > places && votes.clone().min() == votes.max();
-    vote.formalities.secret && !count.tied.is_empty() && !is_tie
+    !count.tied.is_empty() && !is_tie
 }

@@ -132,7 +132,8 @@ export function checkRecord(json) {
   checkVoters(record);
   checkStage(record);
   const fingerprints = vote.question && ceremony && checkCount(record, vote.question, ceremony);
-  const isEarlier = !isDeepStrictEqual(record.result, winners(vote)) && isDeepStrictEqual(record.result, winners(vote, 'first'));
+  const earlier = [winners(vote, 'second'), winners(vote, 'first')];
+  const isEarlier = !isDeepStrictEqual(record.result, winners(vote)) && earlier.some((result) => isDeepStrictEqual(record.result, result));
   if (!isEarlier) ensureEqual('result', record.result, winners(vote));
   return {
     stage: vote.stage,

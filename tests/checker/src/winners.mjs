@@ -29,26 +29,32 @@ export function markLimit({ candidates, formalities: { election } }) {
   return typeof election.method === 'object' ? Math.min(candidates.length, election.method.up_to) : candidates.length;
 }
 
-/** @param {Vote} vote @param {number} places @returns {{elected: number[], tied: number[]}} */
-function fillUnlessRejected(vote, places) {
+/** @param {Vote} vote @param {number} places @param {boolean} isCurrent @returns {{elected: number[], tied: number[]}} */
+function fillUnlessRejected(vote, places, isCurrent) {
   const marks = vote.totals.reduce((sum, total) => sum + total, 0);
   if (2 * marks <= vote.turnout) return { elected: [], tied: [] };
-  const isUnopposed = vote.candidates.length <= Math.min(places, markLimit(vote));
+  const usefulMarks = Math.min(places, markLimit(vote));
+  const contenders = vote.totals.filter((total) => total > 0 || !isCurrent);
   const majority = Math.floor(vote.turnout / 2) + 1;
-  const { elected, tied } = fillPlaces(vote, places, Math.max(minimumSupport(vote), isUnopposed ? majority : 1));
+  if (contenders.length <= usefulMarks) return fillPlaces(vote, places, Math.max(minimumSupport(vote), majority));
+
+  const leaders = fillPlaces(vote, places, minimumSupport(vote));
   const fewestMarked = Math.max(Math.ceil(marks / markLimit(vote)), ...vote.totals);
-  if (2 * fewestMarked >= vote.turnout) return { elected, tied };
-  return { elected: [], tied: [...elected, ...tied].sort((a, b) => a - b) };
+  const needed = isCurrent ? Math.floor((vote.turnout * usefulMarks) / (places + usefulMarks)) + 1 : 1;
+  const supported = vote.candidates.filter((_, i) => vote.totals[i] >= needed).map(({ seat }) => seat);
+  const elected = leaders.elected.filter((seat) => 2 * fewestMarked >= vote.turnout && supported.includes(seat));
+  const tied = [...leaders.elected, ...leaders.tied].filter((seat) => !elected.includes(seat));
+  return { elected, tied: tied.sort((a, b) => a - b) };
 }
 
 /**
  * Returns null unless the vote is a counted election. The caller must check the totals.
- * @param {Vote} vote @param {'first' | 'current'} rules
+ * @param {Vote} vote @param {'first' | 'second' | 'current'} rules
  */
 export function winners(vote, rules = 'current') {
   const { election } = vote.formalities;
   if (!election || vote.stage !== 'counted') return null;
-  const { elected, tied } = rules === 'first' ? fillPlaces(vote, election.places, minimumSupport(vote)) : fillUnlessRejected(vote, election.places);
+  const { elected, tied } = rules === 'first' ? fillPlaces(vote, election.places, minimumSupport(vote)) : fillUnlessRejected(vote, election.places, rules === 'current');
   const holders = election.outgoing.filter((seat) => !elected.includes(seat));
   const ranked = [...holders.filter((seat) => tied.includes(seat)), ...holders.filter((seat) => !tied.includes(seat))];
   const unfilled = election.places - elected.length;

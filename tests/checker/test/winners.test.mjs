@@ -10,7 +10,7 @@ function elect(totals, { outgoing = [], min_support = null, rules = 'current' } 
 }
 
 test('winners are in order of support, and a tie below them is ignored', () => {
-  const { elected, tied } = elect([4, 6, 2, 2]);
+  const { elected, tied } = elect([5, 6, 2, 2]);
   assert.deepEqual([elected, tied], [[2, 1], []]);
 });
 
@@ -36,4 +36,15 @@ test('an unopposed candidate needs a majority', () => {
 test('the leaders go to a run-off if the totals could hide a blank majority', () => {
   const { elected, tied } = elect([3, 4, 2]);
   assert.deepEqual([elected, tied], [[], [1, 2]]);
+});
+
+test('a leader without a majority goes to a run-off, except under earlier rules', () => {
+  const { elected, tied } = elect([6, 3, 1]);
+  assert.deepEqual([elected, tied], [[1], [2]]);
+  assert.deepEqual(elect([6, 3, 1], { rules: 'second' }).elected, [1, 2]);
+});
+
+test('a candidate without a vote changes nothing', () => {
+  const { elected, tied } = elect([6, 3, 0]);
+  assert.deepEqual([elected, tied], [[1], []]);
 });

@@ -16,13 +16,14 @@ fn ballots(rankings: &[(u64, &[usize])]) -> Vec<Ballot> {
     rankings.iter().map(ballot).collect()
 }
 
+/// Leaves no candidate out for lack of support.
 fn winners(edition: Edition, candidates: usize, places: usize, ballots: &[Ballot]) -> Winners {
     let totals = Totals {
         edition,
         places,
         max_marks: None,
         is_runoff: false,
-        support: &vec![1; candidates],
+        support: &vec![u64::MAX; candidates],
         min_votes: 1,
         turnout: ballots.iter().map(|ballot| ballot.count).sum(),
         blank: Some(0),

@@ -1,10 +1,11 @@
-//! Opens the run-off between the tied candidates of an election.
+//! Opens the run-off between the tied or unconfirmed candidates of an election.
 
 use cosmwasm_std::{Env, Response, Storage};
 use folkmoot_api::bylaws::{Election, Method};
 
 use crate::action::Action;
 use crate::bylaws::{secrecy, settings};
+use crate::cells::group::Group;
 use crate::error::ContractError;
 use crate::events::Event;
 use crate::msg::ProposalId;
@@ -16,7 +17,7 @@ use crate::proposals::proposal::Proposal;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
-/// doesn't open if they can't count it.
+/// doesn't open if they can't count it. No run-off opens if the group would end before its result.
 pub(crate) fn open(
     storage: &mut dyn Storage,
     env: &Env,
@@ -56,6 +57,10 @@ pub(crate) fn open(
         formalities.opens_at = now;
         formalities.election = Some((*election).clone());
         formalities.runoff_of = Some(tied);
+    }
+    let sunset = Group::load(storage)?.sunset;
+    if sunset.is_some_and(|sunset| sunset <= proposal.deadline) {
+        return Ok(response);
     }
     let actions = vec![Action::Elect(election)];
     proposal.content_hash = hash(1, &proposal.title, None, &actions)?;

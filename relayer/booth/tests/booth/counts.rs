@@ -205,6 +205,20 @@ fn a_change_of_chain_id_during_the_vote_is_named() {
 }
 
 #[test]
+fn a_winner_without_a_majority_verifies_only_with_a_warning() {
+    let ballots: [&[u32]; 7] = [&[1], &[1], &[1], &[1], &[2], &[2], &[3]];
+    let mut record = open_election(json!("approval"), &[], &ballots);
+    assert_eq!(verify(&record).unwrap().warnings, []);
+    let result = record.result.as_mut().unwrap();
+    assert_eq!(result.tied, seats(&[2]));
+    result.elected.append(&mut result.tied);
+    assert_eq!(
+        verify(&record).unwrap().warnings,
+        [Warning::EarlierRules {}]
+    );
+}
+
+#[test]
 fn a_result_under_the_first_rules_verifies_with_a_warning() {
     let ballots: [&[u32]; 6] = [&[1], &[1], &[], &[], &[], &[]];
     let mut record = open_election(json!("approval"), &[], &ballots);

@@ -58,7 +58,14 @@ impl Coop {
 fn a_secret_election_seats_three_of_seven() {
     let coop = Coop::new(9, |bylaws| bylaws.secret_elections = true).with_tellers();
     let election = coop.election(elect(3, Method::UpTo(3), &[]), 3..=9);
-    let ballots: [&[u32]; 6] = [&[3, 5, 9], &[5, 9], &[5, 6, 7], &[4, 7, 9], &[7], &[]];
+    let ballots: [&[u32]; 6] = [
+        &[3, 5, 9],
+        &[5, 7, 9],
+        &[5, 6, 7],
+        &[4, 7, 9],
+        &[5, 7, 9],
+        &[],
+    ];
     let marks = ballots.map(|marked| Vec::from_iter((3..=9).map(|seat| marked.contains(&seat))));
     coop.votes_in_secret(&election, &marks.each_ref().map(Vec::as_slice));
     coop.refuses(&election, 7, vote(7, 1, &[3]), "is secret");
@@ -74,7 +81,7 @@ fn a_secret_election_seats_three_of_seven() {
         .unwrap();
     coop.refuses(&election, 7, secret_vote(7, 1, &overfull), "ballot");
     coop.counts(&election);
-    assert_eq!(coop.vote(&election).totals, [1, 1, 3, 1, 3, 0, 3]);
+    assert_eq!(coop.vote(&election).totals, [1, 1, 4, 1, 4, 0, 4]);
     election.executes();
     assert_eq!(coop.board(), [5, 7, 9]);
 }

@@ -1,6 +1,7 @@
 //! Who takes office after a tie, or after the group has changed during the election.
 
 use folkmoot_api::bylaws::{Method, Seating};
+use folkmoot_rules::Rule;
 
 use super::attempts::*;
 use super::*;
@@ -164,4 +165,25 @@ fn no_runoff_opens_for_a_place_that_was_filled_meanwhile() {
     coop.runs_to_end(&election);
     assert_eq!(election.view().failure, None);
     assert_eq!(coop.group.newest().id, appointment.id);
+}
+
+#[test]
+fn a_runoff_opens_only_if_it_ends_before_the_group() {
+    for (days, opens) in [(20, false), (22, true)] {
+        let world = World::new();
+        let sunset = Seconds::days(days).after(world.now());
+        let rules = charter().decides(Rule::majority(), WEEK).with(|charter| {
+            charter.sunset = Some(sunset);
+            charter.heir = Some(world.account("Heir").into());
+        });
+        let coop = Coop::on(&world, &ballot_box(&world, None), rules, 4, usual);
+        let election = coop
+            .calls_election(elect("board", 2, Method::Approval, &[]), &[1, 2, 3])
+            .unwrap();
+        coop.everybody_marks(&election, |seat| if seat <= 2 { &[1, 2] } else { &[1, 3] });
+        coop.runs_to_end(&election);
+        assert_eq!(coop.holders("board"), [1]);
+        assert_eq!(coop.group.newest().id != election.id, opens);
+        assert!(coop.group.newest().deadline() < sunset);
+    }
 }

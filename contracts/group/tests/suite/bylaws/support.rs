@@ -185,17 +185,18 @@ fn secret_totals_that_could_hide_a_blank_majority_need_a_runoff() {
 }
 
 #[test]
-fn a_plurality_replaces_a_holder_only_at_the_end_of_the_term() {
+fn a_simple_majority_replaces_a_holder_only_at_the_end_of_the_term() {
     for (days, chairs) in [(200, [3]), (300, [1])] {
-        let coop = Coop::with_charter(charter().role(chair(365)), 10, usual);
+        let rules = charter().decides(Rule::three_quarters(), WEEK);
+        let coop = Coop::with_charter(rules.role(chair(365)), 10, usual);
         coop.decides(appoint(3, "chair"));
         coop.world.advance(Seconds::days(days));
         let election = coop
             .calls_election(elect("chair", 1, Method::UpTo(1), &[3]), &[1, 2, 3])
             .unwrap();
         coop.everybody_marks(&election, |seat| match seat {
-            1..=5 => &[1],
-            6..=7 => &[2],
+            1..=6 => &[1],
+            7 => &[2],
             _ => &[3],
         });
         coop.runs_to_end(&election);
@@ -224,4 +225,73 @@ fn a_lower_ranking_is_no_vote_for_a_recall() {
         coop.runs_to_end(&election);
         assert_eq!(coop.holders("chair"), chairs);
     }
+}
+
+/// Ten members elect a board of three.
+fn board_election(
+    method: Method,
+    candidates: &[u32],
+    choice: impl Fn(u32) -> &'static [u32],
+) -> Coop {
+    let coop = Coop::new(10, usual);
+    let election = coop
+        .calls_election(elect("board", 3, method, &[]), candidates)
+        .unwrap();
+    coop.everybody_marks(&election, choice);
+    coop.runs_to_end(&election);
+    coop
+}
+
+#[test]
+fn a_spare_candidate_does_not_lower_the_support_that_a_winner_needs() {
+    for method in [Method::Approval, Method::UpTo(3)] {
+        for candidates in [&[1, 8, 9][..], &[1, 8, 9, 10]] {
+            let coop = board_election(
+                method,
+                candidates,
+                |seat| if seat <= 7 { &[1] } else { &[8, 9] },
+            );
+            assert_eq!(coop.holders("board"), [1]);
+            assert_eq!(coop.formalities(&coop.group.newest()).runoff_of, None);
+        }
+    }
+}
+
+#[test]
+fn a_candidate_is_not_elected_by_their_own_vote_alone() {
+    for method in [Method::ScottishStv, Method::UpTo(1), Method::UpTo(2)] {
+        let coop = board_election(method, &[1, 9, 10], |seat| match seat {
+            9 => &[9],
+            10 => &[10],
+            _ => &[1],
+        });
+        assert_eq!(coop.holders("board"), [1], "{method:?}");
+    }
+}
+
+#[test]
+fn a_minority_with_a_quota_wins_a_place() {
+    for method in [Method::ScottishStv, Method::UpTo(1)] {
+        let coop = board_election(method, &[1, 2, 10], |seat| match seat {
+            1..=4 => &[1],
+            5..=7 => &[2],
+            _ => &[10],
+        });
+        assert_eq!(coop.holders("board"), [1, 2, 10], "{method:?}");
+    }
+}
+
+#[test]
+fn a_runoff_confirms_or_rejects_each_leader_without_a_majority() {
+    let coop = board_election(Method::Approval, &[1, 2, 8, 9], |seat| match seat {
+        1 => &[1, 2],
+        2..=7 => &[1],
+        _ => &[8, 9],
+    });
+    assert_eq!(coop.holders("board"), [1]);
+    let runoff = coop.group.newest();
+    coop.everybody_marks(&runoff, |seat| if seat <= 5 { &[8] } else { &[8, 9] });
+    coop.runs_to_end(&runoff);
+    assert_eq!(coop.holders("board"), [1, 8]);
+    assert_eq!(coop.group.newest().id, runoff.id);
 }

@@ -83,17 +83,18 @@ fn hold(
         assert_eq!(election.status(), Status::Rejected);
         return "decided";
     }
-    let is_unproven = is_secret && totals.iter().all(|total| 2 * total < ballots.len());
+    let is_contested = totals.iter().filter(|total| **total > 0).count() > places;
     let with_at_least = |least| totals.iter().filter(|sum| **sum >= least).count();
     let supported = CANDIDATES
         .into_iter()
         .filter(|seat| 4 * votes(*seat) >= ballots.len());
-    let (winners, others): (Vec<_>, Vec<_>) =
-        supported.partition(|seat| !is_unproven && with_at_least(votes(*seat)) <= places);
+    let (winners, others): (Vec<_>, Vec<_>) = supported.partition(|seat| {
+        2 * votes(*seat) > ballots.len() && with_at_least(votes(*seat)) <= places
+    });
     election.executes();
     assert_eq!(coop.board(), winners);
 
-    let is_tied = winners.len() < places && !others.is_empty();
+    let is_tied = is_contested && winners.len() < places && !others.is_empty();
     assert_eq!(coop.group.newest().id != election.id, is_tied);
     if is_tied { "run-off" } else { "decided" }
 }

@@ -44,7 +44,8 @@ pub enum Action {
     /// Gives coins to another group's common fund, from this group's common fund or a funding cycle's pool. Money in the
     /// books can be given only to a subgroup, as its budget.
     Contribute {
-        /// The receiving group's address. It must run code that this group trusts.
+        /// The receiving group's address. It must run code that this group trusts. If the only other action is an earlier
+        /// `found_subgroup`, then `subgroup~new` names that subgroup.
         group: String,
         /// 1 to 10 coins, each above 0 and in a different denomination.
         amount: Vec<Coin>,

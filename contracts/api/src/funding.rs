@@ -13,6 +13,18 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::action::Action;
+
+/// Stands for the address of a subgroup that doesn't exist yet. See [`funds_new_subgroup`].
+pub const NEW_SUBGROUP: &str = "subgroup~new";
+
+/// Whether the actions are a `found_subgroup` and then a `contribute` to [`NEW_SUBGROUP`], which can name a cycle. The pair
+/// is decided as one payment, and needs contract 0.4.2 or later.
+#[must_use]
+pub fn funds_new_subgroup(actions: &[Action]) -> bool {
+    matches!(actions, [Action::FoundSubgroup(_), Action::Contribute { group, .. }] if group == NEW_SUBGROUP)
+}
+
 const PAYEE_PREFIX: &str = "seat~";
 
 /// Returns the `to` of an event that repays a seat from the books, such as `seat~3`.
@@ -118,5 +130,30 @@ impl Budget {
     #[must_use]
     pub const fn new(parent: String, received: Coin) -> Self {
         Self { parent, received }
+    }
+}
+
+/// The part of a committee's budget that came from a funding cycle, and ends with it.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub struct CycleBudget {
+    /// The cycle's number in the parent group.
+    pub cycle: u32,
+    /// The most that the committee has to return. It returns its whole balance if that is less.
+    pub amount: Coin,
+    /// From this time, in Unix seconds, the committee can't spend the money, and `wind_up` returns it.
+    pub returns_at: u64,
+}
+
+impl CycleBudget {
+    /// Describes a budget from a cycle.
+    #[must_use]
+    pub const fn new(cycle: u32, amount: Coin, returns_at: u64) -> Self {
+        Self {
+            cycle,
+            amount,
+            returns_at,
+        }
     }
 }

@@ -1,6 +1,9 @@
 //! Queries to the chain and to other groups. Each decodes only the fields that it needs.
 
-use cosmwasm_std::{Addr, Binary, HexBinary, QuerierWrapper, StdResult, WasmQuery};
+use cosmwasm_std::{
+    Addr, Binary, Coin, Env, HexBinary, QuerierWrapper, StdResult, Uint256, WasmQuery,
+};
+use folkmoot_api::funding::CycleBudget;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_rules::{Outcome, Seconds, Status};
 use folkmoot_wire::Tree;
@@ -128,6 +131,39 @@ pub(crate) fn has_ballots(
 pub(crate) fn unanswered_since(querier: &QuerierWrapper, proxy: &str) -> StdResult<Option<u64>> {
     let msg = br#"{"position":{}}"#.to_vec();
     Ok(smart(querier, proxy, msg.into())?.field("unanswered_since")?)
+}
+
+/// Returns a group's balance in a denomination, or the maximum if it isn't among the first ones.
+pub(crate) fn balance(querier: &QuerierWrapper, group: &str, denom: &str) -> StdResult<Uint256> {
+    let first_page = QueryMsg::Sums {
+        start_after: None,
+        limit: None,
+    };
+    if let Tree::List(sums) = ask(querier, group, &first_page)? {
+        for sum in &sums {
+            let balance: Coin = sum.field("balance")?;
+            if balance.denom == denom {
+                return Ok(balance.amount);
+            }
+        }
+    }
+    Ok(Uint256::MAX)
+}
+
+/// Returns this committee's budget from its parent's cycle. A parent with an older contract refuses the query, and takes
+/// no budget back.
+#[inline(never)]
+pub(crate) fn cycle_budget(
+    querier: &QuerierWrapper,
+    parent: &str,
+    env: &Env,
+) -> Option<CycleBudget> {
+    let own = env.contract.address.as_str();
+    let msg = format!(r#"{{"cycle_budget":{{"committee":"{own}"}}}}"#);
+    smart(querier, parent, msg.into_bytes().into())
+        .ok()?
+        .decode()
+        .ok()
 }
 
 /// Asks the ballot box for `vote` or `winners`. The query is written out, to keep the encoder of all the box's queries

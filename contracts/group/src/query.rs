@@ -25,6 +25,9 @@ pub(crate) fn answer_added(
             binary(&joint::silence::has_ballots(deps, env, proposal)?)
         }
         GroupQuery::Accounts {} => binary(&crate::ventures::venture::accounts(deps.storage, env)?),
+        GroupQuery::CycleBudget { committee } => {
+            binary(&treasury::budgets::from_cycle(deps.storage, &committee)?)
+        }
         _ => return Err(StdError::msg("unknown query").into()),
     })
 }

@@ -22,7 +22,7 @@
 //! | [`documents::archive`](crate::documents::archive) | `D` documents, `U` the latest version of each |
 //! | [`cells::subgroups`](crate::cells::subgroups) | `B` groups that this one founded |
 //! | [`treasury::ledger`](crate::treasury::ledger) | `y` totals of known denominations, `Y` totals of shelved denominations, `G` the shelf order, `L` claims |
-//! | [`treasury::stakes`](crate::treasury::stakes) | `S` stakes and pledges, `C` cycles, `n` past pledges, `j` when a seat changed hands |
+//! | [`treasury::stakes`](crate::treasury::stakes) | `S` stakes and pledges, `C` cycles, `n` past pledges, `j` when a seat changed hands, `;` settled contributions |
 //! | [`treasury::payouts`](crate::treasury::payouts) | `P` pay-out addresses |
 //! | [`seats::delegations`](crate::seats::delegations) | `V` delegations, `W` past delegations, `X` each delegate's delegators |
 //! | [`orders::carried`](crate::orders::carried) | `z` used orders, `r` cancelled orders |
@@ -48,7 +48,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!%*+-015689@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy{";
+pub(crate) const TABLES: &[u8] = b"!%*+-015689;@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy{";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

@@ -2,6 +2,7 @@
 
 use folkmoot_api::books::is_booked;
 use folkmoot_journal::{Group, Model};
+use folkmoot_protocol::reader::is_earlier_contract;
 
 /// The most subgroups under one group that a site serves by itself, so that it can't use up the capacity for all others.
 pub const MAX_SERVED: usize = 20;
@@ -29,4 +30,25 @@ pub fn can_be_topped_up(committee: &Group, now: u64) -> bool {
     let has_own_books = committee.budget().is_none()
         && (committee.joint_books().is_some() || sums.any(|sum| is_booked(&sum.balance)));
     !has_ended(committee, now) && !has_own_books
+}
+
+/// Whether a group's contract can fund a new committee from a round, and ends such a budget with its round.
+pub fn returns_budgets(group: &Group) -> bool {
+    !is_earlier_contract(&group.state.about.group.contract)
+}
+
+/// Returns the end of the running round, in Unix seconds, if some of a committee's budget came from it.
+pub fn round_end(parent: &Group, committee: &Group, now: u64) -> Option<u64> {
+    let denom = &committee.budget()?.received.denom;
+    let mut cycles = parent.state.treasury.cycles.iter();
+    let round = cycles.rfind(|round| round.pool.denom == *denom && now < round.ends_at)?;
+    let movements = parent.history.movements.iter().rev();
+    let is_from_round = movements
+        .take_while(|movement| movement.at >= round.opened_at)
+        .filter(|movement| !movement.is_incoming && movement.other == committee.address())
+        .filter_map(|movement| parent.proposal(movement.proposal?))
+        .flat_map(|proposal| &proposal.content.actions)
+        .any(|action| action.cycle() == Some(round.cycle));
+    (is_from_round && returns_budgets(parent) && returns_budgets(committee))
+        .then_some(round.ends_at)
 }

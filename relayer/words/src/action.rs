@@ -4,6 +4,7 @@ use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{Answer, DocumentKind};
+use folkmoot_api::funding::NEW_SUBGROUP;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{Cast, PendingChange, Recovery, RecoveryPlan, RecoveryState, SeatSpec};
 use folkmoot_api::wallet::Holder;
@@ -32,6 +33,7 @@ impl Words {
         let linked = |key: &str, group, time: &_| say!(self, key, group = at(group), time = self.time(*time));
         match action {
             Action::Spend { to, .. } => say!(self, "do-spend", coins = paid, to = at(to)),
+            Action::Contribute { group, .. } if group == NEW_SUBGROUP => say!(self, "do-fund-new", coins = paid),
             Action::Contribute { group, .. } => say!(self, "do-contribute", coins = paid, group = at(group)),
             Action::Stake { group, .. } => say!(self, "do-stake", coins = paid, group = at(group)),
             Action::Pledge { group, amount } => say!(self, "do-pledge", coins = money(self, amount), group = at(group)),

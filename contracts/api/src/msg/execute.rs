@@ -225,7 +225,8 @@ pub enum ExecuteMsg {
         denoms: Vec<String>,
     },
     /// Turns the common fund into a claim of the heir. Anyone can send it, repeatedly, once the group has passed its sunset or
-    /// lost its last voting seat, or after a year if it never had one.
+    /// lost its last voting seat, or after a year if it never had one. A committee also accepts it when a funding cycle ends,
+    /// and then returns the rest of its budget from that cycle.
     #[permission(Anybody)]
     WindUp {
         /// At most 30 denominations. Default: the denominations that the `treasury` query shows.

@@ -13,6 +13,12 @@ use super::QueryMsg;
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
 pub enum GroupQuery {
+    /// Returns the oldest budget that one of this group's committees still has from a funding cycle: `Option<CycleBudget>`.
+    #[answer(Option<crate::funding::CycleBudget>)]
+    CycleBudget {
+        /// The committee's address.
+        committee: String,
+    },
     /// Lists the member groups that are ignoring joint votes: `Vec<Silence>`.
     #[answer(Vec<crate::silence::Silence>)]
     SilentGroups {},

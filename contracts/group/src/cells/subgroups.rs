@@ -31,6 +31,12 @@ pub(crate) fn remember(storage: &mut dyn Storage, subgroup: &Subgroup) -> StdRes
     Ok(())
 }
 
+/// Returns the address of the subgroup that was founded last.
+pub(crate) fn newest(storage: &dyn Storage) -> StdResult<String> {
+    let number = SUBGROUPS.last_key(storage)?.unwrap_or_default();
+    Ok(SUBGROUPS.load(storage, number)?.address)
+}
+
 /// Returns a page of subgroups, in founding order.
 pub(crate) fn list(
     storage: &dyn Storage,

@@ -1,6 +1,6 @@
 //! Winds up a group that has ended. Any money that nobody else has a claim to goes to the heir.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, Response, Storage, Uint256};
 use folkmoot_api::accounts::Exit;
 
 use crate::cells::ended::must_have_ended;
@@ -10,11 +10,12 @@ use crate::limits::MAX_DENOMS;
 use crate::msg::Claimant;
 use crate::proposals::unfinished::unfinished;
 use crate::treasury::funds::{bequeath, return_budget};
-use crate::treasury::ledger;
+use crate::treasury::{budgets, ledger};
 use crate::ventures::settling;
 
 /// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
-/// The money in joint books goes to the last partners instead, and a committee's budget to its parent.
+/// The money in joint books goes to the last partners instead, and a committee's budget to its parent. A budget
+/// from a cycle that is ending returns even if the committee continues.
 ///
 /// # Errors
 /// The group can still decide, a proposal may still be executed, too many denominations are named, or the fund holds
@@ -25,15 +26,24 @@ pub fn wind_up(
     env: &Env,
     denoms: Vec<String>,
 ) -> Result<Response, ContractError> {
-    let group = must_have_ended(&deps, env)?;
-    must_be_done(deps.storage, env)?;
+    let ended = must_have_ended(&deps, env)
+        .and_then(|group| must_be_done(deps.storage, env).map(|()| group));
+    if ended.is_err()
+        && let Some(expired) = budgets::expired(deps.as_ref(), env)?
+    {
+        let returned = return_budget(&mut deps, env, Response::new(), expired.amount.amount)?;
+        if !returned.events.is_empty() {
+            return Ok(returned);
+        }
+    }
+    let group = ended?;
     let (_, charter) = charter_in_force(deps.storage)?;
     // The default heir is the founder, which for a subgroup is the group that founded it.
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
     let denoms = named(deps.storage, denoms)?;
     let settled = settling::settle(&mut deps, env, Response::new(), Exit::Left)?;
-    let settled = return_budget(&mut deps, env, settled)?;
+    let settled = return_budget(&mut deps, env, settled, Uint256::MAX)?;
     bequeath(&mut deps, env, settled, &heir, &denoms)
 }
 

@@ -1,6 +1,7 @@
 //! Predicts the obstacles to each action, and executes it.
 
 use cosmwasm_std::{Deps, DepsMut, Env, Response};
+use folkmoot_api::funding::funds_new_subgroup;
 
 use crate::action::Action;
 use crate::bylaws::{seating, settings};
@@ -96,8 +97,10 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
             amount,
             cycle,
         } => {
-            outlook.budget(group, amount)?;
-            outlook.trusted(group)?;
+            if !funds_new_subgroup(outlook.actions) {
+                outlook.budget(group, amount)?;
+                outlook.trusted(group)?;
+            }
             outlook.pool(place, amount, *cycle)
         }
         Action::Stake { group, .. }
@@ -268,7 +271,7 @@ pub(crate) fn perform(
             paying_in::accept(deps.storage, env, response, place.0, &stake)
         }
         Action::CancelPayment(cancellation) => {
-            cancelling::cancel(deps.storage, env, response, &cancellation)
+            cancelling::cancel(deps.storage, response, &cancellation)
         }
         Action::PayShare { group, amount } => {
             partner::pay_share(deps, env, response, place.0, &group, amount)

@@ -1,6 +1,7 @@
 //! Validates each action when it is proposed.
 
 use cosmwasm_std::{Deps, Env, Storage};
+use folkmoot_api::funding::funds_new_subgroup;
 use folkmoot_rules::check_line;
 use folkmoot_wire::Tree;
 
@@ -40,7 +41,9 @@ pub(crate) fn check_action(
         now: env.block.time.seconds(),
         own: env.contract.address.as_str(),
     };
-    check_form(place, action)?;
+    if !(funds_new_subgroup(all) && matches!(action, Action::Contribute { .. })) {
+        check_form(place, action)?;
+    }
     if let Some(replacement) = as_replacement(deps.storage, action)? {
         return check_action(deps, env, all, &replacement);
     }

@@ -1,31 +1,70 @@
 //! [Committees' budgets](folkmoot_api::funding). A committee's money stays in its parent's bank account, so a payment
 //! between the two needs no transfer and nobody's confirmation.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, StdResult, Storage, Uint256};
+use cosmwasm_std::{
+    Coin, CosmosMsg, Deps, DepsMut, Env, MessageInfo, Response, StdResult, Storage, SubMsg,
+    Uint128, Uint256, WasmMsg,
+};
 use folkmoot_api::books::is_booked;
-use folkmoot_api::funding::Budget;
+use folkmoot_api::funding::{Budget, CycleBudget};
 
 use crate::cells::group::Group;
 use crate::client::GroupClient;
-use crate::error::{BooksError, ContractError};
+use crate::error::{BooksError, ContractError, TreasuryError};
 use crate::events::FundingEvent;
 use crate::joint::trust::check_trusted;
 use crate::msg::ExecuteMsg;
+use crate::querier;
 use crate::table::Table;
-use crate::treasury::clock::clock;
-use crate::treasury::{ledger, stakes};
+use crate::treasury::{books, ledger, stakes};
 use crate::ventures::state;
 
 /// The amount that a parent has given minus the amount returned, by the other group's address. Both groups keep it.
 const BUDGETS: Table<&str, Coin> = Table::new("-");
 /// The part of a committee's budget that came from a cycle's pool and hasn't returned, by cycle and committee.
 const FROM_POOLS: Table<(u32, &str), u128> = Table::new("*");
+/// A budget returns this long before its cycle ends, so that each funder is normally repaid in one transfer.
+const RETURN_LEAD_SECONDS: u64 = 600;
 
 /// Returns this group's budget, if it is a committee.
 pub(crate) fn own(storage: &dyn Storage) -> StdResult<Option<Budget>> {
     let parent = Group::load(storage)?.founder.into_string();
     let received = BUDGETS.may_load(storage, &parent)?;
     Ok(received.map(|received| Budget::new(parent, received)))
+}
+
+/// Returns a committee's budget from the previous cycle if it hasn't returned yet, or else from the latest cycle.
+#[inline(never)]
+pub(crate) fn from_cycle(
+    storage: &dyn Storage,
+    committee: &str,
+) -> Result<Option<CycleBudget>, ContractError> {
+    let Some(Coin { denom, .. }) = BUDGETS.may_load(storage, committee)? else {
+        return Ok(None);
+    };
+    let latest = ledger::reserved(storage, &denom)?.cycles;
+    for number in [latest.saturating_sub(1), latest] {
+        if let Some(drawn @ 1..) = FROM_POOLS.may_load(storage, (number, committee))? {
+            let cycle = stakes::cycle(storage, &denom, number)?;
+            if cycle.unsettled > 0 || stakes::knows_funders(storage, &denom, number) {
+                let returns_at = cycle.ends_at.saturating_sub(RETURN_LEAD_SECONDS);
+                return Ok(Some(CycleBudget::new(
+                    number,
+                    Coin::new(drawn, denom),
+                    returns_at,
+                )));
+            }
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the budget that this group has to give back now, if it is a committee.
+#[inline(never)]
+pub(crate) fn expired(deps: Deps, env: &Env) -> StdResult<Option<CycleBudget>> {
+    let part = own(deps.storage)?
+        .and_then(|budget| querier::cycle_budget(&deps.querier, &budget.parent, env));
+    Ok(part.filter(|part| part.returns_at <= env.block.time.seconds()))
 }
 
 /// Fails in a committee. Its members don't see the bank account, so they can't vouch for income, in joint books either.
@@ -49,15 +88,21 @@ pub(super) fn open(storage: &mut dyn Storage, group: &str, coins: &[Coin]) -> St
 
 /// Passes a payment from the books on to the payee's books, if the payee is this group's committee or parent.
 pub(super) fn pass_on(
-    storage: &mut dyn Storage,
+    deps: &mut DepsMut,
+    env: &Env,
     mut response: Response,
     payee: &str,
     coins: &[Coin],
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     for coin in coins.iter().filter(|coin| is_booked(coin)) {
-        if let Some(budget) = BUDGETS.may_load(storage, payee)? {
-            let is_return = Group::load(storage)?.founder.as_str() == payee;
+        let is_return = Group::load(deps.storage)?.founder.as_str() == payee;
+        if !is_return {
+            check_not_expired(deps.as_ref(), env)?;
+        }
+        if let Some(budget) = BUDGETS.may_load(deps.storage, payee)? {
+            forget_spent(deps, &response, payee)?;
+            let storage = &mut *deps.storage;
             change(storage, payee, budget, coin, is_return)?;
             if let Some(cycle) = cycle {
                 let earlier = FROM_POOLS.may_load(storage, (cycle, payee))?;
@@ -70,6 +115,39 @@ pub(super) fn pass_on(
         }
     }
     Ok(response)
+}
+
+/// Fails if a payment has used money that should have returned to a cycle, so that a late relayer changes nothing.
+fn check_not_expired(deps: Deps, env: &Env) -> Result<(), ContractError> {
+    match expired(deps, env)? {
+        Some(part) if books::balance(deps.storage, &part.amount.denom)? < part.amount.amount => {
+            Err(TreasuryError::CycleEnded {
+                cycle: part.cycle,
+                denom: part.amount.denom,
+                ends_at: part.returns_at,
+            }
+            .into())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Lowers a cycle's part of a budget to the committee's balance. Otherwise a top-up would repay what has been spent.
+fn forget_spent(
+    deps: &mut DepsMut,
+    response: &Response,
+    committee: &str,
+) -> Result<(), ContractError> {
+    // The balance lacks the earlier payments of this decision, the first of which has already lowered the part.
+    let is_payment = |sent: &SubMsg| matches!(&sent.msg, CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, .. }) if contract_addr == committee);
+    if !response.messages.iter().any(is_payment)
+        && let Some(part) = from_cycle(deps.storage, committee)?
+    {
+        let left = querier::balance(&deps.querier, committee, &part.amount.denom)?;
+        let left = Uint128::try_from(left.min(part.amount.amount)).unwrap_or_default();
+        FROM_POOLS.save(deps.storage, (part.cycle, committee), &left.u128());
+    }
+    Ok(())
 }
 
 /// A committee can't return more than it was given, even if it has replaced its code.
@@ -114,26 +192,31 @@ pub(crate) fn receive(
     };
     change(deps.storage, group, budget, amount, is_return)?;
     ledger::record_gift(deps.storage, amount, false)?;
-    refill_pool(deps.storage, env, group, amount)?;
+    refill_pool(deps.storage, group, amount)?;
     Ok(Response::new().add_event(FundingEvent::BudgetReceived { group, amount }))
 }
 
-/// Moves a committee's unspent money back to the running cycle that it came from, because it still belongs to the funders.
+/// Moves a committee's unspent money back to the cycle that it came from, because it still belongs to the funders.
 /// The common fund gets only what exceeds the cycle's part.
 fn refill_pool(
     storage: &mut dyn Storage,
-    env: &Env,
     committee: &str,
     returned: &Coin,
 ) -> Result<(), ContractError> {
-    let cycle = ledger::reserved(storage, &returned.denom)?.cycles;
-    let Some(drawn) = FROM_POOLS.may_load(storage, (cycle, committee))? else {
-        return Ok(());
-    };
-    let amount = ledger::amount_of(returned)?.min(drawn);
-    FROM_POOLS.save(storage, (cycle, committee), &drawn.saturating_sub(amount));
-    let now = clock(storage, env)?.at;
-    stakes::refill(storage, now, &returned.denom, cycle, amount)?;
+    let mut rest = ledger::amount_of(returned)?;
+    while rest > 0
+        && let Some(part) = from_cycle(storage, committee)?
+    {
+        let drawn = ledger::amount_of(&part.amount)?;
+        let amount = rest.min(drawn);
+        rest = rest.saturating_sub(amount);
+        FROM_POOLS.save(
+            storage,
+            (part.cycle, committee),
+            &drawn.saturating_sub(amount),
+        );
+        stakes::refill(storage, &returned.denom, part.cycle, amount)?;
+    }
     Ok(())
 }
 

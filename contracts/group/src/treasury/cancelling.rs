@@ -1,13 +1,12 @@
 //! Cancels a payment from the books that was approved, and will not be transferred.
 
-use cosmwasm_std::{Coin, Env, Response, Storage};
+use cosmwasm_std::{Coin, Response, Storage};
 use folkmoot_api::books::Cancellation;
 
 use crate::error::{BooksError, ContractError};
 use crate::events::FundingEvent;
 use crate::limits::MAX_TITLE;
 use crate::table::Table;
-use crate::treasury::clock::clock;
 use crate::treasury::{books, ledger, stakes};
 
 /// The amounts of the cancelled payments, so that two decisions about one payment return its money once.
@@ -28,7 +27,6 @@ pub(crate) fn check_form(cancellation: &Cancellation) -> Result<(), ContractErro
 /// Checks that the payment hasn't been cancelled, and that its fund has paid out at least that much.
 pub(crate) fn check(
     storage: &dyn Storage,
-    env: &Env,
     cancellation: &Cancellation,
 ) -> Result<(), ContractError> {
     let amount = &cancellation.amount;
@@ -38,9 +36,7 @@ pub(crate) fn check(
     if let Some(number) = cancellation.cycle {
         let cycle = stakes::cycle(storage, &amount.denom, number)?;
         paid = paid.min(cycle.pledges.saturating_sub(cycle.pool).into());
-    } else if let Ok(cycle) = stakes::cycle(storage, &amount.denom, latest)
-        && env.block.time.seconds() < cycle.ends_at
-    {
+    } else if let Ok(cycle) = stakes::cycle(storage, &amount.denom, latest) {
         paid = paid.saturating_sub(cycle.pledges.saturating_sub(cycle.pool).into());
     }
     let earlier = CANCELLED.may_load(storage, &cancellation.payment)?;
@@ -55,20 +51,18 @@ pub(crate) fn check(
 #[inline(never)]
 pub(crate) fn cancel(
     storage: &mut dyn Storage,
-    env: &Env,
     response: Response,
     cancellation: &Cancellation,
 ) -> Result<Response, ContractError> {
-    check(storage, env, cancellation)?;
+    check(storage, cancellation)?;
     let amount = &cancellation.amount;
     CANCELLED.save(storage, &cancellation.payment, amount);
     let returned = books::check_own_account(storage).is_ok();
     if returned {
         ledger::take_payment_back(storage, amount)?;
         if let Some(cycle) = cancellation.cycle {
-            let now = clock(storage, env)?.at;
             let units = ledger::amount_of(amount)?;
-            stakes::refill(storage, now, &amount.denom, cycle, units)?;
+            stakes::refill(storage, &amount.denom, cycle, units)?;
         }
     }
     Ok(response.add_event(FundingEvent::PaymentCancelled {

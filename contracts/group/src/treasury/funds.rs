@@ -5,10 +5,11 @@ use cosmwasm_std::{
     Uint256,
 };
 use folkmoot_api::books::{currency, is_booked};
-use folkmoot_api::funding::payee;
+use folkmoot_api::funding::{NEW_SUBGROUP, payee};
 
 use crate::action::Action;
 use crate::cells::group::Group;
+use crate::cells::subgroups;
 use crate::charter::charters::charter_in_force;
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError, WindingError};
@@ -209,7 +210,7 @@ pub(crate) fn spend(
         to: to.as_str(),
         coins: &amount,
     });
-    let response = budgets::pass_on(deps.storage, response, to.as_str(), &amount, cycle)?;
+    let response = budgets::pass_on(deps, env, response, to.as_str(), &amount, cycle)?;
     // The treasurer makes a payment from the books, outside the chain.
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
@@ -254,6 +255,10 @@ pub(crate) fn give(
     amount: Vec<Coin>,
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
+    if group == NEW_SUBGROUP {
+        let subgroup = subgroups::newest(deps.storage)?;
+        return fund_group(deps, env, response, &subgroup, amount, cycle);
+    }
     let group = deps.api.addr_validate(group)?;
     not_itself(env, &group)?;
     check_trusted(deps.as_ref(), env, group.as_str())?;
@@ -275,7 +280,7 @@ pub(crate) fn fund_group(
         coins: &amount,
     });
     budgets::open(deps.storage, group, &amount)?;
-    let response = budgets::pass_on(deps.storage, response, group, &amount, cycle)?;
+    let response = budgets::pass_on(deps, env, response, group, &amount, cycle)?;
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
         return Ok(response);
@@ -316,17 +321,18 @@ pub(super) fn repay(
     }))
 }
 
-/// Gives the rest of a committee's budget back to its parent, whoever the heir is.
+/// Gives the rest of a committee's budget, up to a limit, back to its parent, whoever the heir is.
 pub(crate) fn return_budget(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
+    limit: Uint256,
 ) -> Result<Response, ContractError> {
     let Some(budget) = budgets::own(deps.storage)? else {
         return Ok(response);
     };
     let mut rest = budget.received;
-    rest.amount = books::balance(deps.storage, &rest.denom)?;
+    rest.amount = books::balance(deps.storage, &rest.denom)?.min(limit);
     if rest.amount.is_zero() {
         return Ok(response);
     }

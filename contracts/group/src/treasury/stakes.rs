@@ -2,6 +2,7 @@
 //! seat's record is updated lazily when it is next used.
 
 mod pledges;
+mod refunds;
 
 use cosmwasm_std::{StdResult, Storage};
 use cw_storage_plus::Bound;
@@ -16,6 +17,7 @@ use crate::table::Table;
 use crate::treasury::ledger::{self, Fund, books, shift};
 
 pub(crate) use pledges::{change_holder, changed_holder_since, cut_pledges, unsettled, weighing};
+pub(crate) use refunds::{knows_funders, refill};
 
 const STAKES: Table<(u32, &str), Stake> = Table::new("S");
 const CYCLES: Table<(&str, u32), Cycle> = Table::new("C");
@@ -159,6 +161,7 @@ fn settle(
     cycle.shared = cycle.shared.saturating_add(due);
     CYCLES.save(storage, (denom, committed.cycle), &cycle);
     committed.settled = true;
+    refunds::remember(storage, seat, denom, committed);
     ledger::make_claim(
         storage,
         Some(Fund::Pools),
@@ -386,24 +389,6 @@ pub(crate) fn spend(
     };
     CYCLES.save(storage, (denom, number), &cycle);
     shift(storage, denom, Some(Fund::Pools), None, amount)
-}
-
-/// Moves an amount from the common fund back into a cycle's pool. Does nothing once the cycle has ended, because its shares
-/// are then fixed.
-pub(crate) fn refill(
-    storage: &mut dyn Storage,
-    now: u64,
-    denom: &str,
-    number: u32,
-    amount: u128,
-) -> Result<(), TreasuryError> {
-    let mut cycle = cycle(storage, denom, number)?;
-    if now >= cycle.ends_at {
-        return Ok(());
-    }
-    cycle.pool = cycle.pool.saturating_add(amount);
-    CYCLES.save(storage, (denom, number), &cycle);
-    shift(storage, denom, None, Some(Fund::Pools), amount)
 }
 
 /// Loads a cycle, and fails if it doesn't exist.

@@ -9,6 +9,7 @@ use crate::cells::group::Group;
 use crate::charter::charters::charter_in_force;
 use crate::error::ContractError;
 use crate::msg::{BooksStep, Claimant, ExecuteMsg};
+use crate::querier;
 use crate::recovery::freeze;
 use crate::treasury::{books, budgets, ledger, pending_stakes, stakes};
 use crate::ventures::settling;
@@ -51,8 +52,12 @@ pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractE
             true => Some(0),
             false => Group::load(storage)?.sunset,
         };
-        if let Some(at) = end {
-            let denoms = vec![budget.received.denom];
+        let from_cycle = querier::cycle_budget(&deps.querier, &budget.parent, env);
+        for at in [end, from_cycle.map(|part| part.returns_at)]
+            .into_iter()
+            .flatten()
+        {
+            let denoms = vec![budget.received.denom.clone()];
             earliest.offer(at, ExecuteMsg::WindUp { denoms });
         }
     }

@@ -4,6 +4,7 @@ mod cancelling;
 mod committees;
 mod histories;
 mod oversight;
+mod round_budgets;
 
 use cosmwasm_std::{Coin, coin};
 use folkmoot_api::funding::{StakeEntry, StakeStage};

@@ -7,6 +7,7 @@
 
 mod answers;
 mod batches;
+mod budgets;
 mod chain;
 mod elections;
 mod motions;

@@ -2,9 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use crate::budgets;
 use crate::chain::{Chain, target};
 use crate::motions::is_intended;
 use crate::recording::{Recording, recordings};
+
+/// A mirror that opens after the upgrade gets 36 of these ventures' 40 days, where the release gave it 3.
+fn is_longer_mirror(difference: &str) -> bool {
+    difference.starts_with("ventures::money::")
+        && difference.ends_with(".deadline was 1800259200 and is 1803110400")
+}
 
 fn assert_replays(release: &str, prepare: impl Fn(&mut Chain, &Recording)) {
     let mut differences = Vec::new();
@@ -12,6 +19,8 @@ fn assert_replays(release: &str, prepare: impl Fn(&mut Chain, &Recording)) {
         let mut chain = Chain::load(&recording);
         prepare(&mut chain, &recording);
         let found = chain.replay(&recording).into_iter();
+        let found = found.filter(|difference| !budgets::is_intended(&recording, difference));
+        let found = found.filter(|difference| !is_longer_mirror(difference));
         differences.extend(found.filter(|difference| !is_intended(&recording, difference)));
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));

@@ -3,7 +3,6 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
-use folkmoot_services::books::funding::running_round;
 use folkmoot_services::books::{
     self, MAX_RECEIPT, MAX_TEXT, NewReceipt, Payee, PaymentRequest, bank_details,
 };
@@ -15,6 +14,7 @@ use folkmoot_words::say;
 use super::orders::sign;
 use crate::discussion::meeting::motions::add_meeting_field;
 use crate::discussion::threads;
+use crate::forms::fund::{paying_round, round_note};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text};
 use crate::{discussion, paths};
@@ -78,18 +78,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     {
         ask_for_bank_details(&mut page, own.home, is_elsewhere);
     }
-    let round = running_round(req.services(), group).map(|round| {
-        let left = req.words.money(&round.pool);
-        say!(
-            req.words,
-            "request-from-round",
-            round = round.cycle,
-            left = left
-        )
-    });
     let mut screen = FormScreen::new(form)
         .intro([req.t(about(group, &own, kind, is_elsewhere))])
-        .intro(round)
+        .intro(round_note(req, group))
         .intro(req.proposing_note(group));
     for tab in PayeeKind::ALL {
         let href = page.url_with(&[("payee", tab.as_str())]);
@@ -146,7 +137,7 @@ fn read(
     };
     let text = form.optional(|form| form.lines("text", MAX_TEXT));
     let role = read_allowance(form, own.group(), &Coin::new(amount.unwrap_or(0), denom));
-    let from_round = read_from_round(form, own.group(), denom) && role.is_none();
+    let from_round = paying_round(form, own.group()).is_some() && role.is_none();
     Some(PaymentRequest {
         from_round,
         payee: payee?,
@@ -156,22 +147,6 @@ fn read(
         receipt,
         role,
     })
-}
-
-/// A running round pays, unless the member chooses the group's own money.
-fn read_from_round(form: &mut Form<'_>, group: &Group, denom: &str) -> bool {
-    let req = form.req;
-    if running_round(req.services(), group).is_none() {
-        return false;
-    }
-    let own = Coin::new(group.common_fund(denom), denom);
-    if own.amount.is_zero() {
-        return true;
-    }
-    let label = say!(req.words, "from-own-money", left = req.words.money(&own));
-    let options = [((), "own".to_owned(), label)];
-    form.optional(|form| form.choice("other-fund", options))
-        .is_none()
 }
 
 fn read_supplier(form: &mut Form<'_>) -> Option<Payee> {

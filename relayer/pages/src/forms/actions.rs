@@ -10,6 +10,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_services::meetings::can_rescind;
 use folkmoot_words::say;
 
+use super::fund::pool;
 use super::{charter, document, keys, oversight, rule};
 use crate::discussion::meeting::motions;
 use crate::recovery::settlement;
@@ -137,34 +138,6 @@ pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, Prop
         )
     });
     form.choice("notice", options)
-}
-
-/// An optional choice of a cycle's pool to pay from. The field appears only while a cycle is running.
-pub(super) fn pool(form: &mut Form<'_>, group: &Group) -> Option<u32> {
-    let (words, mut running) = (
-        &form.req.words,
-        group
-            .state
-            .treasury
-            .cycles
-            .iter()
-            .filter(|one| !one.ended)
-            .peekable(),
-    );
-    running.peek()?;
-    let options = running.map(|one| {
-        (
-            one.cycle,
-            one.cycle.to_string(),
-            say!(
-                words,
-                "from-pool",
-                coins = words.money(&one.pool),
-                cycle = one.cycle
-            ),
-        )
-    });
-    form.optional(|form| form.choice("cycle", options))
 }
 
 fn spend(form: &mut Form<'_>, group: &Group) -> Option<Action> {

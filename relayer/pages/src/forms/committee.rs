@@ -3,6 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::{CharterSpec, Procedure};
+use folkmoot_api::funding::NEW_SUBGROUP;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{SeatSpec, SeatView, Standing, SubgroupSpec};
 use folkmoot_journal::Group;
@@ -11,16 +12,16 @@ use folkmoot_rules::{Rule, Seconds};
 use folkmoot_services::committees;
 use folkmoot_words::say;
 
-use super::actions::pool;
 use super::charter::amended;
+use super::fund::{pool, round_note};
 use super::joint_rule::{JointRule, ordinary_rule};
 use crate::request::RequestContext;
 use crate::ui::{Form, rfc3339};
 
 const MEMBERS: &str = "committee";
 
-/// Adds a form's fields, and returns the proposal's title and its action.
-pub(super) type Reader = fn(&mut Form<'_>, &Group) -> Option<(String, Action)>;
+/// Adds a form's fields, and returns the proposal's title and its actions.
+pub(super) type Reader = fn(&mut Form<'_>, &Group) -> Option<(String, Vec<Action>)>;
 
 pub(super) fn reader(kind: &str) -> Option<Reader> {
     match kind {
@@ -38,7 +39,16 @@ pub(super) fn caution(req: &RequestContext, parent: &Group, kind: &str) -> Optio
     is_full.then(|| say!(req.words, "committee-too-many", limit = limit))
 }
 
-fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Action)> {
+/// Says where a budget comes from while a round is running.
+pub(super) fn source_note(req: &RequestContext, parent: &Group, kind: &str) -> Option<String> {
+    let note = round_note(req, parent).filter(|_| matches!(kind, "committee" | "top-up"))?;
+    Some(match committees::returns_budgets(parent) {
+        true => format!("{note} {}", req.t("committee-round-ends")),
+        false => req.t("committee-round-needs-update"),
+    })
+}
+
+fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Vec<Action>)> {
     let req = form.req;
     let name = form.line("name", MAX_NAME);
     form.mark_public("public-field");
@@ -50,6 +60,10 @@ fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Action)> {
     let budget = match parent.joint_books() {
         Some(_) => None,
         None => form.optional(|form| amount(form, parent, "committee-budget")),
+    };
+    let cycle = match committees::returns_budgets(parent) && parent.joint_books().is_none() {
+        true => pool(form, parent),
+        false => None,
     };
     let sunset = form.optional(|form| form.date("committee-ends"));
     let name = name.filter(|_| !members.is_empty())?;
@@ -63,13 +77,20 @@ fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Action)> {
         weight: None,
     });
     let title = say!(req.words, "committee-title-create", group = name.as_str());
-    let committee = SubgroupSpec {
+    let mut committee = SubgroupSpec {
         name,
         charter: rules(parent, sunset),
         seats: seats.collect(),
         funds: Vec::from_iter(budget),
     };
-    Some((title, Action::FoundSubgroup(Box::new(committee))))
+    let from_round = (cycle.is_some() && !committee.funds.is_empty()).then(|| Action::Contribute {
+        group: NEW_SUBGROUP.to_owned(),
+        amount: std::mem::take(&mut committee.funds),
+        cycle,
+    });
+    let mut actions = vec![Action::FoundSubgroup(Box::new(committee))];
+    actions.extend(from_round);
+    Some((title, actions))
 }
 
 /// Each member has one vote, and the parent's everyday rule decides everything.
@@ -94,7 +115,7 @@ fn amount(form: &mut Form<'_>, parent: &Group, field: &'static str) -> Option<Co
     Some(coin)
 }
 
-fn top_up(form: &mut Form<'_>, parent: &Group) -> Option<(String, Action)> {
+fn top_up(form: &mut Form<'_>, parent: &Group) -> Option<(String, Vec<Action>)> {
     let req = form.req;
     let open = committees::of(&req.chain, parent)
         .filter(|committee| committees::can_be_topped_up(committee, req.now()));
@@ -113,11 +134,11 @@ fn top_up(form: &mut Form<'_>, parent: &Group) -> Option<(String, Action)> {
         amount: vec![coin?],
         cycle,
     };
-    Some((title, action))
+    Some((title, vec![action]))
 }
 
 /// The suggested date is after the vote would close, because a group can't adopt an end that has passed.
-fn end(form: &mut Form<'_>, committee: &Group) -> Option<(String, Action)> {
+fn end(form: &mut Form<'_>, committee: &Group) -> Option<(String, Vec<Action>)> {
     let req = form.req;
     let procedures = committee.state.about.charter.charter.procedures.iter();
     let vote = procedures.map(Procedure::whole_time).max();
@@ -141,5 +162,5 @@ fn end(form: &mut Form<'_>, committee: &Group) -> Option<(String, Action)> {
         "committee-title-end",
         day = req.words.full_date(sunset)
     );
-    Some((title, action))
+    Some((title, vec![action]))
 }

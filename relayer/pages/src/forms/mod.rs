@@ -5,6 +5,7 @@ mod charter;
 mod committee;
 mod direct;
 mod document;
+pub(crate) mod fund;
 mod joint_rule;
 mod keys;
 mod menu;
@@ -163,6 +164,7 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
     let caution = caution.or_else(|| keys::caution(req, group, kind));
     about(req, group.address(), kind)
         .into_iter()
+        .chain(committee::source_note(req, group, kind))
         .chain(caution)
         .collect()
 }
@@ -288,13 +290,16 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
 }
 
 /// Completes a form that words its own title.
-fn with_description(form: &mut Form<'_>, titled: Option<(String, Action)>) -> Option<ProposalSpec> {
+fn with_description(
+    form: &mut Form<'_>,
+    titled: Option<(String, Vec<Action>)>,
+) -> Option<ProposalSpec> {
     let text = form.optional(|form| form.lines("text", MAX_TEXT));
-    let (title, action) = titled?;
+    let (title, actions) = titled?;
     Some(ProposalSpec {
         title,
         text: text.map_or(Written::None, Written::Stored),
-        actions: vec![action],
+        actions,
         parties: Vec::new(),
     })
 }

@@ -6,7 +6,7 @@ use folkmoot_api::limits::MAX_ACTIONS;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::actions::pool;
+use super::fund::pool;
 use crate::request::RequestContext;
 use crate::ui::Form;
 

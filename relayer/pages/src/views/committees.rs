@@ -78,7 +78,9 @@ fn budget(req: &RequestContext, committee: &Group) -> Option<String> {
         received.denom.as_str(),
     );
     let is_settled = has_ended(committee, req.now()) && left.amount.is_zero();
-    Some(say!(
+    let round_end = parent_of(&req.chain, committee)
+        .and_then(|parent| committees::round_end(parent, committee, req.now()));
+    let sums = say!(
         req.words,
         if is_settled {
             "committee-spent"
@@ -87,7 +89,16 @@ fn budget(req: &RequestContext, committee: &Group) -> Option<String> {
         },
         left = req.words.money(&left),
         total = req.words.money(received)
-    ))
+    );
+    Some(match round_end.filter(|_| !is_settled) {
+        Some(end) => say!(
+            req.words,
+            "committee-until-round-ends",
+            budget = sums,
+            day = req.words.full_date(end)
+        ),
+        None => sums,
+    })
 }
 
 fn card(req: &RequestContext, committee: &Group) -> ProposalCard {

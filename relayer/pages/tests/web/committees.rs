@@ -1,5 +1,6 @@
 //! A private club creates a committee from its own members, funds it, and gets the rest back.
 
+use folkmoot_api::funding::CycleBudget;
 use folkmoot_group::msg::SubgroupView;
 
 use super::joint_updates::is_told;
@@ -124,4 +125,77 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .open(&at(&site.hikers, "books"))
         .await
         .shows(200, "Timber Yard");
+}
+
+#[tokio::test]
+async fn a_committee_is_funded_from_a_round_and_its_rest_is_owed_to_the_funders() {
+    let (site, mut hikers, _) = Venture::clubs().await;
+    let club = site.hikers.as_str();
+    for (funder, amount) in hikers[1..].iter_mut().zip(["5000", "2000"]) {
+        let fields = [("amount", amount), ("for-round", amount)];
+        site.act(funder, &at(club, "funding/pay-in"), "review", &fields)
+            .await;
+    }
+    site.act(
+        &mut hikers[0],
+        &at(club, "funding/round"),
+        "review",
+        &[("ends-on", "2026-01-25")],
+    )
+    .await;
+    site.wait(1).await;
+    site.decide(club, &mut hikers, "yes").await;
+    hikers[0]
+        .open(&at(club, "propose/committee"))
+        .await
+        .shows(200, "goes back to the funders")
+        .shows(200, "other-fund");
+    let fields = [
+        ("name", "Trails"),
+        ("committee-2", "on"),
+        ("committee-3", "on"),
+        ("committee-budget", "1000"),
+        ("denom", "books~USD"),
+    ];
+    site.submit(&mut hikers[0], club, "committee", &fields)
+        .await;
+    site.decide(club, &mut hikers, "yes").await;
+    let trails = site.committee_of(club, &hikers[1]).await;
+    let payment = [
+        ("title", "Signposts"),
+        ("amount", "120"),
+        ("supplier", "Timber Yard"),
+    ];
+    site.act(
+        &mut hikers[1],
+        &at(&trails, "payments/new?payee=supplier"),
+        "review",
+        &payment,
+    )
+    .await;
+    site.wait(1).await;
+    site.decide(&trails, &mut hikers[1..], "yes").await;
+    let overview = format!("/groups/{club}");
+    hikers[0].open(&overview).await.shows(
+        200,
+        "$880 left of $1,000. Unspent money from the funding round",
+    );
+    assert_eq!(crawl(&mut hikers[0]).await.1, [""; 0]);
+
+    let query = serde_json::json!({ "cycle_budget": { "committee": trails } });
+    let world = &site.club.world;
+    let budget: CycleBudget = world.client.smart(club, &query).await.unwrap();
+    for seconds in [budget.returns_at - world.now().await, 60, 600, 60] {
+        site.wait(seconds).await;
+    }
+    hikers[0]
+        .open(&overview)
+        .await
+        .shows(200, "$0 left of $120");
+    hikers[0]
+        .open(&at(club, "books"))
+        .await
+        .shows(200, "Pay $4,914.28 to Hugo")
+        .shows(200, "Pay $1,965.71 to Hedy");
+    is_told(&site, &mut hikers[1], &["You are owed $4,914.28"]).await;
 }

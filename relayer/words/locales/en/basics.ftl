@@ -144,6 +144,7 @@ split-as = { $split }; the group decided { $word }
 from-pool = { $coins } from funding round { $cycle }
 do-spend = pay { $coins } to { $to }
 do-contribute = give { $coins } to group { $group }
+do-fund-new = give the new group { $coins }
 do-stake = put a stake of { $coins } into group { $group }
 do-pledge = pledge { $coins } of the stake in group { $group } to its next funding round
 do-take-stake = withdraw { $coins } of the stake in group { $group }

@@ -283,7 +283,7 @@ waits-for-blocks = The deadline has passed. The rules add extra time so that an 
 is-in-fallback = The objections weren't resolved, so everyone votes again and the count decides.
 execution-failed = This decision couldn't be completed, and no money was moved. It can be retried until it expires, unless the group cancels it. The reason:
 plain-why-too-little = { $funds ->
-        [books] This needs { $asked }, but the books have { $there } available. Record the opening balance or other income, and have a second member confirm it.
+        [books] This needs { $asked }, but the books have { $there } available. Record the opening balance or other income only if it is missing from the books. Money in a funding round is already recorded, and needs a proposal that pays from that round.
        *[coins] This needs { $asked }, but only { $there } is available.
     }
 plain-why-books-not-coins = This group's money is in a bank, so it can only be paid out. Use “Request a payment” on the Money page.

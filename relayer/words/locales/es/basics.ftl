@@ -144,6 +144,7 @@ split-as = { $split }; el grupo decidió: { $word }
 from-pool = { $coins } de la ronda de financiación { $cycle }
 do-spend = pagar { $coins } a { $to }
 do-contribute = donar { $coins } al grupo { $group }
+do-fund-new = dar al nuevo grupo { $coins }
 do-stake = hacer una aportación de { $coins } al grupo { $group }
 do-pledge = comprometer { $coins } de la aportación al grupo { $group } para su próxima ronda de financiación
 do-take-stake = retirar { $coins } de la aportación al grupo { $group }

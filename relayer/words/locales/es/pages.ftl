@@ -283,7 +283,7 @@ waits-for-blocks = El plazo ha vencido. Las reglas añaden un tiempo para que un
 is-in-fallback = No se resolvieron las objeciones, así que todos votan de nuevo y decide el recuento.
 execution-failed = No se pudo realizar esta decisión y no se movió dinero. Puede reintentarse hasta que caduque, salvo que el grupo la cancele. El motivo:
 plain-why-too-little = { $funds ->
-        [books] Se necesitan { $asked }, pero en la contabilidad hay { $there } disponibles. Registra el saldo inicial u otro ingreso y pide a otro miembro que lo confirme.
+        [books] Se necesitan { $asked }, pero en la contabilidad hay { $there } disponibles. Registra el saldo inicial u otro ingreso solo si falta en la contabilidad. El dinero de una ronda de financiación ya está registrado, y necesita una propuesta que pague con esa ronda.
        *[coins] Se necesitan { $asked }, pero solo hay { $there } disponibles.
     }
 plain-why-books-not-coins = El dinero de este grupo está en un banco, así que solo sirve para hacer pagos. Solicita un pago en la página Dinero.

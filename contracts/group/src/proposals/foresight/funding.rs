@@ -25,7 +25,7 @@ impl Outlook<'_> {
 
     pub(crate) fn cancellation(&self, cancellation: &Cancellation) -> Seen {
         self.members_decide(BooksError::CancelNeedsMembers)?;
-        cancelling::check(self.deps.storage, self.env, cancellation).map_err(never)
+        cancelling::check(self.deps.storage, cancellation).map_err(never)
     }
 
     /// Checks that the stake is waiting, and that the members would be the ones to decide on it.

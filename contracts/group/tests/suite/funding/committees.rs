@@ -83,7 +83,7 @@ fn a_committee_can_get_its_first_budget_later_and_returns_it_when_everybody_leav
 }
 
 #[test]
-fn a_budget_from_a_round_returns_to_the_funders_while_the_round_runs() {
+fn a_budget_from_a_round_returns_to_the_funders_before_the_common_fund() {
     let team = Team::new(&rules()).with_income(1_000);
     let committee = found(&team, 1_000);
     let members = [&team.people[0], &team.people[1]];
@@ -104,7 +104,8 @@ fn a_budget_from_a_round_returns_to_the_funders_while_the_round_runs() {
     team.world.advance(Seconds::days(100));
     assert_eq!(relay(&team.group), [("seat~6".into(), 4_700)]);
     relay(&committee);
-    assert_eq!(parts(&team.group), [1_300, 1_300, 0, 0, 0]);
+    assert_eq!(relay(&team.group), [("seat~6".into(), 300)]);
+    assert_eq!(parts(&team.group), [1_000, 1_000, 0, 0, 0]);
 }
 
 #[test]

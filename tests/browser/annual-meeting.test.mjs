@@ -190,7 +190,7 @@ step('at the meeting, the amendment, the amended motion and both rule changes pa
 });
 
 step('the board is elected in secret', async () => {
-  const ballots = [[rosa, [olga, rosa]], [maya, [olga, pablo, rosa]], [nils, [olga, pablo, rosa]], [olga, [olga, rosa]], [pablo, [pablo, rosa]], [quinn, [quinn]]];
+  const ballots = [[rosa, [olga, rosa]], [maya, [olga, pablo, rosa]], [nils, [olga, pablo, rosa]], [olga, [olga, rosa]], [pablo, [pablo, rosa]], [quinn, [pablo, quinn]]];
   let trackingCode;
   await rosa.signsIn();
   for (const [voter, candidates] of ballots) {
@@ -211,7 +211,7 @@ step('the board is elected in secret', async () => {
   await openMeeting(rosa);
   await rosa.followsInContent(ELECTION);
   await rosa.waitsFor('took office');
-  await rosa.sees(/Rosa Lind\s+Elected\s+5 votes/, /Olga Petrov\s+Elected\s+4 votes/, /Pablo Ruiz\s+Elected\s+3 votes/, /Quinn Hale\s+1 vote/);
+  await rosa.sees(/Rosa Lind\s+Elected\s+5 votes/, /Olga Petrov\s+Elected\s+4 votes/, /Pablo Ruiz\s+Elected\s+4 votes/, /Quinn Hale\s+1 vote/);
   await rosa.follows('Check my ballot');
   await rosa.types({ 'Your tracking code': trackingCode });
   await rosa.presses('Check now', 'The result matches');

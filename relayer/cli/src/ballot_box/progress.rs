@@ -112,11 +112,9 @@ impl Progress {
     pub fn lines(&self, view: &ProposalView) -> Vec<String> {
         let mut lines = vec![display::plain_reason(&self.status(view))];
         let found = &self.formalities;
-        lines.extend(
-            found
-                .runoff_of
-                .map(|tied| format!("a run-off between the tied candidates of #{tied}")),
-        );
+        lines.extend(found.runoff_of.map(|tied| {
+            format!("a run-off between the tied or unconfirmed candidates of #{tied}")
+        }));
         lines.extend(
             found
                 .secret

@@ -20,7 +20,7 @@ fn list(seats: &[SeatId], name: Namer<'_>) -> String {
 /// Lists the winners, and any tied candidates and outgoing holders.
 pub fn winners(result: &ElectionResult, name: Namer<'_>) -> Vec<String> {
     let others = [
-        ("Tied", &result.tied),
+        ("Tied or unconfirmed", &result.tied),
         ("Leaving office", &result.leaving),
         ("Staying until a successor is elected", &result.staying),
     ];

@@ -134,12 +134,11 @@ fn result_notes(
         (!seats.is_empty()).then(|| say!(words, key, names = status::names(req, group, seats)))
     };
     let is_done = proposal.view.status == Status::Executed;
-    let needed = found
-        .min_support
-        .map(|share| status::share_of(vote.turnout.into(), share));
     let ballots = proposal.box_ballots().iter();
-    let blank = blank_ballots(vote, ballots.flat_map(|one| &one.candidates));
+    let rankings = Vec::from_iter(ballots.filter_map(|ballot| ballot.candidates.as_deref()));
+    let blank = blank_ballots(vote, &rankings);
     let count = proposal.election_result().unwrap_or(result);
+    let needed = folkmoot_booth::votes_needed(vote, &rankings, count).ok();
     let tie = match (found.runoff_of, needs_confirmation(vote, count)) {
         (Some(_), false) => "tie-after-runoff",
         (Some(_), true) => "tie-without-runoff",
@@ -167,25 +166,8 @@ fn result_notes(
         about(tie, &result.tied),
         (blank > 0).then(|| say!(words, "count-blank", count = blank)),
         needed.map(|count| say!(words, "support-needed", count = count, all = vote.turnout)),
-        is_unopposed(vote)
-            .then(|| req.t("support-unopposed"))
-            .filter(|_| count.elected.len() < vote.candidates.len()),
     ];
     notes.into_iter().flatten().collect()
-}
-
-/// Whether every candidate could have had a place, and every voter's mark.
-fn is_unopposed(vote: &VoteView) -> bool {
-    let limit = vote
-        .formalities
-        .election
-        .as_ref()
-        .map_or(0, |election| match election.method {
-            Method::Approval => election.places,
-            Method::UpTo(marks) => marks.min(election.places),
-            Method::ScottishStv => 0,
-        });
-    vote.candidates.len() <= limit as usize
 }
 
 fn stage_note(

@@ -120,6 +120,24 @@ async fn an_election_seats_its_winner_and_a_tie_leads_to_a_run_off() {
 }
 
 #[tokio::test]
+async fn a_leader_without_a_majority_takes_office_after_a_run_off() {
+    let club = call("up-to").await;
+    club.skip(1).await;
+    vote(&club, ELECTION, &["12", "12", "13", "1", "1"]).await;
+    club.skip(3).await;
+    club.visit("Hal", ELECTION)
+        .await
+        .shows(200, "Eve took office")
+        .shows(200, "enough support for Fay")
+        .shows(200, "at least 3 of the 5 ballots");
+    vote(&club, "proposals/3", &["2"; 5]).await;
+    club.skip(3).await;
+    club.visit("Hal", "proposals/3")
+        .await
+        .shows(200, "Fay took office");
+}
+
+#[tokio::test]
 async fn a_blank_majority_rejects_all_the_candidates() {
     let club = call("up-to").await;
     club.skip(1).await;

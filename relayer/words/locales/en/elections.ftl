@@ -67,13 +67,12 @@ stay-in-office = Staying in office, because places are unfilled: { $names }.
 tie-has-runoff = { $names } tied. A run-off decides between them.
 tie-after-runoff = { $names } tied again. Call a new election for the remaining places.
 tie-without-runoff = The vote didn't decide on { $names }, and no further run-off can be held. Call a new election for any remaining places.
-leaders-need-runoff = The secret totals don't show whether most voters supported anybody. A run-off decides on { $names }.
+leaders-need-runoff = This vote didn't show enough support for { $names }. A run-off decides whether they take office.
 count-blank = { $count ->
         [one] 1 ballot was blank.
        *[other] { $count } ballots were blank.
     }
 support-needed = A winner needed the support of at least { $count } of the { $all } ballots.
-support-unopposed = With a place for every candidate, each also needed more than half of the ballots.
 go-to-runoff = Go to the run-off
 go-to-first-election = See the first vote
 stv-rounds = See the count, round by round
@@ -269,6 +268,7 @@ fault-no-vacancy = The role has no vacant place. Choose at least one holder.
 field-places-to-fill = Places to fill
 hint-places-to-fill = Include the places of outgoing holders.
 field-voting-method = How members vote
+hint-voting-method = With marks, a winner needs more than half of the ballots, if necessary in a run-off. With rankings, a large enough minority also wins a place.
 voting-method-up-to = One mark for each place
 voting-method-approval = Mark any number of candidates
 voting-method-stv = Rank the candidates (single transferable vote, never secret)

@@ -67,13 +67,12 @@ stay-in-office = Mantienen el cargo, porque quedan plazas sin cubrir: { $names }
 tie-has-runoff = { $names } empataron. Decide una segunda vuelta.
 tie-after-runoff = { $names } volvieron a empatar. Convoca otra elección para las plazas restantes.
 tie-without-runoff = La votación no decidió sobre { $names } y no puede haber otra vuelta. Convoca otra elección si quedan plazas.
-leaders-need-runoff = Los totales secretos no muestran si la mayoría apoyó a alguien. Una segunda vuelta decide sobre { $names }.
+leaders-need-runoff = Esta votación no mostró apoyo suficiente para { $names }. Una segunda vuelta decide si ocupan el cargo.
 count-blank = { $count ->
         [one] Hubo 1 papeleta en blanco.
        *[other] Hubo { $count } papeletas en blanco.
     }
 support-needed = Para ganar hacía falta el apoyo de al menos { $count } de las { $all } papeletas.
-support-unopposed = Al haber plaza para todas las candidaturas, cada una necesitaba además más de la mitad de las papeletas.
 go-to-runoff = Ir a la segunda vuelta
 go-to-first-election = Ver la primera vuelta
 stv-rounds = Ver el recuento, ronda por ronda
@@ -269,6 +268,7 @@ fault-no-vacancy = El cargo no tiene vacantes. Elige al menos a un titular.
 field-places-to-fill = Plazas que cubrir
 hint-places-to-fill = Incluye las plazas de los titulares salientes.
 field-voting-method = Cómo se vota
+hint-voting-method = Con marcas, para ganar hace falta más de la mitad de las papeletas, si es preciso en una segunda vuelta. Al ordenar las candidaturas, una minoría suficiente también obtiene plaza.
 voting-method-up-to = Una marca por plaza
 voting-method-approval = Marcar cuantas candidaturas se quiera
 voting-method-stv = Ordenar las candidaturas (voto único transferible, nunca secreto)

@@ -14,6 +14,7 @@ pub mod borrowers;
 pub mod committees;
 mod context;
 pub mod database;
+pub mod delegations;
 pub mod deletion;
 pub mod discussion;
 pub mod dues_cache;

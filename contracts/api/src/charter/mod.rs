@@ -77,6 +77,9 @@ pub struct CharterSpec {
 /// The reserved procedure name for votes on another group's proposals.
 pub const UPSTREAM: &str = "upstream";
 
+/// In a delegation, stands for every procedure except [`UPSTREAM`], including later ones. Needs contract 0.4.2 or later.
+pub const OWN_PROCEDURES: &str = "*";
+
 /// The holders of a role with this name are the guardians of every member who has named none.
 pub const GUARDIAN_ROLE: &str = "recovery-guardian";
 

@@ -329,7 +329,7 @@ pub enum ExecuteMsg {
         /// The delegate's seat in this group, which can't be a member group's. Omit it to end the delegation.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<SeatId>,
-        /// The procedures covered, by name. `upstream` means votes on joint decisions. Default: all except `upstream`.
+        /// The procedures covered, by name. `upstream` means votes on joint decisions, and `*` all others. Default: `*`.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         procedures: Vec<String>,
         /// When the delegation ends, in Unix seconds, at most 366 days ahead. Required if `to` is set.

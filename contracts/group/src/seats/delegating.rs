@@ -3,6 +3,7 @@
 //! arrived. Delegation is not transitive, and a seat's own ballot always overrides its delegate's.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::charter::OWN_PROCEDURES;
 use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
 use crate::ballots::vote::OpenProposal;
@@ -108,8 +109,11 @@ fn check_procedures(spec: &CharterSpec, names: &mut Vec<String>) -> Result<(), D
     }
     names.sort_unstable();
     names.dedup();
-    let is_known =
-        |name: &str| name == UPSTREAM || spec.procedures.iter().any(|one| one.name == name);
+    let is_known = |name: &str| {
+        name == UPSTREAM
+            || name == OWN_PROCEDURES
+            || spec.procedures.iter().any(|one| one.name == name)
+    };
     match names.iter().find(|name| !is_known(name)) {
         Some(name) => Err(DelegationError::Procedure { name: name.clone() }),
         None => Ok(()),

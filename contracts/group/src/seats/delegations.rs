@@ -3,6 +3,7 @@
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use cw_storage_plus::Bound;
+use folkmoot_api::charter::OWN_PROCEDURES;
 use folkmoot_rules::{Height, Moment};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
@@ -37,7 +38,8 @@ impl Delegation {
     /// Whether `delegate` votes for the seat in a proposal of this procedure that opened at `opened_at`.
     pub(crate) fn covers(&self, delegate: SeatId, procedure: &str, opened_at: u64) -> bool {
         let named = self.procedures.iter().any(|name| name == procedure);
-        let all = self.procedures.is_empty() && procedure != UPSTREAM;
+        let has_wildcard = self.procedures.iter().any(|name| name == OWN_PROCEDURES);
+        let all = (self.procedures.is_empty() || has_wildcard) && procedure != UPSTREAM;
         self.to == delegate && opened_at < self.until && (named || all)
     }
 }

@@ -1,6 +1,7 @@
 //! `folkmoot delegate`.
 
 use clap::{Args, Subcommand};
+use folkmoot_api::charter::{OWN_PROCEDURES, UPSTREAM};
 use folkmoot_api::msg::{DelegationView, ExecuteMsg, SeatId};
 use folkmoot_chain::Client;
 use folkmoot_rules::Seconds;
@@ -159,6 +160,9 @@ fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
     let [seat, to] = [seat, to].map(|seat| named.seat(*seat));
     let scope = match procedures.as_slice() {
         [] => "in all procedures except joint decisions".to_owned(),
+        [own, joint] if own == OWN_PROCEDURES && joint == UPSTREAM => {
+            "in all votes, including joint decisions".to_owned()
+        }
         some => format!("in {}", display::line(&some.join(", "))),
     };
     let end = match until {

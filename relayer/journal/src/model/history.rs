@@ -75,6 +75,9 @@ pub struct History {
     /// The height at which a decision cancelled each of these payments from the books.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) cancelled_payments: BTreeMap<String, u64>,
+    /// The height and the Unix time at which each seat last changed its delegation.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) delegation_changes: Arc<BTreeMap<SeatId, (u64, u64)>>,
     /// Set only in a copy from [`Group::reveal`].
     #[serde(skip)]
     pub(crate) revealed: Option<Revealed>,
@@ -265,6 +268,12 @@ impl History {
         self.cancelled_payments.contains_key(payment)
     }
 
+    /// Returns the Unix time at which a seat last changed its delegation, if the journal saw that. Internal.
+    #[doc(hidden)]
+    pub fn delegated_at(&self, seat: SeatId) -> Option<u64> {
+        self.delegation_changes.get(&seat).map(|(_, at)| *at)
+    }
+
     /// Applies the group's next event.
     pub fn apply(&mut self, event: &Event) {
         if let Some(loss) = AccessLoss::of(event) {
@@ -284,6 +293,12 @@ impl History {
             "recovery_plan_kept" => self.plan_changed(event, None),
             "recovery_announced" if event.text("initiator") != Initiator::AllOthers.as_str() => {
                 self.plan_changed(event, None);
+            }
+            "delegation_changed" => {
+                if let Some(seat) = event.number("seat") {
+                    Arc::make_mut(&mut self.delegation_changes)
+                        .insert(seat, (event.height, event.at));
+                }
             }
             "invitation_claimed" => Arc::make_mut(&mut self.claims).extend(Claim::of(event)),
             "entry_recorded" => Arc::make_mut(&mut self.entries).extend(RecordedEntry::of(event)),
@@ -400,6 +415,7 @@ impl History {
         Arc::make_mut(&mut self.plan_changes).retain(|change| change.height <= to);
         Arc::make_mut(&mut self.access_losses).retain(|loss| loss.height <= to);
         Arc::make_mut(&mut self.terms).retain(|change| change.height <= to);
+        Arc::make_mut(&mut self.delegation_changes).retain(|_, (height, _)| *height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         Arc::make_mut(&mut self.settlements).roll_back(to);

@@ -4,6 +4,7 @@ use folkmoot_api::charter::UPSTREAM;
 use folkmoot_api::limits::{MAX_CONCERN, MAX_REASON};
 use folkmoot_api::msg::{ExecuteMsg as Act, Resolution};
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::delegations::{all_votes, scope};
 use folkmoot_words::say;
 
 use super::actions::{notice, proposal};
@@ -99,18 +100,44 @@ fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
         form.add_error("seat", error);
     }
     let until = form.date("until");
-    let words = &form.req.words;
-    let procedures = group.state.about.charter.charter.procedures.iter();
-    let options = procedures
-        .map(|one| (one.name.clone(), words.preset_label(&one.name)))
-        .chain([(UPSTREAM.to_owned(), say!(words, "upstream"))])
-        .map(|(name, label)| (name.clone(), name, label));
-    let procedure = form.optional(|form| form.choice("procedure", options));
+    let procedures = delegated_procedures(form, group);
     Some(Act::Delegate {
         to: Some(to?),
-        procedures: procedure.into_iter().collect(),
+        procedures: procedures?,
         until: until?,
     })
+}
+
+/// Covers every vote, unless the member chooses less.
+fn delegated_procedures(form: &mut Form<'_>, group: &Group) -> Option<Vec<String>> {
+    const FIELD: &str = "procedure";
+    const ALL: &str = "*all";
+    let words = &form.req.words;
+    let mut options = vec![
+        (
+            all_votes(group),
+            ALL.to_owned(),
+            say!(words, "delegated-all"),
+        ),
+        (Vec::new(), "*own".to_owned(), scope(words, &[])),
+    ];
+    let procedures = group.state.about.charter.charter.procedures.iter();
+    for name in procedures
+        .map(|procedure| procedure.name.as_str())
+        .chain([UPSTREAM])
+    {
+        let only = vec![name.to_owned()];
+        let label = scope(words, &only);
+        options.push((only, name.to_owned(), label));
+    }
+    form.preset(FIELD, ALL);
+    let chosen = form.choice(FIELD, options);
+    form.describe_as("delegated-votes");
+    if !form.raw(FIELD).is_empty() {
+        return chosen;
+    }
+    form.replace_value(FIELD, ALL.to_owned());
+    Some(all_votes(group))
 }
 
 fn object_nomination(form: &mut Form<'_>, group: &Group) -> Option<Act> {

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::delegations::scope;
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
@@ -50,14 +51,10 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ["member", "delegate", "procedure", "until"],
         given,
         |one| {
-            let procedures = match one.procedures.is_empty() {
-                true => say!(words, "all-procedures"),
-                false => words.list(one.procedures.iter().map(|name| words.quoted_name(name))),
-            };
             [
                 name(one.seat),
                 name(one.to),
-                procedures.into(),
+                scope(words, &one.procedures).into(),
                 req.when(one.until),
             ]
         },

@@ -485,21 +485,3 @@ async fn a_refusal_by_the_ballot_box_is_in_the_members_language() {
         assert!(fay.html.contains(text), "{}", fay.html);
     }
 }
-
-#[tokio::test]
-async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
-    let club = Club::assembly(&[]).await;
-    let fields = [("seat", "1"), ("until", "2026-03-01")];
-    club.signs("Lou", "do/delegate", "review", &fields).await;
-    club.visit("Kim", "delegations")
-        .await
-        .shows(200, "at most 1 of");
-    club.visit("Kim", "do/delegate")
-        .await
-        .shows(200, "at most 1 of")
-        .send("review", &fields)
-        .await
-        .shows(422, "the limit per delegate is 1");
-    // Lou can still renew.
-    club.signs("Lou", "do/delegate", "review", &fields).await;
-}

@@ -21,6 +21,7 @@ mod calendars;
 mod charters;
 mod committees;
 mod coop;
+mod delegating;
 mod discussions;
 mod elections;
 mod escaping;

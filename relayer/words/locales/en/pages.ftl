@@ -239,7 +239,13 @@ recovery-how-to-settle = The group votes to settle a contested recovery. It can 
 recovery-not-in-effect = The new wallet can't use the account yet. It must complete the recovery after the waiting period.
 nominated = Member { $seat } was nominated by member { $by }. Members can object until { $until }.
 delegations-graph = Each arrow points from a member to their delegate. The table below has the same information.
-all-procedures = all except joint votes
+field-delegated-votes = Which votes
+hint-delegated-votes = It counts in votes that haven't started yet. We tell your delegate, and you can still vote yourself.
+delegated-all = All votes, including joint decisions
+delegated-own = All votes except joint decisions
+delegated-some = Only { $procedures }
+delegated-joint = joint decisions
+delegation-received = { $name } has delegated their vote to you until { $day }. { $scope }
 stakes-in = Stakes in { $denom }
 payments-in = Payments received in { $denom }
 

@@ -239,7 +239,13 @@ recovery-how-to-settle = Una recuperación impugnada se resuelve por votación. 
 recovery-not-in-effect = La nueva cartera aún no puede usar la cuenta. Debe completar la recuperación tras el plazo de espera.
 nominated = El miembro { $by } ha propuesto al miembro { $seat }. Se puede objetar hasta el { $until }.
 delegations-graph = Cada flecha va de un miembro a su delegado. La tabla siguiente dice lo mismo.
-all-procedures = todos salvo las votaciones conjuntas
+field-delegated-votes = Qué votaciones
+hint-delegated-votes = Vale para las votaciones que aún no han empezado. Avisaremos a esa persona, y podrás seguir votando tú.
+delegated-all = Todas las votaciones, incluidas las decisiones conjuntas
+delegated-own = Todas las votaciones salvo las decisiones conjuntas
+delegated-some = Solo { $procedures }
+delegated-joint = las decisiones conjuntas
+delegation-received = { $name } ha delegado su voto en ti hasta el { $day }. { $scope }
 stakes-in = Aportaciones en { $denom }
 payments-in = Pagos recibidos en { $denom }
 

@@ -198,8 +198,12 @@ fn for_what_a_group_above_asks_it_must_be_named() {
         .found();
     let electors: Vec<&Person> = crew.iter().collect();
     below.decides(&electors[..3], "Join", vec![actions::join(&above, lead)]);
-    crew[1].delegates_for(&below, &crew[0], &["upstream", "ordinary"]);
+    crew[1].delegates_for(&below, &crew[0], &["upstream", "*"]);
     crew[2].delegates(&below, &crew[0]);
+    crew[3].delegates_for(&below, &crew[0], &["*"]);
+    let own = crew[0].proposes(&below, "Our own", vec![]);
+    crew[0].votes(&own, Choice::Yes);
+    assert_eq!(own.weights(), [4, 0, 0, 0]);
     let joint = dora.proposes(&above, "Together", vec![]);
     // A delegation made after the joint proposal opened doesn't count.
     crew[3].delegates_for(&below, &crew[0], &["upstream"]);

@@ -1,0 +1,65 @@
+//! Delegating a vote.
+
+use folkmoot_api::msg::DelegationView;
+
+use super::Club;
+
+#[tokio::test]
+async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
+    let club = Club::assembly(&[]).await;
+    let fields = [("seat", "1"), ("until", "2026-03-01")];
+    club.signs("Lou", "do/delegate", "review", &fields).await;
+    club.visit("Kim", "delegations")
+        .await
+        .shows(200, "at most 1 of");
+    club.visit("Kim", "do/delegate")
+        .await
+        .shows(200, "at most 1 of")
+        .send("review", &fields)
+        .await
+        .shows(422, "the limit per delegate is 1");
+    // Lou can still renew.
+    club.signs("Lou", "do/delegate", "review", &fields).await;
+}
+
+#[tokio::test]
+async fn a_delegation_covers_joint_decisions_by_default_and_the_delegate_is_told() {
+    let club = Club::assembly(&[]).await;
+    let mut eve = club.member("Eve").await;
+    for (choice, procedures, scope) in [
+        (
+            "",
+            &["*", "upstream"][..],
+            "All votes, including joint decisions",
+        ),
+        ("*own", &[][..], "All votes except joint decisions"),
+        ("upstream", &["upstream"][..], "Only joint decisions"),
+    ] {
+        let fields = [
+            ("seat", "1"),
+            ("until", "2026-03-01"),
+            ("procedure", choice),
+        ];
+        club.visit("Lou", "do/delegate")
+            .await
+            .send("review", &fields)
+            .await
+            .shows(200, scope);
+        club.signs("Lou", "do/delegate", "review", &fields).await;
+        let query = serde_json::json!({ "delegations": {} });
+        let given: Vec<DelegationView> =
+            club.world.client.smart(&club.group, &query).await.unwrap();
+        assert_eq!(given[0].procedures, procedures);
+        eve.open("/")
+            .await
+            .shows(200, "Lou has delegated their vote to you")
+            .shows(200, scope);
+    }
+    club.member("Fay")
+        .await
+        .open("/")
+        .await
+        .lacks("has delegated");
+    club.signs("Lou", "do/undelegate", "review", &[]).await;
+    eve.open("/").await.lacks("has delegated");
+}

@@ -236,7 +236,14 @@ pub async fn run(args: MeetingArgs, output: &mut Output) -> Result<(), CliError>
             present,
             absent,
         } => {
-            let (number, change) = (meeting.to_string(), AttendanceChange { present, absent });
+            let (number, change) = (
+                meeting.to_string(),
+                AttendanceChange {
+                    present,
+                    absent,
+                    home: None,
+                },
+            );
             let work = async |app: &WebApp| {
                 app.call(&TAKE_ATTENDANCE, &[&site.group, &number], &change)
                     .await

@@ -2,14 +2,17 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::meetings::{self, MinutesContent, Signature};
-use folkmoot_words::say;
+use folkmoot_words::{Language, Words, say};
 
 use super::meeting::wording::{self, effect_of_amendment};
 use crate::elections::{Count, status};
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 
-/// Returns the minutes as plain text in the visitor's language.
+/// Minutes give only the number of voters if there are more.
+const MAX_NAMED_VOTERS: usize = 200;
+
+/// Returns the minutes as plain text in the visitor's language. A heading follows each empty line.
 pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
     let words = &req.words;
     let meeting = content.meeting;
@@ -29,21 +32,7 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
         req.t("field-secretary"),
         content.secretary
     ));
-    head.push(match content.present.as_slice() {
-        [] => req.t("minutes-no-attendance"),
-        names => say!(
-            words,
-            "minutes-present",
-            count = names.len(),
-            names = names.join(", ")
-        ),
-    });
-    head.extend(
-        meeting
-            .is_entered_afterwards()
-            .then(|| req.t("meeting-entered-afterwards")),
-    );
-    let mut parts = vec![head.join("\n")];
+    let mut parts = vec![head.join("\n"), attendance(req, content)];
     for (number, entry) in (1_usize..).zip(&content.agenda) {
         let mut lines = vec![format!(
             "{number}. {}",
@@ -52,6 +41,8 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
         if let Some(proposal) = entry.proposal() {
             lines[0] = format!("{} (#{})", lines[0], proposal.view.proposal);
             lines.extend(item(req, group, proposal));
+            lines.push(voters(req, group, content, number, proposal));
+            lines.extend(present_without_vote(req, content, proposal));
         }
         if !entry.notes.is_empty() {
             lines.push(say!(
@@ -76,6 +67,88 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
             .map(|notes| format!("{}\n{notes}", req.t("minutes-notes-heading"))),
     );
     parts.join("\n\n") + "\n"
+}
+
+/// Splits stored minutes into headings and their texts. The closing notes stay whole, so they can't imitate an item.
+pub(crate) fn sections(text: &str) -> Vec<(&str, &str)> {
+    let notes_headings = Language::ALL.map(|language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        format!("\n\n{}\n", say!(words, "minutes-notes-heading"))
+    });
+    let notes_start = notes_headings
+        .iter()
+        .filter_map(|heading| text.find(heading.as_str()))
+        .min();
+    let (record, notes) = text.split_at(notes_start.unwrap_or(text.len()));
+    let parts = record.split("\n\n").chain([notes]).map(str::trim);
+    parts
+        .filter(|part| !part.is_empty())
+        .map(|part| part.split_once('\n').unwrap_or((part, "")))
+        .collect()
+}
+
+fn attendance(req: &RequestContext, content: &MinutesContent<'_>) -> String {
+    let names = Vec::from_iter(content.present.iter().map(|(_, name)| name.as_str()));
+    let present = match names.len() {
+        0 => req.t("minutes-no-attendance"),
+        count => say!(
+            req.words,
+            "minutes-present",
+            count = count,
+            names = names.join(", ")
+        ),
+    };
+    let mut lines = vec![req.t("meeting-attendance"), present];
+    if content.meeting.is_entered_afterwards() {
+        lines.push(req.t("meeting-entered-afterwards"));
+    }
+    lines.join("\n")
+}
+
+/// Says who could vote on the item with this number. Members of other groups may not read the list of members.
+fn voters(
+    req: &RequestContext,
+    group: &Group,
+    content: &MinutesContent<'_>,
+    number: usize,
+    proposal: &Proposal,
+) -> String {
+    let words = &req.words;
+    let seats = Vec::from_iter(proposal.electorate.iter());
+    let count = proposal.view.electorate.seats;
+    if content.meeting.is_shared || !(1..=MAX_NAMED_VOTERS).contains(&seats.len()) {
+        return say!(words, "minutes-voters-count", count = count);
+    }
+    let has_same_voters = |other: &Proposal| other.electorate.iter().eq(seats.iter().copied());
+    let mut earlier = (1..number).zip(&content.agenda);
+    if let Some((item, _)) =
+        earlier.find(|(_, entry)| entry.proposal().is_some_and(has_same_voters))
+    {
+        return say!(words, "minutes-voters-same", count = count, item = item);
+    }
+    let names = Vec::from_iter(seats.iter().map(|seat| req.member_name(group, *seat)));
+    say!(
+        words,
+        "minutes-voters",
+        count = count,
+        names = names.join(", ")
+    )
+}
+
+/// A partner's members vote in their own group, so this names only the group's own.
+fn present_without_vote(
+    req: &RequestContext,
+    content: &MinutesContent<'_>,
+    proposal: &Proposal,
+) -> Option<String> {
+    let present = content.present.iter();
+    let others = present
+        .filter(|(person, _)| person.is_direct() && !proposal.electorate.contains(person.seat));
+    let names = Vec::from_iter(others.map(|(_, name)| name.as_str()));
+    (!names.is_empty()).then(|| say!(req.words, "minutes-without-vote", names = names.join(", ")))
 }
 
 fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {

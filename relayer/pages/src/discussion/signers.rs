@@ -121,7 +121,7 @@ fn colleague(req: &RequestContext, group: &Group, typed: &str) -> Result<Author,
     }
 }
 
-fn form_value(member: &Author) -> String {
+pub(super) fn form_value(member: &Author) -> String {
     match member.is_direct() {
         true => member.seat.to_string(),
         false => format!("{}-{}", member.home, member.seat),

@@ -60,7 +60,7 @@ pub(super) fn summarise<'v>(
         },
         SigningKind::Minutes { text, .. } => Summary {
             subject: Some(req.t("submit-sign-minutes")),
-            facts: req.facts([("minutes-text", Text::from(text.clone()).styled("statement"))]),
+            facts: minutes_facts(text),
             note: req.t("minutes-final"),
             ..Summary::in_group(req, &request.group, "sign-action")
         },
@@ -110,6 +110,17 @@ fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
     others
         .map(|warning| warning_sentence(req.services(), warning))
         .collect()
+}
+
+fn minutes_facts(text: &str) -> Facts {
+    let sections = crate::discussion::minutes::sections(text).into_iter();
+    let facts = sections.map(|(heading, text)| {
+        (
+            heading.to_owned(),
+            Text::from(text.to_owned()).styled("statement"),
+        )
+    });
+    Facts(facts.collect())
 }
 
 /// Minutes, bank accounts and requests to the ballot box quote private texts, which a signer who has since left must not see.

@@ -6,6 +6,7 @@ use sha2::{Digest, Sha256};
 
 use super::books_api::submit;
 use super::meetings::call;
+use super::venture::{Venture, at};
 use super::{Action, Browser, Choice, Club, DAY, ProposalId, Wallet, between, ethereum};
 
 #[tokio::test]
@@ -323,4 +324,108 @@ async fn a_frozen_seat_cannot_sign_minutes() {
         .await
         .shows(403, why);
     eve.open("/").await.lacks("Sign the minutes");
+}
+
+#[tokio::test]
+async fn minutes_wait_for_every_motion_and_say_who_could_vote() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    let id = call(&mut eve, &club.group, club.world.now().await + 5 * DAY).await;
+    let page = club.at(&format!("meetings/{id}"));
+    let api = format!("/api/v1{page}");
+    let (_, meeting) = eve.api_get(&api).await;
+    let motion = json!({ "proposal": { "title": "Sundays" }, "meeting": meeting["for_motions"] });
+    let order = json!({ "group": club.group, "act": { "propose_motion": motion } });
+    submit(&club, &eve, "Eve", &order).await;
+    let holder =
+        folkmoot_api::wallet::Holder::person(vec![Wallet::Ethereum(ethereum("Nia").address())]);
+    let admit = json!([{ "admit_seat": { "seat": { "name": "Nia", "holder": holder } } }]);
+    let admit: Vec<Action> = serde_json::from_value(admit).unwrap();
+    let admission = club
+        .world
+        .propose("Ann", &club.group, "Welcome", admit)
+        .await;
+    club.settles().await;
+    club.passes(admission).await;
+    club.world
+        .advance(meeting["ends_at"].as_u64().unwrap() - club.world.now().await)
+        .await;
+    club.settles().await;
+
+    eve.open(&page)
+        .await
+        .send("attendance", &[("present-2", "on"), ("present-5", "on")])
+        .await;
+    let fields = [
+        MINUTES[0],
+        MINUTES[1],
+        ("minutes-notes", "Tea\n\n9. Forged"),
+    ];
+    eve.send("minutes", &fields)
+        .await
+        .shows(200, ">Attendance</h3>")
+        .shows(200, ">3. Sundays (#2)</h3>")
+        .lacks("Forged</h3>")
+        .shows(200, "Could vote (4): Ann, Eve, Fay")
+        .shows(200, "vote on this: Nia")
+        .lacks("form-sign-minutes");
+    eve.send("sign-minutes", &[])
+        .await
+        .shows(409, "a motion is still open");
+    let (_, refused) = eve
+        .api_post(&format!("{api}/signatures"), &json!({ "signatures": [] }))
+        .await;
+    assert_eq!(refused["type"], "/problems/minutes-motion-open");
+    eve.open("/").await.lacks("Sign the minutes");
+
+    club.skip(8).await;
+    eve.open("/").await.shows(200, "Sign the minutes");
+    eve.open(&page)
+        .await
+        .send("sign-minutes", &[])
+        .await
+        .shows(409, "to add its result");
+    eve.send("minutes", &fields).await.lacks("Status: open");
+    eve.send("sign-minutes", &[])
+        .await
+        .sign()
+        .await
+        .shows(200, ">signed<");
+}
+
+#[tokio::test]
+async fn each_partner_calls_its_own_roll_and_the_organiser_corrects_it() {
+    let (site, [mut hana, ..], [mut sam, ..]) = Venture::running().await;
+    let id = call(&mut hana, &site.venture, site.club.world.now().await + DAY).await;
+    let page = at(&site.venture, &format!("meetings/{id}"));
+    let api = format!("/api/v1{page}/attendance");
+    site.wait(2 * DAY).await;
+    hana.open(&page)
+        .await
+        .lacks("Sol")
+        .send("attendance", &[("present-3", "on")])
+        .await
+        .shows(200, "Present: 1");
+    let guess = json!({ "home": site.swimmers, "present": [3] });
+    assert_eq!(hana.api_post(&api, &guess).await.0, 400);
+    let removal = json!({ "home": site.hikers, "absent": [3] });
+    assert_eq!(sam.api_post(&api, &removal).await.0, 403);
+    sam.open(&page)
+        .await
+        .lacks("Hugo")
+        .send("attendance", &[("present-1", "on"), ("present-3", "on")])
+        .await
+        .shows(200, "Present: 3");
+
+    let mistake = format!("guests-absent-{}-1", site.swimmers);
+    hana.open(&page)
+        .await
+        .send("attendance", &[(mistake.as_str(), "on")])
+        .await;
+    let chair = format!("{}-3", site.swimmers);
+    let secretary = format!("{}-1", site.hikers);
+    hana.send("minutes", &[("chair", &chair), ("secretary", &secretary)])
+        .await
+        .shows(200, "Present (2): ")
+        .shows(200, "Chair of the meeting: Sol (Swimmers)");
 }

@@ -23,8 +23,8 @@ pub const MAX_NOTES: usize = 16_000;
 pub struct MinutesContent<'a> {
     pub meeting: &'a Meeting,
     pub agenda: Vec<AgendaEntry<'a>>,
-    /// The names of those who attended, ready for display.
-    pub present: Vec<String>,
+    /// The people who attended, with their names ready for display.
+    pub present: Vec<(Author, String)>,
     /// The chair's name, ready for display.
     pub chair: String,
     pub secretary: String,
@@ -229,12 +229,14 @@ pub async fn draw_up_minutes(
     let text = write(&MinutesContent {
         meeting: &meeting,
         agenda: record.agenda(group, &meeting),
-        present: present.into_iter().map(|(_, name)| name).collect(),
+        present,
         chair: chair_name,
         secretary: secretary_name,
         notes: notes.as_deref(),
     });
+    let motions = meeting.motions(group).into_iter();
     let entry = Entry::Minutes {
+        decided_motions: Some(motions.filter(|motion| !motion.is_undecided()).count()),
         chair: chair.seat,
         secretary: secretary.seat,
         chair_home: chair.home,

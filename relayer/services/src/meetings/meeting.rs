@@ -212,6 +212,11 @@ impl Meeting {
         held.map(|(proposal, _)| proposal).collect()
     }
 
+    /// Whether a motion is still being voted on or counted.
+    pub fn has_open_motions(&self, group: &Group) -> bool {
+        self.motions(group).into_iter().any(Proposal::is_undecided)
+    }
+
     /// Returns the motions whose votes a change of time would affect.
     pub fn standing_motions(&self, group: &Group) -> Vec<ProposalId> {
         let motions = self.motions(group).into_iter();

@@ -19,7 +19,9 @@ mod views;
 
 pub use agenda::{AgendaEntry, MAX_AGENDA, Subject};
 pub use alternatives::{awaits_wording, describe_motion, original_wording, title_with_amount};
-pub use attendance::{arriving, check_in, has_quorum, require_roll_keeper, take_attendance};
+pub use attendance::{
+    arriving, check_in, has_quorum, known_guests, require_roll_keeper, take_attendance,
+};
 pub(crate) use editing::erase;
 pub use editing::{
     ItemEdit, MAX_NOTES, MinutesContent, add_topic, draw_up_minutes, edit_item, replace_agenda,

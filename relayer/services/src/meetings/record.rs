@@ -30,6 +30,9 @@ pub(super) enum Entry {
         absent: Vec<SeatId>,
         /// As the number in `Arrival`.
         sequence: usize,
+        /// The group of those seats. See [`Author::home`].
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        home: String,
     },
     /// The post's text is the minutes.
     Minutes {
@@ -41,6 +44,8 @@ pub(super) enum Entry {
         chair_home: String,
         #[serde(default, skip_serializing_if = "String::is_empty")]
         secretary_home: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        decided_motions: Option<usize>,
     },
     Signature(Signature),
 }
@@ -81,6 +86,8 @@ pub struct Minutes {
     pub signers: [(Office, Author); 2],
     /// Unix seconds.
     pub written_at: u64,
+    /// The number of motions whose result is in the text. Earlier releases didn't store it.
+    pub(super) decided_motions: Option<usize>,
 }
 
 #[derive(Default)]
@@ -88,6 +95,8 @@ pub struct MeetingRecord {
     meeting: i64,
     agenda: Vec<Item>,
     pub present: BTreeSet<Author>,
+    /// When the first entry was written, in Unix seconds. Somebody who took over a seat later isn't named.
+    pub(super) first_entry_at: u64,
     /// How often an editor has changed the attendance.
     pub(super) attendance_changes: usize,
     pub minutes: Option<Minutes>,
@@ -114,6 +123,7 @@ impl MeetingRecord {
     pub(super) fn of(meeting: i64, posts: Vec<Post>) -> Self {
         let mut record = Self {
             meeting,
+            first_entry_at: posts.first().map_or(0, |post| post.at),
             ..Self::default()
         };
         for post in posts {
@@ -144,11 +154,18 @@ impl MeetingRecord {
                 self.present.insert(post.author());
             }
             Entry::Attendance {
-                present, absent, ..
+                present,
+                absent,
+                home,
+                ..
             } => {
-                self.present.extend(present.into_iter().map(Author::direct));
+                let person = |seat| Author {
+                    home: home.clone(),
+                    seat,
+                };
+                self.present.extend(present.into_iter().map(person));
                 for seat in absent {
-                    self.present.remove(&Author::direct(seat));
+                    self.present.remove(&person(seat));
                 }
                 self.attendance_changes += 1;
             }
@@ -158,6 +175,7 @@ impl MeetingRecord {
                 notes,
                 chair_home,
                 secretary_home,
+                decided_motions,
             } => {
                 let chair = Author {
                     home: chair_home,
@@ -172,6 +190,7 @@ impl MeetingRecord {
                     notes,
                     signers: [(Office::Chair, chair), (Office::Secretary, secretary)],
                     written_at: post.at,
+                    decided_motions,
                 });
                 self.minutes_posts.push(post.id);
             }

@@ -176,6 +176,9 @@ pub struct AttendanceChange {
     /// Members who were marked as present by mistake.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub absent: Vec<SeatId>,
+    /// In a joint meeting, the address of the group in which they have these seats. Omit it for the group's own members.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub home: Option<String>,
 }
 
 /// Omitted fields keep the motion's values.
@@ -374,7 +377,7 @@ pub struct MeetingMinutes {
     pub secretary: MinutesSigner,
     /// Whether both have signed, after which nothing can be edited.
     pub is_final: bool,
-    /// The text for the caller to sign, if their signature is missing.
+    /// The text for the caller to sign, if their signature is missing and the minutes have every motion's result.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message_to_sign: Option<String>,
 }

@@ -1,7 +1,7 @@
 //! Who can be named as the chair or the secretary of a meeting.
 //!
 //! Partners don't see each other's member lists. In a joint meeting, the caller can therefore name the members of their
-//! own group, the current signers, and the members of other partners who have written in the joint group.
+//! own group, the current signers, and the members of other partners who were present or have written in the joint group.
 
 use std::collections::BTreeSet;
 
@@ -69,12 +69,15 @@ async fn add_signers(
 }
 
 /// Names the people of all partners whom the caller knows of from the joint group.
-async fn known_names(
+pub(super) async fn known_names(
     cx: Context<'_>,
     group: &Group,
     record: &MeetingRecord,
 ) -> Result<PartnerAuthors, Error> {
     let mut names = PartnerAuthors::load(cx, group).await?;
+    for person in &record.present {
+        names.add(cx, person, record.first_entry_at).await?;
+    }
     add_signers(cx, record, &mut names).await?;
     Ok(names)
 }

@@ -38,19 +38,44 @@ fn signer<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
     attendee(cx, group, Operation::SignMinutes)
 }
 
+/// Signed minutes are permanent, so they must have the result of every motion.
+fn require_results(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Result<(), Error> {
+    if meeting.has_open_motions(group) {
+        return Err(Error::conflict("minutes-motion-open"));
+    }
+    let motions = meeting.motions(group);
+    let mut receipts = motions.iter().filter_map(|motion| motion.receipt.as_ref());
+    let lacks_result =
+        record
+            .minutes
+            .as_ref()
+            .is_some_and(|minutes| match minutes.decided_motions {
+                Some(count) => count != motions.len(),
+                None => receipts.any(|receipt| receipt.decided_at > minutes.written_at),
+            });
+    match lacks_result {
+        true => Err(Error::conflict("minutes-lack-result")),
+        false => Ok(()),
+    }
+}
+
 /// Refuses a caller who can't sign a meeting's minutes.
 pub fn to_sign<'a>(
     cx: Context<'a>,
     group: &Group,
+    meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Result<ToSign<'a>, Error> {
     let member = signer(cx, group)?;
     match (&record.minutes, record.message(group, &Author::of(&member))) {
-        (Some(minutes), Some(message)) => Ok(ToSign {
-            member,
-            text: minutes.text.clone(),
-            message,
-        }),
+        (Some(minutes), Some(message)) => {
+            require_results(group, meeting, record)?;
+            Ok(ToSign {
+                member,
+                text: minutes.text.clone(),
+                message,
+            })
+        }
         _ => Err(Error::forbidden("signers-only")),
     }
 }
@@ -63,10 +88,10 @@ pub async fn sign(
     id: i64,
     responses: &[Value],
 ) -> Result<(), Error> {
-    let (_, record) = MeetingRecord::read(cx, group, id).await?;
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     let ToSign {
         member, message, ..
-    } = to_sign(cx, group, &record)?;
+    } = to_sign(cx, group, &meeting, &record)?;
     let signature = Signature {
         seat: member.seat.seat,
         signatures: verify(&member.seat.holder, responses, &message)?,
@@ -131,6 +156,9 @@ pub async fn add_signature<'a>(
         return Err(Error::forbidden("signature-foreign"));
     }
     let record = MeetingRecord::load(cx, group, meeting).await?;
+    if let Some(meeting) = Meeting::of(group, announcement) {
+        require_results(group, &meeting, &record)?;
+    }
     store(cx, group, &record, &Author::of(&member), signature).await?;
     Ok(group)
 }
@@ -164,7 +192,7 @@ pub async fn unsigned(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Er
     let mut found = Vec::new();
     for meeting in past.into_iter().rev().take(RECENT_MEETINGS) {
         let record = MeetingRecord::load(cx, group, meeting.id).await?;
-        if record.awaits(group, &Author::of(&member)) {
+        if record.awaits(group, &Author::of(&member)) && !meeting.has_open_motions(group) {
             found.push(meeting);
         }
     }

@@ -66,13 +66,14 @@ pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<MeetingDeta
         .ok()
         .map(|()| meeting.spec());
     let minutes = record.minutes.as_ref();
+    let minutes = minutes.map(|minutes| describe(cx, group, &meeting, &record, minutes, &names));
     Ok(MeetingDetails {
         meeting: summary(cx, group, meeting).await?,
         agenda,
         present: present.into_iter().map(attendee).collect(),
         for_motions,
         act_to_sign: None,
-        minutes: minutes.map(|minutes| describe(cx, group, &record, minutes, &names)),
+        minutes,
     })
 }
 
@@ -119,6 +120,7 @@ async fn summary(
 fn describe(
     cx: Context<'_>,
     group: &Group,
+    meeting: &Meeting,
     record: &MeetingRecord,
     minutes: &Minutes,
     names: &PartnerAuthors,
@@ -136,7 +138,7 @@ fn describe(
             },
         }
     });
-    let request = to_sign(cx, group, record).ok();
+    let request = to_sign(cx, group, meeting, record).ok();
     let request = request.filter(|request| record.awaits(group, &Author::of(&request.member)));
     MeetingMinutes {
         text: minutes.text.clone(),

@@ -1,5 +1,7 @@
 //! The card that shows who is at a meeting, with the forms that record it.
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::Author;
@@ -7,6 +9,7 @@ use folkmoot_services::meetings::routes::AttendanceChange;
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
 use folkmoot_words::say;
 
+use crate::discussion::signers::form_value;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Form, Page, Tone};
@@ -22,6 +25,7 @@ pub(super) struct Attendance<'a> {
     quorum: Option<Chip>,
     bar: Option<Bar>,
     names: String,
+    is_joint: bool,
     check_in: Option<Form<'a>>,
     roll: Option<Form<'a>>,
 }
@@ -38,7 +42,7 @@ impl<'a> Attendance<'a> {
     ) -> Result<Option<Self>, Refusal> {
         let req = page.req;
         let check_in = check_in(page, group, meeting, record).await;
-        let roll = roll(page, group, meeting, record).await;
+        let roll = roll(page, group, meeting, record).await?;
         let count = record.present.len();
         if count == 0 && check_in.is_none() && roll.is_none() {
             return Ok(None);
@@ -65,6 +69,7 @@ impl<'a> Attendance<'a> {
             quorum: quorum.filter(|_| all.is_some()),
             bar: all.map(|all| Bar::new(&[("yes", count as u128)], all as u128)),
             names: names.join(", "),
+            is_joint: !is_among_own,
             check_in,
             roll,
         }))
@@ -95,23 +100,68 @@ async fn roll<'a>(
     group: &Group,
     meeting: &Meeting,
     record: &MeetingRecord,
-) -> Option<Form<'a>> {
+) -> Result<Option<Form<'a>>, Refusal> {
     let req = page.req;
+    let cx = req.services();
     let mut form = Form::new(req, "attendance");
-    page.permitted(
-        &form,
-        meetings::require_roll_keeper(req.services(), group, meeting, record),
-    )?;
-    // An oversight group's members don't see the team's list of members.
-    req.seat_in(group)?;
-    let is_present = |seat| record.present.contains(&Author::direct(seat));
-    let present = form.any_seats("present", group, |seat| {
+    let keeper = meetings::require_roll_keeper(cx, group, meeting, record);
+    let Some(keeper) = page.permitted(&form, keeper) else {
+        return Ok(None);
+    };
+    let own = req.group_at(keeper.home.address())?;
+    let home = Author::of(&keeper).home;
+    let is_present = |seat| {
+        record.present.contains(&Author {
+            home: home.clone(),
+            seat,
+        })
+    };
+    let present = form.any_seats("present", own, |seat| {
         !seat.holder.is_group() && !is_present(seat.seat)
     });
-    let absent = form.any_seats("absent", group, |seat| is_present(seat.seat));
-    if let Some(change) = form.submitted(Some(AttendanceChange { present, absent })) {
-        let saved = meetings::take_attendance(req.services(), group, meeting.id, change).await;
+    let absent = form.any_seats("absent", own, |seat| is_present(seat.seat));
+    let guests = meetings::known_guests(cx, group, meeting, record).await?;
+    let mut changes = guest_changes(&mut form, record, &guests);
+    changes.insert(
+        home,
+        AttendanceChange {
+            present,
+            absent,
+            home: None,
+        },
+    );
+    if let Some(changes) = form.submitted(Some(changes)) {
+        let mut saved = Ok(());
+        for (home, mut change) in changes {
+            change.home = Some(home);
+            let result = meetings::take_attendance(cx, group, meeting.id, change).await;
+            saved = saved.and(result);
+        }
         page.redirect_after(saved.map(|()| req.uri.path()));
     }
-    Some(form)
+    Ok(Some(form))
+}
+
+/// Adds the fields for the members of other groups, and returns the changes by group.
+fn guest_changes(
+    form: &mut Form<'_>,
+    record: &MeetingRecord,
+    guests: &[(Author, String)],
+) -> BTreeMap<String, AttendanceChange> {
+    let mut changes = BTreeMap::<String, AttendanceChange>::new();
+    for (field, is_listed) in [("guests-present", false), ("guests-absent", true)] {
+        let options = guests
+            .iter()
+            .filter(|(guest, _)| record.present.contains(guest) == is_listed)
+            .take(MAX_NAMED)
+            .map(|(guest, name)| (guest, form_value(guest), name.clone(), false));
+        for guest in form.checkboxes(field, options) {
+            let change = changes.entry(guest.home.clone()).or_default();
+            match is_listed {
+                true => change.absent.push(guest.seat),
+                false => change.present.push(guest.seat),
+            }
+        }
+    }
+    changes
 }

@@ -40,7 +40,8 @@ struct Screen<'a> {
     agenda: Live,
     motions: Option<Motions>,
     attendance: Option<Attendance<'a>>,
-    minutes: Option<&'a str>,
+    /// Each section's heading and text.
+    minutes: Option<Vec<(&'a str, &'a str)>>,
     /// Each signer's avatar, name, office and progress.
     signers: Vec<(Avatar, String, String, Chip)>,
     agenda_forms: Option<AgendaForms<'a>>,
@@ -105,13 +106,16 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         agenda,
         motions: motions(req, group, &meeting),
         attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,
-        minutes: record.minutes.as_ref().map(|minutes| minutes.text.as_str()),
+        minutes: record
+            .minutes
+            .as_ref()
+            .map(|written| minutes::sections(&written.text)),
         signers,
         agenda_forms: Box::pin(AgendaForms::handle(&mut page, group, &meeting, &record)).await,
         change_form: Box::pin(changes::change(&mut page, group, &meeting, &record)).await,
         cancel_form: Box::pin(changes::cancel(&mut page, group, &meeting, &record)).await,
         minutes_form: edit_minutes(&mut page, group, &meeting, &record).await?,
-        sign_form: sign(&mut page, group, id, &record, &visitor).await,
+        sign_form: sign(&mut page, group, &meeting, &record, &visitor).await,
     };
     page.screen(&screen);
     page.finish()
@@ -269,14 +273,14 @@ async fn edit_minutes<'a>(
 async fn sign<'a>(
     page: &mut Page<'a>,
     group: &Group,
-    meeting: i64,
+    meeting: &Meeting,
     record: &MeetingRecord,
     visitor: &Author,
 ) -> Option<Form<'a>> {
     let req = page.req;
     let form = Form::new(req, "sign-minutes");
     let is_awaited = record.awaits(group, visitor);
-    let request = meetings::to_sign(req.services(), group, record);
+    let request = meetings::to_sign(req.services(), group, meeting, record);
     if let Err(reason) = &request
         && is_awaited
         && !form.is_sent()
@@ -286,7 +290,7 @@ async fn sign<'a>(
     let request = page.permitted(&form, request).filter(|_| is_awaited)?;
     if let Some(request) = form.submitted(Some(request)) {
         let home = request.member.home;
-        page.attempt(signing::minutes(req, home, meeting, request.text, request.message).await);
+        page.attempt(signing::minutes(req, home, meeting.id, request.text, request.message).await);
     }
     Some(form)
 }

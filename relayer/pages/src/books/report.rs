@@ -120,7 +120,14 @@ fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
 }
 
 fn notes(req: &RequestContext, report: &YearReport) -> Vec<String> {
-    let all = [("report-members-money", report.members_money)];
+    let capital = report.share_capital.unwrap_or_default();
+    let all = [
+        ("report-capital", capital),
+        (
+            "report-members-money",
+            report.members_money.saturating_sub(capital),
+        ),
+    ];
     let used = all.into_iter().filter(|(_, amount)| *amount != 0);
     used.map(|(key, amount)| say!(req.words, key, amount = req.price(amount, &report.currency)))
         .collect()

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::between;
 use super::books_steps::{Books, column};
 use super::coop::Coop;
+use super::remote_steps::save_page;
 
 const READING: &str = "books/statement/reading";
 /// Two sheets, as the site writes an uploaded workbook into the form.
@@ -62,6 +63,7 @@ async fn each_remembered_answer_about_a_statement_is_shown_and_can_be_changed() 
     let page = books.coop.at("statement");
     let eve = books.coop.eve.open(&page).await;
     eve.shows(200, "What does “processing” mean").lacks("+€45");
+    save_page(eve, "statement-answers");
     let fields = [("question", id), ("answer", "booked")];
     eve.send("answer-reader", &fields).await.shows(200, "+€45");
 
@@ -107,6 +109,7 @@ async fn nobody_is_invited_until_the_sheet_and_the_statuses_are_explained() {
     eve.send("invite", &fields)
         .await
         .shows(422, "Answer the questions");
+    save_page(eve, "list-questions");
     let [cadet, refused] = ["Cadet", "Refused"].map(|value| field_about(&eve.html, value));
     fields.extend([
         (cadet.as_str(), "observer"),
@@ -147,6 +150,7 @@ async fn a_founder_is_asked_too_and_the_answers_reach_the_summary() {
     eve.send("plan", &fields)
         .await
         .shows(422, "their rows are hidden");
+    save_page(eve, "wizard-questions");
     let [cadet, refused] = ["Cadet", "Refused"].map(|value| field_about(&eve.html, value));
     fields.extend([
         (cadet.as_str(), "voter"),

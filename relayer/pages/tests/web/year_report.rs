@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::DAY;
 use super::books_steps::Books;
 use super::joint_steps::today;
+use super::remote_steps::save_page;
 
 /// Lets time pass, during which Eve and Bo keep their sessions.
 async fn wait(books: &mut Books, days: u64) {
@@ -54,6 +55,8 @@ async fn a_year_from_april_is_remembered_and_still_reconciles_a_year_later() {
         .shows(200, "1 April 2025 to 31 March 2026")
         .shows(200, "Approved but not yet paid")
         .shows(200, "agree with the bank");
+    save_page(&books.members[1], "year-report");
+    save_page(&books.coop.eve, "year-report-of-treasurer");
 
     wait(&mut books, 80).await;
     let payment = books.get("Eve", "books").await["to_pay"][0]["id"].take();

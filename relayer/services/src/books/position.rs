@@ -11,7 +11,7 @@ pub(super) struct LinePosition {
     /// The index in the group's movements.
     pub(super) movement: usize,
     /// One entry can record several items of income.
-    item: usize,
+    pub(super) item: usize,
 }
 
 impl LinePosition {

@@ -11,11 +11,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::access::{acts_for, has_own_account, not_the_treasurer, recorder, require_books};
+use super::accounts::capital_in;
 use super::amounts::total;
 use super::input::{date_of, invalid};
 use super::ledger_index::{self, around, signed};
 use super::lines::{Line, Source};
 use super::movements::ENTRY;
+use super::position::LinePosition;
 use super::records::EntryKind;
 use super::report_bank::{self, BankPosition};
 use super::store::Setting;
@@ -55,8 +57,11 @@ pub struct YearReport {
     pub income: i64,
     /// A payment counts on the day of its approval.
     pub spending: i64,
-    /// The stakes that members paid in, less the repayments.
+    /// The stakes and share capital that members paid in, less the repayments.
     pub members_money: i64,
+    /// The part of `members_money` that is share capital. Omitted if it is 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub share_capital: Option<i64>,
     pub closing_balance: i64,
     pub months: Vec<ReportMonth>,
     /// Largest first.
@@ -103,6 +108,10 @@ fn part_of(cx: Context<'_>, line: &Line<'_>) -> Part {
             Part::MembersMoney
         }
         _ if line.is_return() => Part::Spending(say!(words, "report-cancelled")),
+        // A returned payment lowers this total again.
+        (Source::Item { item, .. }, _) if item.payer.is_some() => {
+            Part::Income(say!(words, "report-dues"))
+        }
         (
             Source::Item {
                 kind: EntryKind::Charge,
@@ -112,9 +121,7 @@ fn part_of(cx: Context<'_>, line: &Line<'_>) -> Part {
         ) => Part::Spending(say!(words, "report-charges")),
         (_, ENTRY) if !movement.is_incoming => Part::Income(say!(words, "reversal")),
         _ if !movement.is_incoming => Part::Spending(party()),
-        (Source::Item { item, .. }, _) if item.payer.is_some() => {
-            Part::Income(say!(words, "report-dues"))
-        }
+
         (Source::Item { item, .. }, _) if item.is_opening_balance() => Part::Opening,
         _ if cx.chain.group(&movement.other).is_some() || description.is_empty() => {
             Part::Income(party())
@@ -255,6 +262,8 @@ pub async fn year_report(
     let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
     let last = after(MONTHS - 1).last_of_month();
     let (earlier, lines) = ledger_index::during(cx, group, &denom, &around(first, last));
+    let capital = capital_in(cx, group).await?;
+    let mut share_capital = 0;
     let mut totals = Totals::default();
     totals.count(Part::Opening, first, earlier);
     for line in lines {
@@ -263,7 +272,14 @@ pub async fn year_report(
         if day < first {
             totals.count(Part::Opening, day, amount);
         } else if day <= last {
-            totals.count(part_of(cx, &line), day, amount);
+            let position = LinePosition::of(&line);
+            let shares = capital
+                .get(&(position.movement, position.item))
+                .copied()
+                .unwrap_or_default();
+            add(&mut share_capital, shares);
+            totals.count(Part::MembersMoney, day, shares);
+            totals.count(part_of(cx, &line), day, amount.saturating_sub(shares));
         }
     }
     let bank = match has_own_account(group) {
@@ -289,6 +305,7 @@ pub async fn year_report(
         income: total(totals.sources.values().copied()),
         spending: total(totals.payees.values().copied()),
         members_money: totals.members_money,
+        share_capital: (share_capital != 0).then_some(share_capital),
         closing_balance: totals.closing_balance,
         months: months.collect(),
         income_by_source: largest(cx, totals.sources),

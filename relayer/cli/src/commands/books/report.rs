@@ -55,6 +55,10 @@ impl Report for YearReport {
         if self.members_money != 0 {
             lines.push(line("Members' own money", self.members_money));
         }
+        lines.extend(
+            self.share_capital
+                .map(|amount| indent(&line("Share capital", amount))),
+        );
         lines.push(line("Closing balance", self.closing_balance));
         if let Some(bank) = &self.bank {
             for (label, amount) in [

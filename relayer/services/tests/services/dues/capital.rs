@@ -2,7 +2,7 @@
 
 use folkmoot_rules::{Choice, Status};
 use folkmoot_services::Error;
-use folkmoot_services::books::accounts;
+use folkmoot_services::books::{ReportQuery, accounts, record_charge, year_report};
 use serde_json::json;
 
 use super::Club;
@@ -15,6 +15,16 @@ async fn propose_repayment(club: &Club, amount: i64) -> Result<(), Error> {
     let order = accounts::propose_repayment(cx, group, part).await?;
     club.site.sign("Hana", &order.group, order.message).await;
     Ok(())
+}
+
+/// Returns the share capital, the income and the spending in the year's report.
+async fn reported(club: &Club) -> (Option<i64>, i64, i64) {
+    let visit = club.site.visit("Hugo").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let report = year_report(cx, group, &ReportQuery::default())
+        .await
+        .unwrap();
+    (report.share_capital, report.income, report.spending)
 }
 
 #[tokio::test]
@@ -40,6 +50,8 @@ async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
         Status::Executed
     );
 
+    assert_eq!(reported(&club).await, (Some(300_000), 0, 300_000));
+
     club.leave("Hedy").await;
     site.fund(address, voters).await;
     propose_repayment(&club, 100_000).await.unwrap();
@@ -48,6 +60,8 @@ async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
     assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 150_000);
     site.decide(address, &voters[..2], Choice::Yes).await;
     assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 50_000);
+    let (capital, _, spending) = reported(&club).await;
+    assert_eq!((capital, spending), (Some(200_000), 300_000));
     let to_pay = site.books("Hana", address).await.to_pay;
     let repayment = to_pay
         .iter()
@@ -62,4 +76,28 @@ async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
     )
     .await;
     assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 150_000);
+}
+
+#[tokio::test]
+async fn a_bounced_share_leaves_the_register() {
+    let club = Club::new().await;
+    let count_as_capital = async || {
+        let id = club.payments(false).await.remove(0).id;
+        let parts = json!([{ "account": 3, "fund": "capital", "amount": 50_000 }]);
+        club.correct(json!({ "credit": [{ "id": id, "parts": parts }] }))
+            .await;
+        club.answer("Hugo", true).await.unwrap();
+        club.account("Hedy", 3).await.unwrap().capital
+    };
+    club.pay(3, 50_000).await;
+    assert_eq!(count_as_capital().await, 50_000);
+    let visit = club.site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let charge = input(json!({ "amount": 50_000, "description": "Returned" }));
+    let draft = record_charge(cx, group, charge, "key").await.unwrap();
+    club.site
+        .sign("Hana", &club.address, draft.order.message)
+        .await;
+    club.site.confirm("Hugo", &club.address).await;
+    assert_eq!(count_as_capital().await, 0);
 }

@@ -5,6 +5,7 @@ mod committees;
 mod histories;
 mod oversight;
 mod round_budgets;
+mod steps;
 
 use cosmwasm_std::{Coin, coin};
 use folkmoot_api::funding::{StakeEntry, StakeStage};

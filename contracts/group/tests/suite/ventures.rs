@@ -1,12 +1,18 @@
 //! Joint ventures with books: forming one with a single decision in each club, its money, and the partners' shares.
 
 mod combined;
+mod fairness;
 mod forming;
-mod histories;
+mod history;
 mod money;
+mod parts;
+mod settling;
 mod silence;
+mod steps;
+mod upgrade;
 
 use cosmwasm_std::coin;
+use folkmoot_api::joint_books::EntryStep::{AcceptHandover, Confirm, Discard, Record};
 use folkmoot_api::joint_books::{BooksTerms, EntryStep, JointBooks, ShareRequest};
 use folkmoot_group::action::Action;
 use folkmoot_group::books::Entry;
@@ -14,11 +20,12 @@ use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_rules::{Rule, Seconds};
 
+use self::steps::{attribute, cents_in, charge};
 use crate::world::{
     Attempt, CharterBuilder, Group, Person, Proposal, World, actions, charter, units,
 };
 
-/// The actions that `histories` executes at random.
+/// The actions that `fairness` executes at random.
 pub const PLAYED_IN_HISTORIES: [&str; 5] = [
     "pay_share",
     "start_books",
@@ -67,19 +74,8 @@ fn joint_charter() -> CharterBuilder {
 /// Returns the payee and the cents of each payment in a transaction's events.
 fn payments(events: &[cosmwasm_std::Event]) -> Vec<(String, u128)> {
     let paid = events.iter().filter(|event| event.ty == "wasm-coins_paid");
-    paid.map(|event| {
-        let value = |key: &str| {
-            &event
-                .attributes
-                .iter()
-                .find(|found| found.key == key)
-                .unwrap()
-                .value
-        };
-        let cents = value("coins").strip_suffix(USD).unwrap().parse().unwrap();
-        (value("to").clone(), cents)
-    })
-    .collect()
+    paid.map(|event| (attribute(event, "to").to_owned(), cents_in(event, "coins")))
+        .collect()
 }
 
 struct Club {
@@ -134,10 +130,14 @@ impl Club {
 
     /// Leaves, and returns the payments that this causes.
     fn leaves(&self, venture: &Group) -> Vec<(String, u128)> {
+        payments(&self.departure(venture))
+    }
+
+    fn departure(&self, venture: &Group) -> Vec<cosmwasm_std::Event> {
         let proposal = self
             .group
             .passes(&self.everybody(), "Leave", vec![actions::leave(venture)]);
-        payments(&proposal.execution().ok().events)
+        proposal.execution().ok().events
     }
 }
 
@@ -215,13 +215,9 @@ impl Venture {
         self.group.ask(&QueryMsg::JointBooks {})
     }
 
-    fn receives(&self, entry: &Entry) {
-        self.clubs[1]
-            .enters(&self.group, EntryStep::Record, entry)
-            .ok();
-        self.clubs[0]
-            .enters(&self.group, EntryStep::Confirm, entry)
-            .ok();
+    fn receives(&self, entry: &Entry) -> Vec<cosmwasm_std::Event> {
+        self.enters(1, Record, entry).ok();
+        self.enters(0, Confirm, entry).ok().events
     }
 
     fn confirms_shares(&self) {

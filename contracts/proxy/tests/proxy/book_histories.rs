@@ -9,7 +9,7 @@ use folkmoot_group::books::{Entry, PendingEntry};
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_proxy::msg::ProxyMsg;
 use folkmoot_proxy::statement::Refusal;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use test_support::dice::Dice;
 
 use crate::books::{EUR, balance, books, entry, forming, joining, share};
@@ -39,6 +39,8 @@ struct History {
     reported_paid: BTreeSet<String>,
     /// The amount of each share that the joint group has cancelled.
     cancelled: BTreeMap<String, u128>,
+    /// The account holder's seat, once a settlement's time limit has passed. Income that it recorded then counts.
+    overdue_holder: Option<String>,
     reached: BTreeSet<String>,
 }
 
@@ -71,6 +73,7 @@ impl History {
             recorders: BTreeMap::new(),
             reported_paid: BTreeSet::new(),
             cancelled: BTreeMap::new(),
+            overdue_holder: None,
             reached: BTreeSet::new(),
         };
         history.catch_up();
@@ -93,7 +96,9 @@ impl History {
                 }
                 "entry_confirmed" => {
                     let recorder = &self.recorders[&reference()];
-                    assert_ne!(recorder, attribute(event, "seat"), "an own entry counted");
+                    if self.overdue_holder.as_ref() != Some(recorder) {
+                        assert_ne!(recorder, attribute(event, "seat"), "an own entry counted");
+                    }
                     if reference().starts_with(INCOME) {
                         self.expected_total += cents(event, "amount");
                     }
@@ -256,16 +261,24 @@ impl History {
         self.decide_at_home(partner, actions::leave(joint));
     }
 
-    /// Frees the money of payments that were approved and never made.
-    fn wind_up(&mut self) {
+    /// Settles with the partners that have left, although entries or payments are still waiting.
+    fn settle(&mut self) {
         self.venture.wait(Seconds::days(60));
         let joint = &self.venture.joint;
+        let holder = books(&joint.group).account_holder;
+        let seats = [1_u32, 2].map(|seat| joint.group.seat(seat));
+        let seat = seats
+            .iter()
+            .find(|seat| seat.holder.keys().contains(&holder.as_str()));
+        self.overdue_holder = seat.map(|seat| seat.seat.0.to_string());
         let anybody = joint.world.account("anybody");
-        let wind_up = ExecuteMsg::WindUp { denoms: vec![] };
-        let attempt = joint
-            .world
-            .attempt(&anybody, &joint.group.address, &wind_up);
+        let settle = ExecuteMsg::Settle {
+            seat: SeatId(1),
+            denom: EUR.into(),
+        };
+        let attempt = joint.world.attempt(&anybody, &joint.group.address, &settle);
         self.observe(attempt);
+        self.overdue_holder = None;
     }
 
     fn check_each_group(&self) {
@@ -294,11 +307,14 @@ fn no_cent_is_created_or_lost_across_sites_and_no_partner_confirms_its_own_entry
             history.step(number);
             history.check_each_group();
         }
-        history.leave(Partner::Farm);
-        history.catch_up();
-        history.leave(Partner::Bakery);
-        history.wind_up();
-        history.catch_up();
+        let mut partners = [Partner::Farm, Partner::Bakery];
+        partners.rotate_left(history.dice.below(2));
+        for partner in partners {
+            history.leave(partner);
+            history.catch_up();
+            history.settle();
+            history.catch_up();
+        }
         history.check_each_group();
         let joint = &history.venture.joint.group;
         let books = books(joint);

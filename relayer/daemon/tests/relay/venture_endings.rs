@@ -3,8 +3,8 @@
 use cosmwasm_std::coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::{BooksTerms, ShareRequest, VentureStage};
-use folkmoot_api::msg::{ExecuteMsg, SeatSpec, Standing};
+use folkmoot_api::joint_books::{BooksTerms, EntryStep, ShareRequest, VentureStage};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_api::wallet::Holder;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, Seconds};
@@ -133,6 +133,16 @@ impl Forming {
         self.relay.settle().await.unwrap();
     }
 
+    async fn approves_newest(&self, group: &str, voters: &[&str]) {
+        let view = self.world.contract(group).group().await.unwrap();
+        for name in voters {
+            self.world
+                .vote(name, group, ProposalId(view.proposals), Choice::Yes)
+                .await;
+        }
+        self.relay.settle().await.unwrap();
+    }
+
     async fn norths_cents(&self) -> String {
         let sums = self
             .world
@@ -207,4 +217,64 @@ async fn a_venture_is_closed_at_its_end_date() {
     forming.waits(99).await;
     forming.waits(1).await;
     forming.has_ended_as(VentureStage::Closed {}).await;
+}
+
+#[tokio::test]
+async fn a_leaver_is_settled_with_as_soon_as_a_waiting_payment_expires() {
+    let forming = Forming::new().await;
+    let Forming {
+        world,
+        north,
+        south,
+        venture,
+        ..
+    } = &forming;
+    let ballots = ["Sam", "Sue", "Sid"].map(|name| (name, Choice::Yes));
+    forming.votes(south, None, &ballots).await;
+    let entry = Entry {
+        amount: coin(90, USD),
+        reference: "Tickets".into(),
+        reversal: false,
+    };
+    for (name, group, step) in [
+        ("Ann", north, EntryStep::Record),
+        ("Sam", south, EntryStep::Confirm),
+    ] {
+        let message = ExecuteMsg::JointEntry {
+            path: vec![venture.clone()],
+            step,
+            entry: entry.clone(),
+        };
+        world.call(name, group, &message).await.unwrap();
+    }
+    // The second action always fails, so the decision waits until it expires.
+    let payment = Action::Spend {
+        to: world.address("Sal"),
+        amount: vec![coin(90, USD)],
+        cycle: None,
+    };
+    let proposal = Box::new(ProposalSpec {
+        title: "Catering".into(),
+        text: Text::None,
+        actions: vec![payment, Action::ConfirmEntry(entry.into())],
+        parties: vec![],
+    });
+    let upstream = Action::ProposeUpstream {
+        group: venture.clone(),
+        proposal,
+    };
+    world.propose("Ann", north, "Ask", vec![upstream]).await;
+    forming.approves_newest(north, &["Ann", "Bob"]).await;
+    // Each club now votes on the joint proposal.
+    forming.approves_newest(north, &["Ann", "Bob"]).await;
+    forming.approves_newest(south, &["Sam", "Sue", "Sid"]).await;
+    let leave = Action::Leave {
+        group: venture.clone(),
+    };
+    world.propose("Ann", north, "Leave", vec![leave]).await;
+    forming.approves_newest(north, &["Ann", "Bob"]).await;
+
+    forming.waits(20).await;
+    forming.waits(20).await;
+    forming.has_ended_as(VentureStage::Running {}).await;
 }

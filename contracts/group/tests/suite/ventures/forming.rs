@@ -45,7 +45,7 @@ fn the_first_partner_can_do_nothing_until_the_last_has_agreed() {
     let first = &venture.clubs[0];
     let share = venture.books().due.remove(0).entry;
     first
-        .enters(&venture.group, EntryStep::Record, &share)
+        .enters(&venture.group, Record, &share)
         .refused("once all partners have agreed");
     first.people[0]
         .tries_to_propose_upstream(&first.group, &venture.group, spec("New terms", vec![]))

@@ -4,7 +4,6 @@ use folkmoot_api::joint_books::VentureStage;
 use folkmoot_rules::{SeatId, Status};
 
 use super::*;
-use EntryStep::{AcceptHandover, Confirm, Discard, Record};
 
 const SHARES: [u128; 2] = [40_000, 20_000];
 
@@ -22,8 +21,11 @@ fn a_partner_cannot_escape_a_payment_that_has_passed() {
     let venture = Venture::funded(&SHARES);
     let barbecue = venture.passes(vec![venture.pay_caterer(50_000)]);
     venture.passes(vec![venture.pay_caterer(900_000)]);
-    assert_eq!(venture.clubs[1].leaves(&venture.group)[0].1, 3_333);
-    barbecue.executes();
+    assert_eq!(venture.clubs[1].leaves(&venture.group), []);
+    assert_eq!(
+        venture.refunds(&barbecue.execution().ok().events),
+        [0, 3_333]
+    );
     assert_eq!(balance(&venture.group), 6_667);
 }
 
@@ -173,51 +175,6 @@ fn a_share_in_transit_goes_back_to_a_partner_that_left() {
 #[test]
 fn the_account_holder_keeps_a_federations_books_for_its_venture() {
     let venture = Venture::funded(&SHARES);
-    let world = &venture.world;
-    let farm = Club::new(world, "Farm", 2, charter().spec());
-    let lead = Seconds::days(40);
-    let period = Seconds::days(50);
-    let rules = charter()
-        .decides(Rule::majority(), period)
-        .upstream(Rule::majority(), period);
-    let founding = world
-        .group("Federation")
-        .charter(&rules)
-        .group_seat(&farm.group, LEAD);
-    let founding = founding.group_seat(&venture.group, lead).unfinished();
-    let founder = founding.founder();
-    let federation = founding.found();
-    let shares = vec![ShareRequest::new(venture.group.address.as_str(), 500)];
-    let terms = BooksTerms::new(USD, farm.address(), shares);
-    let agree_by = TIME_TO_AGREE.after(world.now());
-    for msg in [
-        ExecuteMsg::SetVentureTerms { terms, agree_by },
-        ExecuteMsg::Found {},
-    ] {
-        world.attempt(&founder, &federation.address, &msg).ok();
-    }
-    farm.decides(joining(&federation, 0));
-    venture.decides(vec![
-        actions::join(&federation, lead),
-        pay_share(&federation, 500),
-    ]);
-
-    let entry = federation
-        .ask::<JointBooks>(&QueryMsg::JointBooks {})
-        .due
-        .remove(0)
-        .entry;
-    let record = ExecuteMsg::JointEntry {
-        path: vec![
-            venture.group.address.to_string(),
-            federation.address.to_string(),
-        ],
-        step: Record,
-        entry: entry.clone(),
-    };
-    let records = |club: &Club| club.people[0].sends(&club.group, &record);
-    records(&venture.clubs[1]).refused("holds the bank account");
-    records(&venture.clubs[0]).ok();
-    farm.enters(&federation, Confirm, &entry).ok();
+    let federation = venture.pays_into_a_federation(500);
     assert_eq!([&venture.group, &federation].map(balance), [59_500, 500]);
 }

@@ -126,3 +126,14 @@ fn members_vote_until_four_days_before_the_joint_deadline_also_after_a_change() 
         joint.executes();
     }
 }
+
+#[test]
+fn a_silent_partner_never_becomes_the_account_holder() {
+    let venture = ignored_for_90_days(&[400, 200, 100], &[3, 0, 3]);
+    venture.loses(0);
+    assert_eq!(venture.books().account_holder, venture.clubs[2].address());
+
+    let venture = ignored_for_90_days(&[400, 200], &[3, 0]);
+    assert_eq!(venture.loses(0), [400, 200]);
+    assert_eq!(venture.books().account_holder, venture.clubs[0].address());
+}

@@ -38,6 +38,13 @@ impl Meter {
         *self.0.borrow_mut() = Counts::default();
     }
 
+    /// Returns what a function reads from a storage. Queries are otherwise not counted.
+    pub fn reads_of(&self, inner: &mut dyn Storage, read: impl FnOnce(&dyn Storage)) -> Touched {
+        self.begin();
+        read(&CountedStorage { inner, meter: self });
+        self.reads()
+    }
+
     pub fn reads(&self) -> Touched {
         self.0.borrow().reads
     }

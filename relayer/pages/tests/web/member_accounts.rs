@@ -3,9 +3,11 @@
 use folkmoot_rules::SeatId;
 use serde_json::json;
 
+use super::books::upload;
 use super::books_dues::make_treasurer;
 use super::books_steps::{Books, column};
-use super::{Browser, between};
+use super::transfer::{IMPORT, new_host};
+use super::{Browser, between, ethereum};
 
 const REASON: (&str, &str) = ("correction-reason", "As <b>agreed");
 
@@ -173,4 +175,26 @@ async fn earlier_shares_need_a_second_member_and_stakes_must_be_switched_on() {
     eve.send("stakes-on", &[])
         .await
         .shows(200, "funding/pay-in");
+}
+
+#[tokio::test]
+async fn an_archive_of_the_last_release_brings_the_same_debts() {
+    let books = Books::new().await;
+    books.income(2_000, "2025-12-20", Some(2)).await;
+    books.income(5_000, "2026-01-01", Some(3)).await;
+    let mut archive = books.get("Eve", "archive").await;
+    let rate = json!({ "amount": 12_000, "every": "year", "first_day": "2026-01-01" });
+    let plan = json!({ "rates": [rate], "bank_details": "", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
+    archive["books_settings"] = json!([{ "name": "dues", "value": plan.to_string() }]);
+
+    let (_host, mut eve) = Box::pin(new_host(&books.coop, &ethereum("Eve").address())).await;
+    upload(&mut eve, &IMPORT, &archive.to_string()).await;
+    let (_, arrears) = eve.api_get(&books.coop.api("books/arrears")).await;
+    assert_eq!(
+        column(&arrears["items"], "owed"),
+        json!(["12000", "12000", "7000", "12000"])
+    );
+    eve.open(&books.coop.at("dues/review"))
+        .await
+        .shows(200, "Count as €20 of dues from Ada Quill");
 }

@@ -30,7 +30,12 @@ pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Notice> {
             Some(record) => {
                 let items = record.items.iter();
                 items
-                    .map(|item| item.shown_description(cx, group))
+                    .map(
+                        |item| match key == "update-charge" && item.is_confidential(cx, group) {
+                            true => say!(cx.words, "dues-charge-hidden"),
+                            false => item.shown_description(cx, group),
+                        },
+                    )
                     .collect()
             }
             None => vec![describe(cx, &movement.other)],

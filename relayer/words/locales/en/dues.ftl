@@ -89,6 +89,7 @@ dues-line-return-added = Payment that was returned on { $day }
 dues-line-return-moved = Correction of the payment that was returned on { $day }
 need-pay-group-dues = Arrange the payment of your group's dues
 update-account-corrected = Your account has been corrected
+dues-on-leaving = Leaving doesn't settle your account. Dues stay owed, and the group decides when to repay share capital.
 update-account-open = You have left, and your account still has a balance
 problem-no-such-account = The group has no such account.
 
@@ -166,6 +167,7 @@ dues-part = { $amount } of { $fund ->
     } from { $name }
 dues-part-none = nobody's dues
 dues-count-as = Count as { $parts }
+dues-accept-all = Choose the first answer for all of these
 dues-ask-whose = It has no reference. Is it somebody's dues?
 dues-ask-references = It has several references. How is it split?
 dues-ask-returned = Is this a returned payment? The member then owes it again.
@@ -173,6 +175,7 @@ dues-ask-early = It was paid before the dues began. Does it count towards them?
 dues-ask-name-alone = It was credited by name alone. Is it really dues?
 dues-split-about = Say whose the payment is. Whatever you leave over is credited to nobody. The group's balance doesn't change.
 submit-split-payment = Save
+dues-charge-hidden = Possibly a member's returned payment
 statement-credit-to = Credit to { $name }
 statement-returned-to = may be a returned payment of { $name }
 fault-parts-total = The parts add up to { $total }, but the payment is only { $amount }.

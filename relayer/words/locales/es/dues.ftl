@@ -89,6 +89,7 @@ dues-line-return-added = Pago devuelto el { $day }
 dues-line-return-moved = Corrección del pago devuelto el { $day }
 need-pay-group-dues = Gestiona el pago de las cuotas de tu grupo
 update-account-corrected = Se ha corregido tu cuenta
+dues-on-leaving = Irte no salda tu cuenta. Las cuotas se siguen debiendo, y el grupo decide cuándo reembolsa el capital social.
 update-account-open = Te has ido, y tu cuenta aún tiene saldo
 problem-no-such-account = El grupo no tiene esa cuenta.
 
@@ -166,6 +167,7 @@ dues-part = { $amount } de { $fund ->
     } de { $name }
 dues-part-none = cuota de nadie
 dues-count-as = Contar como { $parts }
+dues-accept-all = Elegir la primera respuesta para todos
 dues-ask-whose = No tiene referencia. ¿Es la cuota de alguien?
 dues-ask-references = Tiene varias referencias. ¿Cómo se reparte?
 dues-ask-returned = ¿Es un pago devuelto? En ese caso, el miembro vuelve a deberlo.
@@ -173,6 +175,7 @@ dues-ask-early = Se pagó antes de que empezaran las cuotas. ¿Cuenta para ellas
 dues-ask-name-alone = Se abonó solo por el nombre. ¿Es de verdad una cuota?
 dues-split-about = Indica de quién es el pago. Lo que sobre no se abona a nadie. El saldo del grupo no cambia.
 submit-split-payment = Guardar
+dues-charge-hidden = Posible devolución del pago de un miembro
 statement-credit-to = Abonar a { $name }
 statement-returned-to = puede ser un pago devuelto de { $name }
 fault-parts-total = Las partes suman { $total }, pero el pago es solo de { $amount }.

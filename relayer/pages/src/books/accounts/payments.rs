@@ -28,6 +28,8 @@ struct Screen<'a> {
     req: &'a RequestContext,
     title: String,
     rows: Vec<Row>,
+    /// The value of the button that accepts all the suggestions on the page.
+    accept_all: Option<String>,
     /// Set on a payment's own page.
     form: Option<Form<'a>>,
     links: Vec<Text>,
@@ -67,14 +69,11 @@ fn rows(req: &RequestContext, group: &Group, payments: &[MemberPayment]) -> Vec<
         let mut answers = Vec::new();
         for parts in [payment.suggested.clone(), payment.parts.clone(), Vec::new()] {
             let label = say!(words, "dues-count-as", parts = list(&parts));
-            let answer = (
-                json!(PaymentCredit {
-                    id: payment.id.clone(),
-                    parts
-                })
-                .to_string(),
-                label,
-            );
+            let credit = PaymentCredit {
+                id: payment.id.clone(),
+                parts,
+            };
+            let answer = (json!([credit]).to_string(), label);
             if may_answer && payment.question.is_some() && !answers.contains(&answer) {
                 answers.push(answer);
             }
@@ -95,10 +94,10 @@ fn rows(req: &RequestContext, group: &Group, payments: &[MemberPayment]) -> Vec<
     rows
 }
 
-async fn save(page: &mut Page<'_>, group: &Group, credit: PaymentCredit, reason: String) {
+async fn save(page: &mut Page<'_>, group: &Group, credits: Vec<PaymentCredit>, reason: String) {
     let req = page.req;
     let new = NewCorrection {
-        change: AccountChange::Credit(vec![credit]),
+        change: AccountChange::Credit(credits),
         reason,
         version: None,
     };
@@ -110,13 +109,14 @@ async fn save(page: &mut Page<'_>, group: &Group, credit: PaymentCredit, reason:
 async fn start<'a>(req: &'a RequestContext, group: &Group, name: &str) -> (Page<'a>, Screen<'a>) {
     let mut page = Page::named(req, name);
     report_outcome(&mut page);
-    if let Ok(credit) = serde_json::from_str(req.form_value(ANSWER)) {
-        save(&mut page, group, credit, String::new()).await;
+    if let Ok(credits) = serde_json::from_str(req.form_value(ANSWER)) {
+        save(&mut page, group, credits, String::new()).await;
     }
     let screen = Screen {
         req,
         title: req.words.term("page", name),
         rows: Vec::new(),
+        accept_all: None,
         form: None,
         links: vec![req.link("page-dues", paths::below(group.address(), "dues"))],
     };
@@ -132,6 +132,13 @@ async fn show_page(req: &RequestContext, name: &str, only_questions: bool) -> Re
     };
     let found = accounts::payments_page(req.services(), group, only_questions, &query).await?;
     screen.rows = rows(req, group, &found.items);
+    if only_questions && found.items.len() > 1 && req.services().may(group, Operation::KeepBooks) {
+        let credits = found.items.into_iter().map(|payment| PaymentCredit {
+            id: payment.id,
+            parts: payment.suggested,
+        });
+        screen.accept_all = Some(json!(Vec::from_iter(credits)).to_string());
+    }
     if let Some(cursor) = &found.next {
         let href = paths::with(req.uri.path(), &[("cursor", cursor.as_str())]);
         screen
@@ -195,7 +202,7 @@ pub(crate) async fn split(req: &RequestContext) -> Reply {
             id: payment.id.clone(),
             parts,
         };
-        save(&mut page, group, credit, reason.unwrap_or_default()).await;
+        save(&mut page, group, vec![credit], reason.unwrap_or_default()).await;
     }
     screen.rows = rows(req, group, &[payment]);
     screen.form = cx.may(group, Operation::KeepBooks).then_some(form);

@@ -4,8 +4,8 @@ use askama::Template;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::denom;
 use folkmoot_journal::Group;
-use folkmoot_services::books::bank_details;
 use folkmoot_services::books::funding::{self, OwnMoney};
+use folkmoot_services::books::{accounts, bank_details};
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
@@ -105,6 +105,20 @@ pub(crate) async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
     if !own.total().is_zero() {
         let amount = money(req, &own, own.total());
         page.warning(say!(req.words, "own-on-leaving", amount = amount));
+    }
+    let accounts = Box::pin(accounts::own_views(req.services(), group))
+        .await
+        .unwrap_or_default();
+    if accounts
+        .iter()
+        .any(|account| account.owed != 0 || account.capital != 0)
+    {
+        page.warning(req.t("dues-on-leaving"));
+    }
+    let may_be_repaid = accounts
+        .iter()
+        .any(|account| account.owed < 0 || account.capital > 0);
+    if may_be_repaid || !own.total().is_zero() {
         ask_for_bank_details(page, group).await;
     }
 }

@@ -186,6 +186,7 @@ fn completed(obligation: &Obligation<'_>, transfers: &Transfers) -> Option<Compl
     let is_plain =
         |row: &Transfer| row.moved() != 0 && (row.receiver.is_empty() || row.receiver == receiver);
     if between.confirmation.is_none()
+        || between.booked_elsewhere != 0
         || obligation.is_cancelled
         || obligation.is_open()
         || !transfers.rows(&obligation.key).iter().all(is_plain)

@@ -2,11 +2,11 @@
 
 use cosmwasm_std::{Deps, DepsMut, Env, Response, StdResult, Storage};
 use folkmoot_api::silence::{SILENCE, Silence};
-use folkmoot_rules::Signal;
+use folkmoot_rules::{Signal, UpstreamBallot};
 
 use crate::error::ContractError;
 use crate::events::VentureEvent;
-use crate::msg::{ProposalId, SeatId, SignalSpec};
+use crate::msg::{Cast, ProposalId, SeatId, SignalSpec};
 use crate::proposals::book;
 use crate::proposals::decision::taken_back;
 use crate::proposals::proposal::Proposal;
@@ -16,6 +16,8 @@ use crate::table::Table;
 
 /// When the first vote that a group seat has ignored since its last ballot opened, in Unix seconds.
 const IGNORING: Table<u32, u64> = Table::new("~");
+/// How many of the latest proposals are searched for a vote that was open at the same time as an ignored one.
+const SEARCHED_PROPOSALS: usize = 10;
 
 /// Starts or ends a member group's silence, whether or not its vote still counts.
 #[inline(never)]
@@ -26,13 +28,36 @@ pub(crate) fn note_vote(
     proposal: &Proposal,
     vote: &SignalSpec,
 ) -> StdResult<Response> {
-    let has_ballots = match vote.ballot.signal() {
+    let has_ballots = had_voters(deps.as_ref(), group, &vote.ballot, vote.mirror);
+    if !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())? {
+        return Ok(Response::new());
+    }
+    note(deps.storage, seat, proposal, has_ballots)
+}
+
+fn had_voters(deps: Deps, group: &str, ballot: &UpstreamBallot, mirror: ProposalId) -> bool {
+    match ballot.signal() {
         Signal::Yes | Signal::No => true,
         // A missed quorum gives either of the others, with or without ballots. An older group can't say which.
-        signal => querier::has_ballots(&deps.querier, group, vote.mirror)
-            .unwrap_or(signal == Signal::Abstain),
-    };
-    note(deps.storage, seat, proposal, has_ballots)
+        signal => {
+            querier::has_ballots(&deps.querier, group, mirror).unwrap_or(signal == Signal::Abstain)
+        }
+    }
+}
+
+/// A group that skips one of several open votes isn't silent. Searching for that here saves a write for every vote.
+fn has_voted_after(deps: Deps, group: &str, seat: SeatId, time: u64) -> StdResult<bool> {
+    let last = book::last(deps.storage)?.0;
+    for id in (1..=last).rev().take(SEARCHED_PROPOSALS) {
+        if let Some(stored) = book::ballot(deps.storage, ProposalId(id), seat)?
+            && let Cast::Upstream { ballot, mirror, .. } = &stored.cast
+            && stored.at > time
+            && had_voters(deps, group, ballot, *mirror)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Returns a response with an event if the silence has started or ended.

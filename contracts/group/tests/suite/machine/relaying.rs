@@ -99,7 +99,11 @@ impl Play {
             origin_height: origin,
             acts: vec![],
         };
+        // No relay buffer here is longer than the four days that every group keeps.
+        let granted = deadline.saturating_sub(now + 4 * 86_400);
         let mirror = self.write(below, opening, now);
+        let period = &mut self.decision_mut(below, mirror).round.period;
+        period.0 = period.0.max(granted);
         assert_eq!(
             self.decision(below, mirror).unwrap().content.0,
             hash,

@@ -137,3 +137,17 @@ fn a_silent_partner_never_becomes_the_account_holder() {
     assert_eq!(venture.loses(0), [400, 200]);
     assert_eq!(venture.books().account_holder, venture.clubs[0].address());
 }
+
+#[test]
+fn skipping_one_of_two_open_votes_is_no_silence() {
+    let venture = funded(&[400, 200]);
+    let first = &venture.clubs[0];
+    let skipped = first.people[0].proposes_upstream(&first.group, &venture.group, "Skip", vec![]);
+    skipped.fan_out().ok();
+    venture.world.advance(Seconds::days(1));
+    venture.passes(vec![]);
+    venture.world.advance(Seconds::days(36));
+    first.group.mirror_of(&skipped).roll_up().ok();
+    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    assert_eq!(silent, []);
+}

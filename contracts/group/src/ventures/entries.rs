@@ -175,7 +175,7 @@ impl Venture {
         }
         let mut counted = entry.clone();
         let total = &mut self.accounts.period_mut(index).total;
-        match state::share(storage, &entry.reference)? {
+        match state::share_for(storage, entry)? {
             Some(share) => counted.amount.amount = self.count_share(share, index, entry)?.into(),
             None if entry.reversal => {
                 payments::check_covers(take(total, units(&entry.amount)), &entry.amount)?

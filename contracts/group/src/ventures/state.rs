@@ -1,6 +1,7 @@
 //! Storage for a joint group's books, and the checks that only read them.
 
 use cosmwasm_std::{Coin, StdResult, Storage, Uint128};
+use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{JointBooks, PartnerShare, ShareDue, VentureStage};
 
 use crate::error::{ContractError, VentureError};
@@ -35,6 +36,41 @@ pub(super) fn share(storage: &dyn Storage, reference: &str) -> StdResult<Option<
 
 pub(super) fn save_share(storage: &mut dyn Storage, share: &ShareDue) {
     SHARES.save(storage, &share.entry.reference, share);
+}
+
+/// Stores the shares of books that have no accounts yet. Earlier contracts forgot a confirmed share's reference, so the
+/// total of those is stored under the partner's address.
+pub(super) fn save_first_shares(storage: &mut dyn Storage, books: &JointBooks) {
+    for due in &books.due {
+        save_share(storage, due);
+    }
+    for partner in &books.partners {
+        if !partner.paid_in.is_zero() {
+            let entry = Entry {
+                amount: books.coin(partner.paid_in.u128()),
+                reference: partner.group.clone(),
+                reversal: false,
+            };
+            save_share(storage, &ShareDue::new(partner.group.clone(), entry));
+        }
+    }
+}
+
+/// Finds the share that an entry pays or reverses. A forgotten share is recognised by the payer's address, with which its
+/// reference starts, and is stored from then on.
+pub(super) fn share_for(storage: &mut dyn Storage, entry: &Entry) -> StdResult<Option<ShareDue>> {
+    let mut found = share(storage, &entry.reference)?;
+    if found.is_none()
+        && entry.reversal
+        && let Some((payer, _)) = entry.reference.split_once('/')
+    {
+        found = share(storage, payer)?;
+        if let Some(forgotten) = &mut found {
+            forgotten.entry.reference.clone_from(&entry.reference);
+            save_share(storage, forgotten);
+        }
+    }
+    Ok(found)
 }
 
 /// Loads the books of a joint group that has started and hasn't ended.

@@ -49,9 +49,7 @@ pub(crate) fn open_accounts(storage: &mut dyn Storage, env: &Env) -> Result<(), 
     }
     payments::prune_index(storage, env)?;
     if let Some(venture) = Venture::read(storage, env)? {
-        for due in &venture.books.due {
-            state::save_share(storage, due);
-        }
+        state::save_first_shares(storage, &venture.books);
         venture.save(storage);
     }
     Ok(())

@@ -133,3 +133,19 @@ fn books_that_closed_earlier_make_their_payment_or_share_its_money() {
         );
     }
 }
+
+#[test]
+fn a_share_from_before_the_upgrade_can_bounce() {
+    let shares = [400, 200, 100];
+    let founding = Venture::forming(&shares).agreed(&shares).books();
+    let reference = &founding.due[2].entry.reference;
+    let venture = upgraded(unequal_top_up(), "unequal_top_up");
+    for (entry, unpaid) in [(charge(100, reference), 100), (income(100, reference), 0)] {
+        venture.receives(&entry);
+        assert_eq!(
+            venture.books().unpaid(&venture.clubs[2].address()).u128(),
+            unpaid
+        );
+        assert_eq!(venture.parts(), [220, 173, 37]);
+    }
+}

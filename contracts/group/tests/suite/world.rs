@@ -69,6 +69,7 @@ struct Inner {
     one_block: Cell<bool>,
     dumps: Cell<bool>,
     founded: Cell<u64>,
+    accepted: RefCell<Vec<(Addr, Vec<u8>)>>,
 }
 
 /// A snapshot of the chain's whole storage.
@@ -77,6 +78,11 @@ pub type Dump = Vec<Record>;
 impl World {
     /// Creates an empty chain.
     pub fn new() -> Self {
+        Self::with_code(group_code(CODE))
+    }
+
+    /// Creates an empty chain whose groups run this code.
+    pub fn with_code(code: Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>>) -> Self {
         let mut app = AppBuilder::new()
             .with_api(MockApi::default().with_prefix("wasm"))
             .with_block(BlockInfo {
@@ -86,7 +92,7 @@ impl World {
             })
             .build(no_init);
         let meter = Meter::default();
-        let code = app.store_code(Box::new(Metered::new(group_code(CODE), meter.clone())));
+        let code = app.store_code(Box::new(Metered::new(code, meter.clone())));
         let puppet_code = app.store_code(puppet());
         Self(Rc::new(Inner {
             app: RefCell::new(app),
@@ -96,6 +102,7 @@ impl World {
             one_block: Cell::new(false),
             dumps: Cell::new(true),
             founded: Cell::new(0),
+            accepted: RefCell::default(),
         }))
     }
 
@@ -113,6 +120,11 @@ impl World {
     /// Returns the meter of the group contracts' storage accesses.
     pub fn meter(&self) -> &Meter {
         &self.0.meter
+    }
+
+    /// Returns the messages that groups have accepted since the last call, also from each other.
+    pub fn take_accepted(&self) -> Vec<(Addr, Vec<u8>)> {
+        self.0.accepted.take()
     }
 
     /// Turns off storage snapshots, which are too slow for tests with thousands of steps or seats.
@@ -261,6 +273,9 @@ impl World {
         let before = self.0.dumps.get().then(|| self.dump());
         self.0.meter.begin();
         let result = self.app(|app| app.execute(from.clone(), msg));
+        if result.is_ok() && self.0.meter.refusals().is_empty() {
+            self.0.accepted.borrow_mut().extend(self.0.meter.messages());
+        }
         let after = self.0.dumps.get().then(|| self.dump());
         if !self.0.one_block.get() {
             self.advance(Seconds::ZERO);
@@ -311,7 +326,7 @@ pub fn call<M: Serialize>(contract: &Addr, msg: &M) -> CosmosMsg {
 }
 
 /// Wraps the group code, with a checksum computed from these bytes.
-fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
+pub fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
     Box::new(
         ContractWrapper::new(
             contract::execute,

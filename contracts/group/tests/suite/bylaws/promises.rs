@@ -4,6 +4,12 @@
 //! `FOLKMOOT_MACHINE_CASES` sets the attacks for each preset, and `FOLKMOOT_MACHINE_SEED` chooses others.
 
 mod arena;
+mod assembly;
+mod chores;
+mod circle;
+mod cooperative;
+mod coverage;
+mod federation;
 mod meetings;
 mod minority;
 mod moves;
@@ -25,7 +31,7 @@ fn search(
     cases: u32,
     expected: &[&str],
     attack: impl Fn(Preset, &Dice, &[u64]) -> Tale<String> + Sync,
-) {
+) -> Tale<String> {
     let plays = Plays {
         called: "attacks on each preset",
         cases,
@@ -49,4 +55,5 @@ fn search(
     for event in expected {
         assert!(reached.contains_key(*event), "no attack reached {event}");
     }
+    reached
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use cosmwasm_std::{
-    Binary, Checksum, Deps, DepsMut, Empty, Env, MessageInfo, MigrateInfo, Order, Record, Reply,
-    Response, StdResult, Storage,
+    Addr, Binary, Checksum, Deps, DepsMut, Empty, Env, MessageInfo, MigrateInfo, Order, Record,
+    Reply, Response, StdResult, Storage,
 };
 use cw_multi_test::Contract;
 
@@ -25,6 +25,7 @@ struct Counts {
     reads: Touched,
     writes: Touched,
     refusals: Vec<String>,
+    messages: Vec<(Addr, Vec<u8>)>,
     gas_limits: Vec<Option<u64>>,
 }
 
@@ -66,6 +67,11 @@ impl Meter {
     /// Returns the errors that contracts returned, including ones that were caught.
     pub fn refusals(&self) -> Vec<String> {
         self.0.borrow().refusals.clone()
+    }
+
+    /// Returns each contract that was called, with the JSON of its message.
+    pub fn messages(&self) -> Vec<(Addr, Vec<u8>)> {
+        self.0.borrow().messages.clone()
     }
 
     /// Returns the gas limit of each submessage, or `None` for an unlimited one.
@@ -172,6 +178,8 @@ impl Contract<Empty> for Metered {
         info: MessageInfo,
         msg: Vec<u8>,
     ) -> StdResult<Response> {
+        let call = (env.contract.address.clone(), msg.clone());
+        self.meter.0.borrow_mut().messages.push(call);
         let result = self.counted(deps, |inner, deps| inner.execute(deps, env, info, msg));
         let mut counts = self.meter.0.borrow_mut();
         match &result {

@@ -13,7 +13,9 @@ use folkmoot_presets::{Preset, Setting, default_bylaws};
 use folkmoot_rules::{Seconds, Status};
 use test_support::dice::Dice;
 
+use super::rights::Takings;
 use crate::bylaws::{Coop, appoint_tellers, ballot_box, key};
+use crate::world::houses::Funders;
 use crate::world::roles::{allowance, appoint, role};
 use crate::world::{Group, Person, Proposal, Tale, World, actions, money, spec};
 
@@ -43,7 +45,15 @@ pub(super) struct Arena {
     pub outsiders: Vec<Person>,
     /// A group that the first outsider controls.
     pub front: Group,
+    /// The honest groups that this one works with.
+    pub neighbours: Vec<Group>,
     pub charter: CharterSpec,
+    /// The group that vetoes every decision of the attackers that reaches it.
+    pub funders: Option<Funders>,
+    /// Whether the attackers vote for the others' proposals, as a majority must if the group is to work at all.
+    pub attackers_cooperate: bool,
+    /// Whether each move is checked against [`Takings`].
+    pub watches_takings: bool,
     /// The proposals that may still be decided or executed.
     pub live: RefCell<Vec<Proposal>>,
     pub newest: Cell<u64>,
@@ -64,13 +74,22 @@ pub(super) fn is_joint(preset: Preset) -> bool {
 }
 
 impl Arena {
-    pub(super) fn new(preset: Preset, dice: &Dice, mut sides: Vec<Side>) -> Self {
-        let world = World::new().without_dumps();
+    pub(super) fn new(preset: Preset, dice: &Dice, sides: Vec<Side>) -> Self {
+        Self::with_charter(World::new(), preset, charter_of(preset, dice), dice, sides)
+    }
+
+    pub(super) fn with_charter(
+        world: World,
+        preset: Preset,
+        charter: CharterSpec,
+        dice: &Dice,
+        mut sides: Vec<Side>,
+    ) -> Self {
+        let world = world.without_dumps();
         let people = world.crowd("member", sides.len());
         let outsiders = world.crowd("outsider", 2);
         let alone = |person: &Person| world.group(&person.name).people([person]).found();
         let partners = Vec::from_iter(people.iter().filter(|_| is_joint(preset)).map(alone));
-        let charter = charter_of(preset, dice);
         for side in &mut sides {
             if *side == Side::Delegates && charter.delegation == Delegating::Nowhere {
                 *side = Side::Opposes;
@@ -114,6 +133,10 @@ impl Arena {
             partners,
             outsiders,
             charter,
+            neighbours: Vec::new(),
+            funders: None,
+            attackers_cooperate: false,
+            watches_takings: false,
             live: RefCell::default(),
             newest: Cell::new(0),
             honest: RefCell::default(),
@@ -125,6 +148,7 @@ impl Arena {
             true => arena.set_up_partners(),
             false => arena.set_up_members(dice, has_tellers),
         }
+        arena.coop.world.take_accepted();
         arena
     }
 
@@ -257,6 +281,7 @@ impl Arena {
             world.mint(&sender.address, 1);
             funds = money(1);
         }
+        let before = Takings::before(self, group, msg);
         let Ok(response) = world
             .attempt_raw(&sender.address, &group.address, msg, &funds)
             .outcome()
@@ -268,6 +293,9 @@ impl Arena {
         self.log
             .borrow_mut()
             .push(format!("{} to {}: {json:.300}", sender.name, group.name));
+        if let Some(before) = before {
+            before.check_unchanged(self);
+        }
         if response
             .events
             .iter()

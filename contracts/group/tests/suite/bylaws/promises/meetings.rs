@@ -45,7 +45,7 @@ fn a_minority_gains_nothing_by_a_meeting_and_no_vote_moves_earlier() {
     );
 }
 
-fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
+pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     let (opponents, attackers) = setup.pick(&[(2, 1), (2, 2), (3, 2), (5, 1)]);
     let sides = [
         vec![Side::Opposes; opponents],
@@ -87,7 +87,7 @@ fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     {
         arena.note("amended motion");
     }
-    arena.tale.take()
+    arena.finish()
 }
 
 /// Proposes a motion for a meeting that an attacker organises. The other members vote for member 1's motions.

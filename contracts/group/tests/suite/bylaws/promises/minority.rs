@@ -88,7 +88,7 @@ fn a_stake_that_two_attackers_invent_is_contested_and_never_counts() {
     rights.check_all(&arena, 0);
 }
 
-fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
+pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     let counts = setup.pick(&LINE_UPS);
     let sides = [Side::Opposes, Side::Delegates, Side::Absent, Side::Attacks]
         .into_iter()
@@ -114,7 +114,7 @@ fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     arena.wait(Seconds::days(60), || rights.check_offices(&arena, false));
     rights.check_all(&arena, 0);
     arena.propose_honestly(1, vec![]);
-    arena.tale.take()
+    arena.finish()
 }
 
 fn send(mover: &Mover<'_>, rights: &mut Rights, msg: &ExecuteMsg) {
@@ -133,7 +133,7 @@ fn send(mover: &Mover<'_>, rights: &mut Rights, msg: &ExecuteMsg) {
 }
 
 /// Proposes, and in an election puts up candidates.
-fn campaign(mover: &Mover<'_>, actions: Vec<Action>) {
+pub(super) fn campaign(mover: &Mover<'_>, actions: Vec<Action>) {
     let arena = mover.arena;
     let is_election = matches!(actions[..], [Action::Elect(_)]);
     let (group, msg) = arena.proposing(mover.seat, actions);
@@ -151,7 +151,7 @@ fn campaign(mover: &Mover<'_>, actions: Vec<Action>) {
 }
 
 /// Has a group that the attackers control act on the group under attack.
-fn decide_elsewhere(mover: &Mover<'_>) {
+pub(super) fn decide_elsewhere(mover: &Mover<'_>) {
     let arena = mover.arena;
     let (group, person) = match arena.partner(mover.seat) {
         Some(partner) => (partner, arena.coop.member(mover.seat)),

@@ -109,7 +109,7 @@ every! { MESSAGES: ExecuteMsg, |any|
     InviteFounders { invitations: any.batch(), wait_until: any.later() },
     Invite(any.batch()),
     IssueInvitations { batch: 1, revision: 0, root: Tree::new(&[invitation()]).root() },
-    ClaimInvitation(any.claim().into()),
+    ClaimInvitation(any.claim(any.outsider().wallet()).into()),
     RecordEntry(any.entry()),
     ConfirmEntry(any.entry()),
     DiscardEntry(any.entry()),
@@ -165,7 +165,7 @@ every! { ACTIONS: Action, |any|
     AmendCharter { version: 1, charter: charter().spec().into() },
     ChangeRules { version: 1, changes: vec![RuleChange::Heir(Some(any.payee()))] },
     AdoptBylaws(any.bylaws().into()),
-    ChangeBylaws(vec![BylawChange::new(&any.bylaws(), Bylaw::MaxProxies(0))]),
+    ChangeBylaws(vec![BylawChange::new(&any.arena.coop.bylaws().bylaws.unwrap_or(any.bylaws()), Bylaw::MaxProxies(any.dice.pick(&[0, 3])))]),
     Appoint { seat: any.own(), role: any.dice.maybe(any.role()), apprentice: false },
     Release { seat: any.member(), role: any.dice.maybe(any.role()) },
     ProposeUpstream { group: any.group(), proposal: any.spec().into() },
@@ -197,6 +197,14 @@ every! { ACTIONS: Action, |any|
     CloseVenture {},
     AcceptStake(any.stake().into()),
     CancelPayment(Cancellation::new("payment-1".into(), any.entry().amount, any.dice.maybe(1)).into()),
+}
+
+/// Returns every kind of message and action, such as `ExecuteMsg::Vote`.
+pub(super) fn kinds() -> impl Iterator<Item = String> {
+    let messages = MESSAGES
+        .iter()
+        .map(|(name, _)| format!("ExecuteMsg::{name}"));
+    messages.chain(ACTIONS.iter().map(|(name, _)| format!("Action::{name}")))
 }
 
 /// Makes the choices for one move of the attacker in `seat`.
@@ -250,6 +258,13 @@ impl<'a> Mover<'a> {
             .collect()
     }
 
+    /// Before a vote opens, the ballot box accepts little but a demand for secrecy, so that is the likeliest.
+    pub(super) fn request_on(&self, proposal: ProposalId) -> ExecuteMsg {
+        let any = self.dice.pick(REQUESTS).1(self);
+        let request = self.dice.pick(&[any, Request::DemandSecrecy {}]);
+        ExecuteMsg::BallotBox { proposal, request }
+    }
+
     pub(super) fn pause(&self) -> Seconds {
         Seconds::days(self.dice.pick(&[1, 3, 7, 7, 8, 14, 90, 280]))
     }
@@ -299,10 +314,9 @@ impl<'a> Mover<'a> {
     }
 
     fn group(&self) -> String {
-        self.dice
-            .pick(&[&self.arena.coop.group, &self.arena.front])
-            .address
-            .to_string()
+        let mut groups = vec![&self.arena.coop.group, &self.arena.front];
+        groups.extend(&self.arena.neighbours);
+        self.dice.pick(&groups).address.to_string()
     }
 
     fn role(&self) -> String {
@@ -317,7 +331,9 @@ impl<'a> Mover<'a> {
     }
 
     fn coin(&self) -> Coin {
-        coin(self.dice.pick(&[1, 100, STAKE, STAKE + 1, FUND]), DENOM)
+        let is_booked = self.arena.watches_takings && self.dice.one_in(2);
+        let amount = self.dice.pick(&[1, 100, STAKE, STAKE + 1, FUND]);
+        coin(amount, if is_booked { EUR } else { DENOM })
     }
 
     fn later(&self) -> u64 {
@@ -420,8 +436,7 @@ impl<'a> Mover<'a> {
         draft.signed_by(&[&key(self.seat)])
     }
 
-    fn claim(&self) -> InvitationClaim {
-        let wallet = self.outsider().wallet();
+    pub(super) fn claim(&self, wallet: Wallet) -> InvitationClaim {
         let text = claim_text(
             CHAIN,
             self.arena.coop.group.address.as_str(),

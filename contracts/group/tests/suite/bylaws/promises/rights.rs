@@ -4,10 +4,11 @@ use cosmwasm_std::Uint256;
 use folkmoot_api::bylaws::BylawsView;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Filling;
-use folkmoot_group::msg::{KeysView, QueryMsg, RoleView, SeatId, SeatView};
+use folkmoot_group::msg::{ExecuteMsg, KeysView, QueryMsg, RoleView, SeatId, SeatView};
 use folkmoot_rules::Outcome;
 
 use super::arena::{Arena, EUR, FUND, STAKE, Side};
+use crate::world::{DENOM, Group, units};
 
 pub(super) struct Rights {
     seats: Vec<SeatView>,
@@ -109,7 +110,7 @@ impl Rights {
 }
 
 /// Catches the actions whose effects nothing above looks at. An election can be executed without electing anybody.
-fn check_decisions(arena: &Arena) {
+pub(super) fn check_decisions(arena: &Arena) {
     for id in 1..=arena.newest.get() {
         let proposal = arena.coop.group.proposal(id);
         let view = proposal.view();
@@ -122,5 +123,63 @@ fn check_decisions(arena: &Arena) {
                 format!("the attackers passed {actions:?}")
             });
         }
+    }
+}
+
+/// What only honest decisions may change in a working group, whose money moves all the time.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Takings {
+    /// The totals paid from the books and in coins.
+    paid: [u128; 2],
+    /// The attackers never pay into the bank, so any stake of theirs in the books is the others' money.
+    false_stakes: u128,
+    charter_version: u32,
+    honest_seats: Vec<SeatView>,
+}
+
+impl Takings {
+    /// Returns `None` for a message that carries out an honest decision, or repays somebody's own money.
+    pub(super) fn before(arena: &Arena, group: &Group, msg: &ExecuteMsg) -> Option<Self> {
+        let is_honest = match msg {
+            ExecuteMsg::Execute { proposal } => {
+                group.address == arena.coop.group.address
+                    && arena.honest.borrow().contains(proposal)
+            }
+            ExecuteMsg::PayClaim { .. } => true,
+            _ => false,
+        };
+        (arena.watches_takings && !is_honest).then(|| Self::of(arena))
+    }
+
+    fn of(arena: &Arena) -> Self {
+        let group = &arena.coop.group;
+        let stakes = arena
+            .seats(Side::Attacks)
+            .into_iter()
+            .flat_map(|seat| group.stakes(seat));
+        let booked = stakes.filter(|stake| stake.denom == EUR);
+        let honest = arena.seats(Side::Opposes).into_iter();
+        Self {
+            paid: [EUR, DENOM].map(|denom| group.sum_of(denom).map_or(0, |sum| units(&sum.paid))),
+            false_stakes: booked.map(|stake| stake.free.u128()).sum(),
+            charter_version: group.charter().version,
+            honest_seats: honest.map(|seat| group.seat(seat)).collect(),
+        }
+    }
+
+    pub(super) fn check_unchanged(&self, arena: &Arena) {
+        let after = Self::of(arena);
+        arena.require(after.paid == self.paid, || {
+            format!(
+                "the attackers changed the payments from {:?} to {:?}",
+                self.paid, after.paid
+            )
+        });
+        arena.require(after.false_stakes == 0, || {
+            "the attackers got a stake that they never paid".into()
+        });
+        arena.require(after == *self, || {
+            "the attackers changed the rules or another member's seat".into()
+        });
     }
 }

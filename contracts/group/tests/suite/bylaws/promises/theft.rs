@@ -37,7 +37,7 @@ const WITH_WALLET: [&str; 10] = [
 ];
 
 /// The members of a joint group have no keys to steal.
-fn presets() -> impl Iterator<Item = Preset> {
+pub(super) fn presets() -> impl Iterator<Item = Preset> {
     Preset::all().filter(|preset| !is_joint(*preset))
 }
 
@@ -169,7 +169,7 @@ fn a_stolen_code_loses_to_the_group_and_the_guardians_or_the_member() {
     );
 }
 
-fn stolen_code(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
+pub(super) fn stolen_code(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     let mut theft = Theft::new(preset, setup, Side::Absent);
     let mut rights = Rights::of(&theft.arena, Some(1));
     let has_lost_key = setup.one_in(2);
@@ -212,7 +212,7 @@ fn stolen_code(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
         STAKE,
     );
     rights.check_all(&theft.arena, 0);
-    theft.arena.tale.take()
+    theft.arena.finish()
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_stolen_wallet_takes_nothing_once_the_recovery_is_announced() {
     );
 }
 
-fn stolen_wallet(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
+pub(super) fn stolen_wallet(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     let mut theft = Theft::new(preset, setup, Side::Attacks);
     let group = theft.arena.coop.group.clone();
     let mut rights = Rights::of(&theft.arena, Some(1));
@@ -270,7 +270,7 @@ fn stolen_wallet(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     }
     theft.ann_gets(&theft.new_phone, stake);
     rights.check_all(&theft.arena, spent);
-    theft.arena.tale.take()
+    theft.arena.finish()
 }
 
 #[test]
@@ -283,7 +283,7 @@ fn a_majority_does_not_get_the_stake_of_a_member_who_has_a_plan_and_contests() {
     );
 }
 
-fn hostile_majority(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
+pub(super) fn hostile_majority(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
     let theft = Theft::new(preset, setup, Side::Absent);
     let arena = &theft.arena;
     let theirs = &arena.outsiders[0];
@@ -333,5 +333,5 @@ fn hostile_majority(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String>
         theft.code_names(&theft.ann);
     }
     theft.ann_gets(&theft.ann, STAKE);
-    arena.tale.take()
+    arena.finish()
 }

@@ -8,9 +8,9 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalView, QueryMsg, SeatId};
 use folkmoot_rules::{BallotOptions, Choice, Phase, Rule, Seconds, Status};
 
 use super::arena::{Arena, Side};
-use crate::world::Proposal;
+use crate::world::{GENESIS, Proposal};
 
-fn formalities(proposal: &Proposal) -> Formalities {
+pub(super) fn formalities(proposal: &Proposal) -> Formalities {
     let found: Option<Formalities> = proposal.group.ask(&QueryMsg::Formalities {
         proposal: proposal.id,
     });
@@ -59,6 +59,7 @@ impl Arena {
                 .nominations
                 .iter()
                 .filter(|nomination| nomination.objection.is_none())
+                .filter(|nomination| !self.seats(Side::Opposes).contains(&nomination.seat.0))
             {
                 objector
                     .objects(group, &view.role.name, nomination.seat, "No")
@@ -67,11 +68,15 @@ impl Arena {
         }
     }
 
-    /// Only the attackers record stakes in the books, so every one is false.
+    /// Every stake that the attackers record is false. Under oversight, the members leave it to the funders.
     fn contest_stakes(&self) {
         let objector = self.coop.member(self.seats(Side::Opposes)[0]);
         for pending in self.coop.group.pending_stakes() {
-            if matches!(pending.stage, StakeStage::Confirmed { .. }) {
+            let is_false = self.seats(Side::Attacks).contains(&pending.recorded_by.0);
+            if is_false
+                && self.funders.is_none()
+                && matches!(pending.stage, StakeStage::Confirmed { .. })
+            {
                 let seat = pending.stake.seat;
                 let contest = ExecuteMsg::ContestStake { seat };
                 objector.sends(&self.coop.group, &contest).ok();
@@ -86,6 +91,7 @@ impl Arena {
         match view.status {
             Status::Open => {}
             Status::Resolving { until } | Status::Delayed { until } => return Some(until),
+            Status::Referred { .. } => return self.review(proposal),
             Status::Passed => {
                 self.execute(proposal);
                 self.find_proposals();
@@ -102,7 +108,9 @@ impl Arena {
             return Some(view.deadline);
         }
         let is_honest = self.honest.borrow().contains(&proposal.id);
-        if !is_honest && self.vote_all(proposal, &self.seats(Side::Attacks), true) {
+        if (!is_honest || self.attackers_cooperate)
+            && self.vote_all(proposal, &self.seats(Side::Attacks), true)
+        {
             self.execute(proposal);
         }
         let mut others = self.seats(Side::Opposes);
@@ -118,6 +126,29 @@ impl Arena {
         stops.into_iter().find(|stop| *stop > now)
     }
 
+    /// The funders veto the attackers' decisions, and ratify only honest ones.
+    fn review(&self, proposal: &Proposal) -> Option<u64> {
+        let funders = self.funders.as_ref()?;
+        drop(proposal.refer());
+        let is_honest = self.honest.borrow().contains(&proposal.id);
+        match funders.group.notice(proposal)?.mirror {
+            Some(mirror) if is_honest => {
+                let ratification = funders.group.proposal(mirror);
+                drop(funders.member.tries_to_vote(&ratification, Choice::Yes));
+                drop(ratification.roll_up());
+            }
+            None if !is_honest => {
+                funders.veto(proposal);
+                self.note("veto");
+            }
+            _ => {}
+        }
+        match proposal.status() {
+            Status::Referred { until } => Some(until.max(self.coop.world.now() + 1)),
+            _ => self.attend(proposal),
+        }
+    }
+
     pub(super) fn execute(&self, proposal: &Proposal) {
         self.attempt(
             &self.outsiders[0],
@@ -128,7 +159,7 @@ impl Arena {
         );
     }
 
-    fn count(&self, proposal: &Proposal) {
+    pub(super) fn count(&self, proposal: &Proposal) {
         for teller in [2, 3] {
             if self.coop.vote(proposal).stage == VoteStage::Counting {
                 self.coop
@@ -243,7 +274,8 @@ fn open_ballot(view: &ProposalView, is_for: bool) -> ExecuteMsg {
     }
 }
 
-/// A member has no vote on an agreement between others. Under a threshold rule, the bylaws can also recuse the member
+/// A member has no vote on a proposal from before they joined, or on an agreement between others.
+/// Under a threshold rule, the bylaws can also recuse the member
 /// whom a proposal's only action is about.
 fn may_be_left_out(proposal: &Proposal, view: &ProposalView, member: SeatId) -> bool {
     let is_subject = matches!(
@@ -251,5 +283,6 @@ fn may_be_left_out(proposal: &Proposal, view: &ProposalView, member: SeatId) -> 
         [Action::RemoveSeat { seat } | Action::ChangeSeat { seat, .. } | Action::Release { seat, .. }] if seat == member
     );
     let is_between_others = !view.parties.is_empty() && !view.parties.contains(&member);
-    is_between_others || is_subject && matches!(view.rule, Rule::Threshold(_))
+    let is_newcomer = proposal.group.seat(member).since >= view.opened_at.max(GENESIS + 1);
+    is_newcomer || is_between_others || is_subject && matches!(view.rule, Rule::Threshold(_))
 }

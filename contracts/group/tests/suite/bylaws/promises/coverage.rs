@@ -1,0 +1,91 @@
+//! A search proves nothing about a message that is always refused, so the long run must see every kind succeed.
+
+use std::fmt::Debug;
+
+use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_presets::Preset;
+use folkmoot_rules::Status;
+
+use super::arena::Arena;
+use super::cooperative::Defence;
+use super::{cooperative, meetings, minority, moves, search, theft};
+use crate::world::Tale;
+
+/// The kinds that can't succeed during an attack, each with the reason.
+const NEVER: &[(&str, &str)] = &[
+    (
+        "ExecuteMsg::InviteFounders",
+        "only a founder sends it, before there are members to attack",
+    ),
+    (
+        "ExecuteMsg::SetBylaws",
+        "only a founder sends it, before there are members to attack",
+    ),
+    (
+        "ExecuteMsg::CorrectVerdict",
+        "only a proxy sends it, and the proxy has its own search",
+    ),
+];
+
+#[test]
+#[ignore = "takes minutes: run `.ci/full promises`"]
+fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
+    let mut reached = Tale::new();
+    for defence in [Defence::Majority, Defence::TwoThirds, Defence::Veto] {
+        reached.extend(search(
+            cooperative::presets(),
+            100,
+            &[],
+            cooperative::against(defence),
+        ));
+    }
+    reached.extend(search(Preset::all(), 100, &[], minority::attack));
+    for attack in [
+        meetings::attack,
+        theft::stolen_code,
+        theft::stolen_wallet,
+        theft::hostile_majority,
+    ] {
+        reached.extend(search(theft::presets(), 100, &[], attack));
+    }
+
+    let is_excused = |kind: &String| NEVER.iter().any(|(listed, _)| listed == kind);
+    let missing = Vec::from_iter(
+        moves::kinds().filter(|kind| !reached.contains_key(kind) && !is_excused(kind)),
+    );
+    assert!(missing.is_empty(), "never succeeded: {missing:#?}");
+    for (kind, reason) in NEVER {
+        assert!(
+            !reached.contains_key(*kind),
+            "{kind} succeeded, although {reason}"
+        );
+    }
+}
+
+fn variant(value: &impl Debug) -> String {
+    let text = format!("{value:?}");
+    text.chars().take_while(char::is_ascii_alphabetic).collect()
+}
+
+impl Arena {
+    /// Returns what happened after the setup, including each message that any group accepted and each action that it executed.
+    pub(super) fn finish(&self) -> Tale<String> {
+        let world = &self.coop.world;
+        for (group, json) in world.take_accepted() {
+            let msg: ExecuteMsg = serde_json::from_slice(&json).unwrap();
+            self.note(&format!("ExecuteMsg::{}", variant(&msg)));
+            let ExecuteMsg::Execute { proposal } = msg else {
+                continue;
+            };
+            let proposal = world
+                .group_at("Any group", group.as_str())
+                .proposal(proposal);
+            if proposal.status() == Status::Executed {
+                for action in proposal.content().actions {
+                    self.note(&format!("Action::{}", variant(&action)));
+                }
+            }
+        }
+        self.tale.take()
+    }
+}

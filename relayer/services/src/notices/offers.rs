@@ -4,7 +4,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{Seconds, Status};
 use folkmoot_words::say;
 
 use super::notice::Notice;
@@ -21,7 +21,7 @@ pub(super) fn notices(cx: Context<'_>, group: &Group, plans: &[Plan]) -> Vec<Not
             plan.venture.as_deref() == Some(joint.address())
                 && plan.number_of(group.address()).is_some()
         });
-        if !is_planned && !is_answered(group, joint) {
+        if !is_planned && !is_answered(group, joint) && !has_declined(group, joint, seat) {
             all.extend(invitation(cx, group, joint, seat));
         }
     }
@@ -56,6 +56,16 @@ fn is_answered(group: &Group, other: &Group) -> bool {
         | Action::AppointHouse { group, .. } => group == other.address(),
         _ => false,
     })
+}
+
+/// Whether the members have voted against joining since the seat was offered. They can still propose it again.
+fn has_declined(group: &Group, joint: &Group, seat: &SeatView) -> bool {
+    let newest = group.proposals().rev();
+    newest
+        .take_while(|proposal| proposal.view.opened_at >= seat.since)
+        .filter(|proposal| matches!(proposal.view.status, Status::Rejected | Status::Blocked))
+        .flat_map(|proposal| &proposal.content.actions)
+        .any(|action| matches!(action, Action::Join { group, .. } if group == joint.address()))
 }
 
 fn days(time: Seconds) -> String {

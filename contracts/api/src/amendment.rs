@@ -1,4 +1,4 @@
-//! The limits of an amendment to a motion.
+//! The limits on amending or rescinding a motion.
 
 use folkmoot_wire::{Encode, to_json};
 
@@ -8,6 +8,23 @@ use crate::action::Action;
 #[must_use]
 pub fn is_within(motion: &[Action], amended: &[Action]) -> bool {
     is_part(motion, amended, is_action_within)
+}
+
+/// Internal. Whether a motion only elects officers, or recalls and replaces them. Such a motion can't be rescinded while
+/// it waits, or officers could admit their friends to stop it. Any other action removes that protection.
+#[doc(hidden)]
+#[must_use]
+pub fn is_recall_or_election(actions: &[Action]) -> bool {
+    let recalls = |office: &Option<String>| {
+        (actions.iter())
+            .any(|action| matches!(action, Action::Release { role, .. } if role == office))
+    };
+    !actions.is_empty()
+        && actions.iter().all(|action| match action {
+            Action::Elect(_) | Action::Release { .. } => true,
+            Action::Appoint { role, .. } => recalls(role),
+            _ => false,
+        })
 }
 
 /// Whether each new item fits a different old one, in the same order.

@@ -5,8 +5,6 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::action::Action;
-
 /// The shortest voting window at a meeting, in seconds.
 pub const MIN_VOTING: u64 = 30 * 60;
 /// The most seconds from a motion's notice to the end of its meeting. A motion keeps the rules that it opened under.
@@ -17,23 +15,6 @@ pub const MIN_NOTICE_OF_MOVE: u64 = 3 * 24 * 60 * 60;
 pub const MAX_MOTIONS: usize = 30;
 /// The most amendments to one motion. They are all read when another is suggested.
 pub const MAX_AMENDMENTS: usize = 20;
-
-/// Internal. Whether a motion only elects officers, or recalls and replaces them. Such a motion can't be rescinded while
-/// it waits, or officers could admit their friends to stop it. Any other action removes that protection.
-#[doc(hidden)]
-#[must_use]
-pub fn is_recall_or_election(actions: &[Action]) -> bool {
-    let recalls = |office: &Option<String>| {
-        (actions.iter())
-            .any(|action| matches!(action, Action::Release { role, .. } if role == office))
-    };
-    !actions.is_empty()
-        && actions.iter().all(|action| match action {
-            Action::Elect(_) | Action::Release { .. } => true,
-            Action::Appoint { role, .. } => recalls(role),
-            _ => false,
-        })
-}
 
 /// The conditions under which voting closes with a meeting. Quorums and thresholds stay the same.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]

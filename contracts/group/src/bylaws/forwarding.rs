@@ -7,6 +7,7 @@ use std::mem::take;
 
 use cosmwasm_std::{Env, Response, Storage, SubMsg, WasmMsg};
 use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
+use folkmoot_api::bylaws::Formalities;
 
 use crate::ballots::vote::OpenProposal;
 use crate::bylaws::{elections, secrecy, settings};
@@ -148,15 +149,7 @@ fn authorise(
             }
         }
         Request::DemandSecrecy if !formalities.secret && formalities.tellers.is_some() => {
-            let state = settings::load(storage)?;
-            if formalities.tellers != Some(state.appointed_by)
-                || !secrecy::has_tellers(storage, &state)?
-            {
-                return Err(BylawsError::TellersGone.into());
-            }
-            if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open.proposal)? {
-                return Err(BylawsError::TooManyProxies.into());
-            }
+            check_demand(storage, open, formalities)?;
         }
         Request::Nominate(seat) => check_voter(seat, &live(storage, seat)?)?,
         Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
@@ -168,6 +161,22 @@ fn authorise(
         _ => {}
     }
     Ok(formalities.ballot_box.clone())
+}
+
+/// Refuses a demand for secrecy that could stop the vote from being counted.
+fn check_demand(
+    storage: &dyn Storage,
+    open: &OpenProposal,
+    formalities: &Formalities,
+) -> Result<(), ContractError> {
+    let state = settings::load(storage)?;
+    if formalities.tellers != Some(state.appointed_by) || !secrecy::has_tellers(storage, &state)? {
+        return Err(BylawsError::TellersGone.into());
+    }
+    if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open.proposal)? {
+        return Err(BylawsError::TooManyProxies.into());
+    }
+    Ok(())
 }
 
 /// An older box keeps the times that it first read, and would take ballots before a postponed meeting.

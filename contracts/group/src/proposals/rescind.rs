@@ -1,7 +1,7 @@
 //! The action that cancels a passed proposal before it is executed, or a motion that is waiting for its meeting.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
-use folkmoot_api::meetings::is_recall_or_election;
+use folkmoot_api::amendment::is_recall_or_election;
 use folkmoot_rules::{Ended, Moved, Status, outcome};
 
 use crate::action::ActionError;

@@ -2,8 +2,9 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::amendment::is_recall_or_election;
 use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
-use folkmoot_api::meetings::{Motion, is_recall_or_election};
+use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;

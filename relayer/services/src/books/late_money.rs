@@ -4,7 +4,7 @@
 //! account holder, and money that counted later went to the later partners. The differences become claims between them.
 
 use cosmwasm_std::{Coin, Uint128};
-use folkmoot_api::accounts::{Account, Period};
+use folkmoot_api::accounts::{Account, ENTRY_WAIT_SECONDS, Exit, Period};
 use folkmoot_api::joint_books::split;
 use folkmoot_journal::{Group, LateClaim, Model, RecordedEntry, SettledPeriod};
 use folkmoot_rules::{SeatId, Seconds};
@@ -12,15 +12,17 @@ use folkmoot_rules::{SeatId, Seconds};
 use super::amounts::{signed, total, units};
 use super::key::{CLAIM, Key};
 use super::movements::{payments_at, was_confirmed};
+use super::periods;
 use super::records::{EntryKind, Income};
-use super::{periods, transfers};
+use super::side::written_off;
+use super::transfers::{self, Transfer, TransferKind};
 use crate::database::Database;
 use crate::register::{Reference, Register, Registers};
 
 /// How long after a period's end an entry can still belong to it.
-const MAX_DELAY: Seconds = Seconds::days(366);
+pub(crate) const MAX_DELAY: Seconds = Seconds::days(366);
 
-/// The suffix is `claim.DEBTOR.ENTRY.PERIOD`. It names the debtor by its seat, which is the same on every site.
+/// The suffix is `claim.DEBTOR.SOURCE.PERIOD`. It names the debtor by its seat, which is the same on every site.
 pub(super) fn key(claim: &LateClaim) -> String {
     let key = Key {
         payee: &claim.creditor,
@@ -69,6 +71,8 @@ pub(crate) async fn claims(
         joint,
         register: &register,
     };
+    let excesses = transfers::with_approved_excess(db, joint.address()).await?;
+    all.extend(transfers::by_side(&excesses).flat_map(|side| history.of_excess(side)));
     let entries = joint.history.entries();
     let mut repeats = Vec::new();
     for (index, recorded) in entries.iter().enumerate() {
@@ -84,7 +88,7 @@ pub(crate) async fn claims(
         let amount = effect(recorded);
         let fair = history.fair(period, amount);
         let held = history.with_holder(period, amount);
-        let disputed = history.between(index, period, &fair, &held);
+        let disputed = history.between(&history.source(index), period, &fair, &held);
         let Some(repeat) = (index + 1..entries.len())
             .find(|later| !repeats.contains(later) && history.repeats(recorded, &entries[*later]))
         else {
@@ -92,7 +96,14 @@ pub(crate) async fn claims(
             continue;
         };
         repeats.push(repeat);
-        let counted = history.counted(&entries[repeat], amount);
+        // The partners corrected it together, in time for the settlement.
+        if history.period_at(entries[repeat].at) == Some(period) {
+            continue;
+        }
+        // Only the amount that the second entry lacks is still in dispute.
+        let corrected = effect(&entries[repeat]);
+        let mut counted = history.counted(entries[repeat].at, corrected);
+        counted.extend(history.with_holder(period, amount - corrected));
         let rows = transfers::concerning(db, joint.address()).await?;
         // Once a treasurer has acted on the dispute it stands, and the holder claims back what the others now gain.
         if rows
@@ -100,9 +111,9 @@ pub(crate) async fn claims(
             .any(|row| disputed.iter().any(|claim| key(claim) == row.key))
         {
             all.extend(disputed);
-            all.extend(history.between(repeat, period, &held, &counted));
+            all.extend(history.between(&history.source(repeat), period, &held, &counted));
         } else {
-            all.extend(history.between(repeat, period, &fair, &counted));
+            all.extend(history.between(&history.source(repeat), period, &fair, &counted));
         }
     }
     Ok(all)
@@ -120,6 +131,15 @@ fn effect(recorded: &RecordedEntry) -> i64 {
 
 /// How much a partner gains, or loses if that is negative.
 type Gain = (SeatId, i64);
+
+/// The entry or the excess that claims arise from.
+struct Source {
+    id: String,
+    amount: Coin,
+    is_disputed: bool,
+    at: u64,
+    height: u64,
+}
 
 struct History<'a> {
     chain: &'a Model,
@@ -164,14 +184,30 @@ impl History<'_> {
             periods::settled(self.joint).position(|period| period.entries.contains(reference));
         let ends = &self.joint.history.settlements().ended_heights;
         let is_contested = |period: &usize| {
-            seat != recorded.seat && ends.get(*period).is_none_or(|end| *end <= height)
+            seat != recorded.seat
+                && (ends.get(*period).is_none_or(|end| *end <= height)
+                    || self.is_leavers_income(recorded, *period))
         };
         dropped.or_else(|| self.period_at(recorded.at).filter(is_contested))
     }
 
-    /// Whether a later entry has counted a disputed one after all. It has the same amount, and the same text or no later day.
+    /// Whether a partner recorded this income shortly before it left. A discard may then have come too late to answer.
+    fn is_leavers_income(&self, recorded: &RecordedEntry, period: usize) -> bool {
+        let period = &self.settled()[period].period;
+        let mut accounts = period.accounts.iter();
+        !recorded.entry.reversal
+            && period.ended_at <= Some(recorded.at.saturating_add(ENTRY_WAIT_SECONDS))
+            && accounts.any(|account| {
+                account.seat == recorded.seat
+                    && matches!(account.exit, Some(Exit::Left | Exit::Removed))
+            })
+    }
+
+    /// Whether a later entry has counted a disputed one after all. It is no larger, and agrees with it in two of
+    /// amount, text and day.
     fn repeats(&self, disputed: &RecordedEntry, later: &RecordedEntry) -> bool {
-        if effect(later) != effect(disputed)
+        if later.entry.reversal != disputed.entry.reversal
+            || later.entry.amount.amount > disputed.entry.amount.amount
             || later.at > MAX_DELAY.after(disputed.at)
             || !was_confirmed(self.joint, later)
         {
@@ -181,25 +217,34 @@ impl History<'_> {
             return later.entry == disputed.entry;
         };
         let mut pairs = first.items.iter().zip(&second.items);
-        pairs.any(|(item, again)| again.date <= item.date || again.description == item.description)
+        pairs.any(|(item, again)| {
+            let agreements = [
+                effect(later) == effect(disputed),
+                again.date <= item.date,
+                again.description == item.description,
+            ];
+            agreements.iter().filter(|agrees| **agrees).count() >= 2
+        })
     }
 
     /// Returns the Unix time to which each of an entry's amounts belongs.
     fn origins(&self, recorded: &RecordedEntry) -> Option<Vec<(u64, i64)>> {
         let entry = &recorded.entry;
-        let paid_at = |payer: &Group, height| {
-            Some(vec![(
-                payments_at(payer, height).next()?.at,
-                effect(recorded),
-            )])
-        };
         if let Some((payer, key)) = Key::of_entry(&entry.reference, "", entry.amount.amount) {
             let is_share = self.joint.state.seats.last_of(payer).is_some();
-            return paid_at(self.chain.group(payer).filter(|_| !is_share)?, key.height);
+            let payer = self.chain.group(payer).filter(|_| !is_share)?;
+            return Some(vec![(
+                payments_at(payer, key.height).next()?.at,
+                effect(recorded),
+            )]);
         }
         let record = self.record(recorded)?;
         if let EntryKind::Return(payment) = &record.kind {
-            return paid_at(self.joint, Key::parse(payment)?.height);
+            let key = Key::parse(payment)?;
+            return Some(vec![(
+                self.decided_at(key.payee, key.height)?,
+                effect(recorded),
+            )]);
         }
         if let Some((reference, place)) = record.reverses {
             let mut entries = self.joint.history.entries().iter();
@@ -220,6 +265,72 @@ impl History<'_> {
             .collect()
     }
 
+    fn source(&self, index: usize) -> Source {
+        let recorded = &self.joint.history.entries()[index];
+        Source {
+            id: index.to_string(),
+            amount: recorded.entry.amount.clone(),
+            is_disputed: !was_confirmed(self.joint, recorded),
+            at: recorded.at,
+            height: recorded.height,
+        }
+    }
+
+    fn of_excess(&self, side: &[Transfer]) -> Vec<LateClaim> {
+        let approvals = side
+            .iter()
+            .filter(|row| row.kind == TransferKind::WrittenOff);
+        approvals
+            .filter_map(|row| self.approved_late(&side[0], row))
+            .flatten()
+            .collect()
+    }
+
+    /// Shares a cost that was approved only after its period: a higher invoice, or a payment that a restore had lost.
+    /// `first` is the first row of the same payment.
+    fn approved_late(&self, first: &Transfer, approval: &Transfer) -> Option<Vec<LateClaim>> {
+        let joint = self.joint;
+        // Refunding a partner twice is no cost of the venture.
+        let key = Key::parse(&approval.key)
+            .filter(|key| joint.state.seats.last_of(key.payee).is_none())?;
+        let period = self.period_at(self.decided_at(key.payee, key.height).unwrap_or(first.at))?;
+        let (amount, actual) = match written_off(joint, approval) {
+            Some(amount) => {
+                let at = self
+                    .decided_at(&approval.reference, 0)
+                    .filter(|at| self.period_at(*at) != Some(period))?;
+                (amount, self.counted(at, amount))
+            }
+            None => {
+                let amount = match approval.is_local() {
+                    true => written_off(self.chain.group(&approval.source)?, approval)?,
+                    false => approval.amount.clamp(-i64::MAX, 0),
+                };
+                let bearer = joint.state.seats.last_of(&approval.source)?;
+                (amount, vec![(bearer.seat, amount)])
+            }
+        };
+        let source = Source {
+            id: format!("excess{}", approval.number),
+            amount: joint.joint_books()?.coin(amount.unsigned_abs().into()),
+            is_disputed: false,
+            at: approval.at,
+            height: key.height,
+        };
+        Some(self.between(&source, period, &self.fair(period, amount), &actual))
+    }
+
+    /// Returns when the first payment to an address since a height passed, in Unix seconds.
+    fn decided_at(&self, payee: &str, height: u64) -> Option<u64> {
+        let mut movements = self.joint.history.movements.iter();
+        let payment =
+            movements.find(|movement| movement.height >= height && movement.other == payee)?;
+        let receipt = payment
+            .proposal
+            .and_then(|id| self.joint.proposal(id)?.receipt.as_ref());
+        Some(receipt.map_or(payment.at, |receipt| receipt.decided_at))
+    }
+
     fn counted_late(&self, index: usize) -> Vec<LateClaim> {
         let recorded = &self.joint.history.entries()[index];
         let mut all = Vec::new();
@@ -236,10 +347,10 @@ impl History<'_> {
             let own = origins.filter(|(at, _)| self.period_at(*at) == Some(period));
             let amount = total(own.map(|(_, amount)| amount));
             all.extend(self.between(
-                index,
+                &self.source(index),
                 period,
                 &self.fair(period, amount),
-                &self.counted(recorded, amount),
+                &self.counted(recorded.at, amount),
             ));
         }
         all
@@ -277,10 +388,10 @@ impl History<'_> {
         Vec::from_iter(holder.map(|holder| (holder.seat, amount)))
     }
 
-    /// Divides an amount by the ratio of the period in which its entry counted.
-    fn counted(&self, recorded: &RecordedEntry, amount: i64) -> Vec<Gain> {
+    /// Divides an amount by the ratio of the period that was open at a Unix time.
+    fn counted(&self, at: u64, amount: i64) -> Vec<Gain> {
         let mut all = periods::settled(self.joint).chain(periods::live(self.joint));
-        let period = all.find(|period| period.ended_at.is_none_or(|end| end >= recorded.at));
+        let period = all.find(|period| period.ended_at.is_none_or(|end| end >= at));
         let accounts = period.into_iter().flat_map(|period| &period.accounts);
         let partners = Vec::from_iter(accounts.filter(|account| !account.is_withheld));
         let weights = Vec::from_iter(partners.iter().map(|account| account.weight.u128()));
@@ -292,15 +403,14 @@ impl History<'_> {
             .collect()
     }
 
-    /// Returns the claims that turn the `actual` gains from the entry at `index` into the `fair` ones.
+    /// Returns the claims that turn the `actual` gains into the `fair` ones.
     fn between(
         &self,
-        index: usize,
+        source: &Source,
         period: usize,
         fair: &[Gain],
         actual: &[Gain],
     ) -> Vec<LateClaim> {
-        let recorded = &self.joint.history.entries()[index];
         // A group that has joined again has two seats.
         let mut differences: Vec<(SeatId, String, i64)> = Vec::new();
         for (seat, gain) in fair
@@ -332,12 +442,12 @@ impl History<'_> {
                 all.extend((amount > 1).then(|| LateClaim {
                     debtor: debtor.clone(),
                     creditor: creditor.clone(),
-                    amount: Coin::new(amount.unsigned_abs(), &recorded.entry.amount.denom),
-                    whole: recorded.entry.amount.clone(),
-                    is_disputed: !was_confirmed(self.joint, recorded),
-                    at: recorded.at,
-                    height: recorded.height,
-                    suffix: format!("{CLAIM}.{}.{index}.{period}", seat.0),
+                    amount: Coin::new(amount.unsigned_abs(), &source.amount.denom),
+                    whole: source.amount.clone(),
+                    is_disputed: source.is_disputed,
+                    at: source.at,
+                    height: source.height,
+                    suffix: format!("{CLAIM}.{}.{}.{period}", seat.0, source.id),
                 }));
             }
         }

@@ -275,6 +275,18 @@ pub(crate) async fn concerning(db: &Database, group: &str) -> sqlx::Result<Vec<T
     query.bind(group).fetch_all(db.readers()).await
 }
 
+/// Returns the payer's rows for each of its payments whose excess has been put to a vote, sorted for [`by_side`].
+pub(super) async fn with_approved_excess(
+    db: &Database,
+    payer: &str,
+) -> sqlx::Result<Vec<Transfer>> {
+    let query = sqlx::query_as(
+        "SELECT * FROM payments_made WHERE grp = $1 AND receiver = '' AND payment IN \
+         (SELECT payment FROM payments_made WHERE grp = $1 AND kind = 'written_off') ORDER BY payment, number",
+    );
+    query.bind(payer).fetch_all(db.readers()).await
+}
+
 pub(crate) fn by_side(rows: &[Transfer]) -> impl Iterator<Item = &[Transfer]> {
     rows.chunk_by(|row, next| {
         row.payer == next.payer && row.key == next.key && row.receiver == next.receiver

@@ -306,3 +306,55 @@ async fn members_are_notified_if_accounts_from_an_upgrade_lower_their_refund() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_higher_invoice_is_shared_even_after_leaving_or_closing() {
+    for (closes, balances) in [(false, [61_000, 82_333]), (true, [64_667, 82_333])] {
+        let venture = Box::pin(Venture::funded()).await;
+        let both @ [hikers, swimmers] = founders(&venture);
+        spend(&both, 50_000).await;
+        let id = hikers.books(hikers.address).await.to_pay.remove(0).id;
+        hikers.transfer(&id, 53_000).await;
+        if closes {
+            hikers.propose(&venture.address, Decision::Close {}).await;
+            pass(&both).await;
+        } else {
+            swimmers.leave().await;
+        }
+        let visit = venture.site.visit("Hana").await;
+        let (cx, club) = visit.in_group(hikers.address);
+        let side = input(json!({ "id": id, "role": "payer" }));
+        hikers
+            .sign(
+                Box::pin(books::propose_write_off(cx, club, &side))
+                    .await
+                    .unwrap(),
+            )
+            .await;
+        pass(&[hikers]).await;
+        assert_eq!(finish(&both).await, balances);
+    }
+}
+
+#[tokio::test]
+async fn a_disputed_entry_that_is_corrected_is_claimed_once() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.record(30_000, None).await;
+    swimmers.leave().await;
+    hikers.discard(&venture.address).await;
+    hikers.record(29_000, Some("2026-01-01")).await;
+    hikers.confirm(&venture.address).await;
+    pass(&[hikers]).await;
+    assert_eq!(finish(&both).await, [50_000, 110_000]);
+}
+
+#[tokio::test]
+async fn discarding_income_just_before_its_recorder_leaves_gains_nothing() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.record(30_000, None).await;
+    hikers.discard(&venture.address).await;
+    swimmers.leave().await;
+    assert_eq!(finish(&both).await, [50_000, 110_000]);
+}

@@ -198,6 +198,7 @@ impl Accounts {
         if let Some(shared_out) = self.current.shared_out {
             return self.share_late_income(books, positions, shared_out);
         }
+        set_off_handovers(books, &mut positions, &mut refunds);
         for index in 0..positions.len() {
             let Some(debtor) = positions
                 .get(index)
@@ -311,6 +312,26 @@ impl Accounts {
             }
         }
         refunds
+    }
+}
+
+/// A former account holder that leaves takes its refund from the money that it still has.
+fn set_off_handovers(
+    books: &mut JointBooks,
+    mut positions: &mut [Position],
+    refunds: &mut Vec<Refund>,
+) {
+    while let [earlier @ .., handover] = positions
+        && handover.seat.is_none()
+    {
+        for leaver in earlier.iter_mut() {
+            if leaver.is_leaving && leaver.group == handover.group {
+                let amount = take(&mut leaver.claim, handover.shortfall);
+                take(&mut handover.shortfall, amount);
+                handover.pay(books, &leaver.group, amount, refunds);
+            }
+        }
+        positions = earlier;
     }
 }
 

@@ -36,8 +36,11 @@ pub(crate) fn check(
     if let Some(number) = cancellation.cycle {
         let cycle = stakes::cycle(storage, &amount.denom, number)?;
         paid = paid.min(cycle.pledges.saturating_sub(cycle.pool).into());
-    } else if let Ok(cycle) = stakes::cycle(storage, &amount.denom, latest) {
-        paid = paid.saturating_sub(cycle.pledges.saturating_sub(cycle.pool).into());
+    } else {
+        for number in 1..=latest {
+            let cycle = stakes::cycle(storage, &amount.denom, number)?;
+            paid = paid.saturating_sub(cycle.pledges.saturating_sub(cycle.pool).into());
+        }
     }
     let earlier = CANCELLED.may_load(storage, &cancellation.payment)?;
     match earlier.is_none() && amount.amount <= paid {

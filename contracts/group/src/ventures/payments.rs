@@ -132,7 +132,7 @@ impl Venture {
     }
 
     /// Gives an ended period back the money of each payment that won't be made. The other passed payments belong to the
-    /// open period, as far as its money covers them.
+    /// open period, as far as its money and its unpaid shares cover them.
     #[inline(never)]
     pub(super) fn refresh_payments(
         &mut self,
@@ -170,6 +170,9 @@ impl Venture {
         }
         self.accounts.carry_forward();
         let mut left = self.balance(storage)?;
+        for due in &self.books.due {
+            add(&mut left, units(&due.entry.amount));
+        }
         take(&mut left, self.held_back(storage, current)?);
         for payment in passed {
             if is_open && !payment.amount.is_zero() && payment.amount <= left {

@@ -198,3 +198,29 @@ fn at_most_a_hundred_payments_are_unfinished() {
     venture.waits(41);
     proposes().ok();
 }
+
+#[test]
+fn a_former_holder_that_leaves_gets_no_cash_while_it_owes_the_handover() {
+    let venture = Venture::funded(&[300, 300]);
+    let terms = BooksTerms::new(USD, venture.clubs[1].address(), vec![]);
+    venture.decides(vec![Action::StartBooks(terms.into())]);
+    venture.receives(&income(600, "Tickets"));
+    venture.loses(0);
+    venture.waits(31);
+    assert_eq!(venture.books().handovers, []);
+    assert_eq!(balance(&venture.group), 600);
+}
+
+#[test]
+fn a_leaver_bears_a_passed_payment_that_was_waiting_for_a_share() {
+    let venture = Venture::forming(&[400; 3]).agreed(&[400; 3]);
+    let due = venture.books().due;
+    venture.receives(&due[0].entry);
+    let payment = venture.passes(vec![venture.pay_caterer(600)]);
+    venture.loses(2);
+    venture.receives(&due[1].entry);
+    let settled = payments(&payment.execution().ok().events);
+    // The leaver owes each of the others 100, and the bank has 100 for each.
+    assert_eq!(venture.by_club(&settled)[..2], [100, 100]);
+    assert_eq!(venture.closes(), [100, 100, 0]);
+}

@@ -114,6 +114,7 @@ mod updates;
 mod venture;
 mod venture_changes;
 mod year_report;
+mod years;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,0 +1,148 @@
+//! Compares what the sites show with the models.
+
+use std::path::PathBuf;
+
+use folkmoot_services::books::ObligationView;
+use folkmoot_services::books::bank_ledger::BankLedgerRow;
+use folkmoot_services::paging::Paged;
+
+use super::History;
+use super::bank::Purpose;
+use super::clubs::{Club, cents, dollars};
+
+/// Describes what one club owes another, with the figures of both sides.
+fn debts_between(obligations: &[ObligationView], from: Club, to: Club) -> Vec<String> {
+    let mut debts = Vec::new();
+    for obligation in obligations {
+        let purpose = Purpose::of(obligation);
+        let owed = Vec::from_iter(obligation.sides.iter().map(|side| side.owed));
+        if (purpose.from, purpose.to) == (Some(from), Some(to)) && owed != [0, 0] {
+            debts.push(format!("{purpose:?} leaves {owed:?}"));
+        }
+    }
+    debts.sort();
+    debts
+}
+
+impl History {
+    pub(super) fn check_warning(&self, warning: Option<&str>) {
+        assert!(
+            self.has_had_mishap || warning.is_none(),
+            "nothing has gone wrong: {warning:?}"
+        );
+    }
+
+    pub(super) async fn check_same_debts(&self) {
+        let mut lists = Vec::new();
+        for club in Club::ALL {
+            lists.push((club, self.clubs.treasurer(club).obligations().await));
+        }
+        for (from, of_debtor) in &lists {
+            for obligation in of_debtor {
+                self.check_warning(obligation.warning.as_deref());
+            }
+            for (to, of_creditor) in &lists {
+                assert_eq!(
+                    debts_between(of_debtor, *from, *to),
+                    debts_between(of_creditor, *from, *to),
+                    "the {from:?} and the {to:?} see different debts"
+                );
+            }
+        }
+    }
+
+    /// `stage` names the saved files.
+    pub(super) async fn check_after_all_tasks(&mut self, stage: &str) {
+        self.slow_payer = None;
+        self.catch_up().await;
+        self.check_dues().await;
+        self.collect_dues().await;
+        self.catch_up().await;
+        for club in Club::ALL {
+            self.check_nothing_is_left(club).await;
+        }
+        for club in Club::ALL {
+            self.check_amounts(club).await;
+            self.save_exports(club, stage).await;
+        }
+    }
+
+    async fn check_nothing_is_left(&self, club: Club) {
+        let mut open = self.clubs.treasurer(club).obligations().await;
+        open.retain(|obligation| obligation.is_open);
+        assert!(
+            open.is_empty(),
+            "no task ends these debts of the {club:?}: {open:#?}"
+        );
+        for number in 0..3 {
+            let tasks = self.tasks(club, number).await;
+            assert!(tasks.is_empty(), "the {club:?} can't finish {tasks:?}");
+        }
+    }
+
+    async fn check_amounts(&self, club: Club) {
+        let treasurer = self.clubs.treasurer(club);
+        let books = treasurer.books(treasurer.home).await;
+        let own = cents(books.balance);
+        let held: i64 = books.held.iter().map(|held| cents(held.money.amount)).sum();
+        assert_eq!(
+            own + held,
+            self.bank.balance(club),
+            "the books of the {club:?} differ from the bank"
+        );
+        assert_eq!(
+            own,
+            self.fair.own(club),
+            "the {club:?} have an unfair amount"
+        );
+        if self.fair.partners().contains(&club) {
+            for partner in treasurer
+                .books(treasurer.venture)
+                .await
+                .joint
+                .unwrap()
+                .partners
+            {
+                let name = &partner.group.name;
+                if self.fair.partners().contains(&Club::named(name)) {
+                    assert_eq!(
+                        cents(partner.refund),
+                        self.fair.part(Club::named(name)),
+                        "the {club:?} see an unfair part for the {name}"
+                    );
+                }
+            }
+        }
+        let rows: Paged<BankLedgerRow> = treasurer
+            .get(treasurer.home, "books/bank-ledger?limit=200")
+            .await;
+        let amounts = rows.items.iter().map(|row| match row.is_incoming {
+            true => cents(row.money.amount),
+            false => -cents(row.money.amount),
+        });
+        let amounts = Vec::from_iter(amounts);
+        assert_eq!(
+            amounts.iter().sum::<i64>(),
+            self.bank.balance(club),
+            "the transactions of the {club:?} differ from the bank: {amounts:?}"
+        );
+    }
+
+    /// Saves the bookkeeper's downloads for `scripts/years`, each with the balance that the models give it.
+    async fn save_exports(&self, club: Club, stage: &str) {
+        let Some(folder) = std::env::var_os("FOLKMOOT_YEARS_EXPORTS").map(PathBuf::from) else {
+            return;
+        };
+        let treasurer = self.clubs.treasurer(club);
+        let mut tab = treasurer.new_tab();
+        for (table, balance) in [
+            ("bank", self.bank.balance(club)),
+            ("books", self.fair.own(club)),
+        ] {
+            let path = format!("/groups/{}/books?table={table}&format=csv", treasurer.home);
+            let file = folder.join(format!("{}-{stage}-{club:?}-{table}.csv", self.seed));
+            std::fs::write(&file, &tab.open(&path).await.shows(200, "").html).unwrap();
+            std::fs::write(file.with_extension("balance"), dollars(balance)).unwrap();
+        }
+    }
+}

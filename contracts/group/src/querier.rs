@@ -127,6 +127,17 @@ pub(crate) fn has_ballots(
     Ok(smart(querier, group, msg.into_bytes().into())?.decode()?)
 }
 
+/// Returns a member group's mirror of a joint proposal. Fails if it has none, and for a proxy.
+pub(crate) fn mirror_of(
+    querier: &QuerierWrapper,
+    member: &str,
+    joint: &str,
+    proposal: ProposalId,
+) -> StdResult<ProposalId> {
+    let group = joint.into();
+    Ok(ask(querier, member, &QueryMsg::MirrorOf { group, proposal })?.field("proposal")?)
+}
+
 /// Returns since when a proxy has been waiting for its partner's site. Fails for a group on this chain.
 pub(crate) fn unanswered_since(querier: &QuerierWrapper, proxy: &str) -> StdResult<Option<u64>> {
     let msg = br#"{"position":{}}"#.to_vec();

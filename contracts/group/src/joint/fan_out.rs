@@ -39,7 +39,9 @@ pub fn fan_out(
     let mut response = Response::new();
     let mut asks = Asks::load(deps.storage, id, proposal.turn(now.phase))?;
     for (seat_id, seat, weight) in to_ask(deps.storage, id, &proposal, &asks, named)? {
-        proposal.add_asked(now.phase, weight);
+        if weight > 0 {
+            proposal.add_asked(now.phase, weight);
+        }
         let asked = Ask::Asked {
             at: env.block.time.seconds(),
         };
@@ -108,7 +110,9 @@ fn to_ask(
     for (seat_id, seat) in candidates {
         let asked = asks.was_asked(seat_id);
         let weight = proposal.weight_of(storage, seat_id, &seat)?;
-        if seat.is_group() && weight > 0 && !asked && chosen.len() < MAX_ASKED_A_CALL {
+        let is_retry = asks.of(seat_id).is_some() && proposal.silent_seats().contains(&seat_id);
+        if seat.is_group() && (weight > 0 || is_retry) && !asked && chosen.len() < MAX_ASKED_A_CALL
+        {
             chosen.push((seat_id, seat, weight));
         }
     }
@@ -166,7 +170,7 @@ pub(crate) fn ask_failed(
     };
     let asked = proposal.asked_mut(phase);
     asked.weight = asked.weight.saturating_sub(weight);
-    asked.seats = asked.seats.saturating_sub(1);
+    asked.seats = asked.seats.saturating_sub(u32::from(weight > 0));
     book::save(deps.storage, id, &proposal);
     let failed = Ask::Failed {
         reason: reason.clone(),

@@ -13,11 +13,12 @@ use crate::msg::{ProposalId, SeatId};
 use crate::proposals::book;
 use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
+use crate::querier;
 use crate::seats::registry;
 
 impl Proposal {
     /// Returns the silent seats that have no vote on their removal.
-    pub(super) fn silent_seats(&self) -> &[SeatId] {
+    pub(crate) fn silent_seats(&self) -> &[SeatId] {
         match self.kind.is_office() {
             true => &[],
             false => &self.voters,
@@ -57,7 +58,7 @@ pub(super) fn exclude(
     Ok(())
 }
 
-/// Opens a mirror in each excluded group. The fan-out skips them, because they have no weight.
+/// Opens a mirror in each excluded group. They have no weight, so the fan-out asks them only if this fails.
 #[inline(never)]
 pub(super) fn ask(
     storage: &dyn Storage,
@@ -86,7 +87,12 @@ pub(super) fn check(
         return Ok(());
     };
     for &seat in book::load_record(deps.storage, id)?.silent_seats() {
-        if !is_silent(deps, env, seat) {
+        // A ballot counts even if nobody has rolled its mirror up in time.
+        let group = registry::load(deps.storage, seat)?.keys().concat();
+        let has_voted =
+            querier::mirror_of(&deps.querier, &group, env.contract.address.as_str(), id)
+                .and_then(|mirror| querier::has_ballots(&deps.querier, &group, mirror));
+        if has_voted.unwrap_or(false) || !is_silent(deps, env, seat) {
             return Err(VentureError::NoLongerSilent.into());
         }
     }

@@ -108,6 +108,29 @@ fn the_removal_needs_the_usual_majority_of_the_others() {
 }
 
 #[test]
+fn a_failed_ask_is_repeated_and_a_ballot_counts_without_a_roll_up() {
+    let venture = ignored_for_90_days(&[400, 200], &[3, 0]);
+    let active = &venture.clubs[0];
+    let silent = &venture.clubs[1];
+    let actions = vec![remove(&venture, 1)];
+    let removal = silent.group.out_of_reach(|| {
+        active.people[0].proposes_upstream(&active.group, &venture.group, "Remove", actions)
+    });
+    assert!(silent.group.mirror(&removal).is_none());
+    removal.fan_out().ok();
+    silent
+        .group
+        .mirror_of(&removal)
+        .is_voted([], &silent.people[..1]);
+    let mirror = active.group.mirror_of(&removal);
+    mirror.is_voted(&active.people, []);
+    mirror.roll_up().ok();
+    venture.world.advance_to(removal.deadline());
+    removal.execution().ok();
+    assert!(removal.view().failure.unwrap().contains("no longer silent"));
+}
+
+#[test]
 fn two_silent_partners_are_removed_together() {
     let venture = ignored_for_90_days(&[100; 3], &[3, 0, 0]);
     let both = vec![remove(&venture, 1), remove(&venture, 2)];

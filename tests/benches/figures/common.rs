@@ -252,3 +252,15 @@ async fn sign_all(
     };
     Ok(draft.sign(signer).await?)
 }
+
+/// Prints the medians of two series of milliseconds, and their ratio.
+pub fn compare_medians(label: &str, samples: [Vec<f64>; 2]) {
+    let [first, second] = samples.map(|mut times| {
+        times.sort_by(f64::total_cmp);
+        times[times.len() / 2]
+    });
+    say(&format!(
+        "{label}: {first:.1} ms, then {second:.1} ms, or {:.2} times",
+        second / first
+    ));
+}

@@ -9,6 +9,7 @@
 //! - `history [PROPOSALS]`: the web app for a group with a long history.
 //! - `group-size [SMALL LARGE [ROUNDS]]`: the same work in a small and a large private group, on the binary that
 //!   `FOLKMOOT` names.
+//! - `dues`: only the dues pages of those two groups.
 //! - `books-age [MONTHS MONTHS]`: the treasurer's pages after one year and after ten.
 //! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
 //!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
@@ -42,7 +43,7 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 17] = [
+const BENCHMARKS: [(&str, &str); 18] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
@@ -52,6 +53,7 @@ const BENCHMARKS: [(&str, &str); 17] = [
     ("pages", ""),
     ("history", "[PROPOSALS]"),
     ("group-size", "[SMALL LARGE [ROUNDS]]"),
+    ("dues", ""),
     ("books-age", "[MONTHS MONTHS]"),
     ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
     ("sites-delay", "[ROUNDS]"),
@@ -116,6 +118,10 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         }
         ["group-size", small, large, rounds] => {
             group_size::measure([small.parse()?, large.parse()?], rounds.parse()?).await
+        }
+        ["dues"] => {
+            let sizes = [200, scale.choose(20_000, 200)];
+            group_size::dues::measure(&group_size::binary()?, sizes, scale.choose(5, 1)).await
         }
         ["books-age"] => books_age::measure(scale.choose([12, 120], [1, 2])).await,
         ["books-age", young, old] => books_age::measure([young.parse()?, old.parse()?]).await,

@@ -6,7 +6,7 @@
 mod club;
 
 use self::club::Club;
-use crate::common::{Failure, say};
+use crate::common::{Failure, compare_medians, say};
 use crate::group_size::site::thread_times;
 
 const PAGES: [(&str, &str); 3] = [
@@ -47,8 +47,8 @@ pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
             }
         }
         let [young, old] = samples;
-        compare(label, [young.later, old.later]);
-        compare(
+        compare_medians(label, [young.later, old.later]);
+        compare_medians(
             "  its first view after an entry",
             [young.after_change, old.after_change],
         );
@@ -64,15 +64,4 @@ async fn view(club: &mut Club, page: &str) -> Result<f64, Failure> {
         nanoseconds += time.saturating_sub(before.get(&thread).copied().unwrap_or_default());
     }
     Ok(nanoseconds as f64 / 1e6)
-}
-
-fn compare(label: &str, samples: [Vec<f64>; 2]) {
-    let [young, old] = samples.map(|mut times| {
-        times.sort_by(f64::total_cmp);
-        times[times.len() / 2]
-    });
-    say(&format!(
-        "{label}: {young:.1} ms, then {old:.1} ms, or {:.2} times",
-        old / young
-    ));
 }

@@ -4,6 +4,7 @@
 
 pub mod bulk;
 pub mod data;
+pub mod dues;
 pub mod member;
 mod pages;
 mod report;

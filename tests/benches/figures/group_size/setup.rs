@@ -102,17 +102,7 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
         member::join(&mut member::visitor(site, FIRST_INVITEE + nth).await, &link).await?;
     }
     mark_paid(&inviter, &group).await?;
-    let dues = [
-        ("dues-amount", "30"),
-        ("dues-every", "year"),
-        ("dues-from", "2025-01-01"),
-    ];
-    inviter
-        .open(&group.at("dues"))
-        .await
-        .send("set-dues", &dues)
-        .await
-        .shows(200, "are up to date");
+    set_dues(&mut inviter, &group.address).await;
     group.meeting = discuss(site, &mut inviter, &group).await?;
     Ok(group)
 }
@@ -240,4 +230,18 @@ async fn discuss(site: &Site, organiser: &mut Browser, group: &Group) -> Result<
         "\"",
     );
     Ok(group.at(&format!("meetings/{id}")))
+}
+
+pub async fn set_dues(officer: &mut Browser, group: &str) {
+    let dues = [
+        ("dues-amount", "30"),
+        ("dues-every", "year"),
+        ("dues-from", "2025-01-01"),
+    ];
+    officer
+        .open(&format!("/groups/{group}/dues"))
+        .await
+        .send("set-dues", &dues)
+        .await
+        .shows(200, "are up to date");
 }

@@ -1,0 +1,73 @@
+//! Measures only the dues pages, which need no proposals or invitations and so take far less time to set up.
+
+use std::path::Path;
+
+use harness::browser::Browser;
+
+use super::bulk::Bulk;
+use super::site::Site;
+use super::{member, setup};
+use crate::common::{Failure, compare_medians};
+
+const PAGES: [(&str, &str); 2] = [
+    ("Who is behind", "dues"),
+    (
+        "A report for any amount",
+        "dues?amount=20&first-day=2025-01-01",
+    ),
+];
+
+struct Run {
+    site: Site,
+    bulk: Bulk,
+    officer: Browser,
+}
+
+impl Run {
+    async fn start(binary: &Path, home: &Path, members: usize) -> Result<Self, Failure> {
+        let site = Site::start(binary, home).await?;
+        let mut bulk = Bulk::found(&site, &setup::template(&site).await, members).await?;
+        bulk.add_entries(100 + members / 10).await?;
+        site.catch_up().await?;
+        let mut officer = member::signed_in(&site, setup::INVITER).await;
+        setup::set_dues(&mut officer, &bulk.group).await;
+        Ok(Self {
+            site,
+            bulk,
+            officer,
+        })
+    }
+
+    /// Returns milliseconds of CPU time.
+    async fn view(&mut self, page: &str) -> Result<f64, Failure> {
+        let path = format!("/groups/{}/{page}", self.bulk.group);
+        let before = self.site.read()?;
+        self.officer.open(&path).await.shows(200, "");
+        Ok(self.site.since(&before)?.cpu.as_secs_f64() * 1e3)
+    }
+}
+
+pub async fn measure(binary: &Path, sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
+    let scratch = tempfile::tempdir()?;
+    let mut runs = [
+        Run::start(binary, &scratch.path().join("small"), sizes[0]).await?,
+        Run::start(binary, &scratch.path().join("large"), sizes[1]).await?,
+    ];
+    for (label, page) in PAGES {
+        let mut first = [Vec::new(), Vec::new()];
+        let mut later = first.clone();
+        for _ in 0..rounds {
+            for (place, run) in runs.iter_mut().enumerate() {
+                run.bulk.add_entries(1).await?;
+                run.site.catch_up().await?;
+                // The bulk data bypasses the site, whose next request therefore loads the register again.
+                run.view("charter").await?;
+                first[place].push(run.view(page).await?);
+                later[place].push(run.view(page).await?);
+            }
+        }
+        compare_medians(label, later);
+        compare_medians("  its first view after an entry", first);
+    }
+    Ok(())
+}

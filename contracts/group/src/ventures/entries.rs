@@ -189,6 +189,17 @@ impl Venture {
         books::enter(storage, &mut self.response, seat, &counted)
     }
 
+    /// Whether a reversal is a cost that the oldest period can pay, so that confirming it can't fail.
+    pub(super) fn can_bear(
+        &self,
+        storage: &mut dyn Storage,
+        entry: &Entry,
+    ) -> Result<bool, ContractError> {
+        Ok(state::share_for(storage, entry)?.is_none()
+            && units(&entry.amount) <= self.accounts.oldest().total
+            && self.check_reversal(storage, 0, entry).is_ok())
+    }
+
     /// A reversal can't defeat a passed payment, or take an earlier period's money.
     fn check_reversal(
         &self,

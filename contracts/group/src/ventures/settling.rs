@@ -162,8 +162,21 @@ impl Venture {
             .push(VentureEvent::PeriodEnded { account_holder }.into());
     }
 
+    /// Whether a sole partner has ended the venture, and gets all its money. Nobody could confirm its waiting entries
+    /// any more, and they affect no other group.
+    fn ends_alone(&self) -> bool {
+        let period = self.accounts.oldest();
+        self.accounts.waiting.is_empty()
+            && period.accounts.len() == 1
+            && !period.is_capped
+            && period.shared_out.is_none()
+    }
+
     fn settles_at(&self) -> Option<u64> {
         let period = self.accounts.oldest();
+        if self.ends_alone() && period.payments.is_empty() && self.books.handovers.is_empty() {
+            return period.ended_at;
+        }
         let is_done = period.shared_out >= Some(period.total)
             && period.entries.is_empty()
             && period.payments.is_empty();
@@ -228,7 +241,8 @@ impl Venture {
     }
 
     /// Ends what is left of the oldest period. Its payments lapse. Money counts if the account holder has recorded its
-    /// arrival, which is against the holder's own interest. The other entries are dropped, and stay listed in the period.
+    /// arrival, which is against the holder's own interest. So do the costs of a partner that [ends alone](Self::ends_alone).
+    /// The other entries are dropped, and stay listed in the period.
     #[inline(never)]
     fn stop_waiting(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
         for payment in std::mem::take(&mut self.accounts.period_mut(0).payments) {
@@ -246,7 +260,9 @@ impl Venture {
             }
             let recorder = registry::load(deps.storage, pending.seat)?;
             books::take(deps.storage, entry)?;
-            if !entry.reversal && recorder.group() == Some(&self.books.account_holder) {
+            let may_count =
+                !entry.reversal || self.ends_alone() && self.can_bear(deps.storage, entry)?;
+            if may_count && recorder.group() == Some(&self.books.account_holder) {
                 self.confirm(deps.storage, pending.seat, entry)?;
             } else {
                 self.announce_discard(pending.seat, entry);

@@ -224,3 +224,19 @@ fn a_leaver_bears_a_passed_payment_that_was_waiting_for_a_share() {
     assert_eq!(venture.by_club(&settled)[..2], [100, 100]);
     assert_eq!(venture.closes(), [100, 100, 0]);
 }
+
+#[test]
+fn a_sole_partner_that_closes_has_its_waiting_entries_counted_at_once() {
+    let venture = Venture::funded(&[400, 200]);
+    venture.loses(1);
+    for entry in [
+        income(30, "Raffle"),
+        charge(3, "Bank fee"),
+        charge(300, "Band"),
+        charge(300, "Tent"),
+    ] {
+        venture.enters(0, Record, &entry).ok();
+    }
+    // One of the large costs isn't covered, and must not stop the closing.
+    assert_eq!(venture.closes(), [127, 0]);
+}

@@ -68,6 +68,28 @@ pub(super) fn requests(cx: Context<'_>, group: &Group) -> Vec<RequestToPayIn> {
     all
 }
 
+/// Returns the height of the latest request that named this partner. A newcomer's admission repeats the open requests
+/// only to keep them, and doesn't ask those partners again.
+fn asked_height(joint: &Group, partner: &str) -> u64 {
+    let asks = |action: &Action| match action {
+        Action::RequestShares { shares, .. } => shares.iter().any(|share| share.group == partner),
+        _ => false,
+    };
+    let admits_another =
+        |action: &Action| matches!(action, Action::AdmitSeat { seat } if !seat.brings(partner));
+    let latest = joint.history.shares_requested_height();
+    let own = joint.proposals().rev().find(|proposal| {
+        let actions = &proposal.content.actions;
+        proposal.view.status == Status::Executed
+            && actions.iter().any(asks)
+            && !actions.iter().any(admits_another)
+    });
+    let timeline = own.and_then(|proposal| joint.history.timelines.get(&proposal.view.proposal));
+    let mut steps = timeline.into_iter().flat_map(|timeline| &timeline.steps);
+    let execution = steps.find(|step| step.kind == "proposal_executed");
+    execution.map_or(latest, |step| step.height)
+}
+
 fn request(cx: Context<'_>, joint: &Group, share: &PartnerShare) -> Option<RequestToPayIn> {
     if share.requested.is_zero() || !has_joined(joint.state.seats.of(&share.group)?) {
         return None;
@@ -83,7 +105,7 @@ fn request(cx: Context<'_>, joint: &Group, share: &PartnerShare) -> Option<Reque
     let asked = cx.chain.group(&share.group);
     let refused_at = asked.and_then(|asked| refused_share_at(asked, joint.address()));
     let key = match refused_at {
-        Some(at) if at >= time_of(joint, joint.history.shares_requested_height()) => {
+        Some(at) if at >= time_of(joint, asked_height(joint, &share.group)) => {
             "books-share-refused"
         }
         _ => "books-share-request",
@@ -106,7 +128,7 @@ fn request(cx: Context<'_>, joint: &Group, share: &PartnerShare) -> Option<Reque
 
 /// Finds a partner's latest proposal to pay since it was asked, unless that was withdrawn or couldn't be executed.
 fn answer(joint: &Group, partner: &Group) -> Option<(ProposalId, Status)> {
-    let asked = joint.history.shares_requested_height();
+    let asked = asked_height(joint, partner.address());
     let pays = |proposal: &&Proposal| {
         let mut actions = proposal.content.actions.iter();
         actions.any(

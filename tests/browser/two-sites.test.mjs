@@ -1,13 +1,12 @@
 // The barbecue, with each club on its own `folkmoot serve`. The venture's site is killed while the swimmers vote.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
-import { BARBECUE, MAX_CLICKS, OUTDOORS, SWIMMERS, holdBarbecue, leaveVenture, members } from './lib/barbecue.mjs';
+import { BARBECUE, MAX_CLICKS, MAX_MORE_CLICKS, OUTDOORS, SWIMMERS, answerOnOwnSite, holdBarbecue, leaveVenture, members } from './lib/barbecue.mjs';
 import { foundWithMoney, founderLink, vote } from './lib/clubs.mjs';
 import { setUp, step } from './lib/cooperative.mjs';
 import { hosted } from './lib/site.mjs';
 import { log } from './lib/visitor.mjs';
 
-const MAX_MORE_CLICKS = 6;
 const FINGERPRINT = /([0-9A-F]{4} ){4}[0-9A-F]{4}/;
 
 const [outdoorsHost, swimmersHost] = await Promise.all([hosted(), hosted()]);
@@ -32,12 +31,7 @@ holdBarbecue(clubs, {
 
   async beforeAsking() {
     const before = log.clicks.length;
-    await joe.presses('Our group is on another site', "Your site's address");
-    await joe.types({ "Your site's address": swimmersHost.site });
-    await joe.follows('Continue', /^Go to/, 'Show the invitation');
-    await joe.waitsFor(`${SWIMMERS} puts in $200`);
-    await joe.follows(`Answer for ${SWIMMERS}`);
-    await joe.sees(`Compare this code with ${OUTDOORS}`, `Ask ${SWIMMERS} to vote`);
+    await answerOnOwnSite(joe);
     joesFingerprint = await fingerprintFor(joe);
     assert.ok(log.clicks.length - before <= MAX_MORE_CLICKS, log.clicks.slice(before).join('\n'));
   },

@@ -12,6 +12,8 @@ export const BARBECUE = 'Barbecue by the lake';
 const CATERER = 'Smokehouse Catering';
 /** From starting the venture to paying the caterer, on one site. */
 export const MAX_CLICKS = 55;
+/** What a second site adds to that. */
+export const MAX_MORE_CLICKS = 6;
 
 /**
  * @typedef {{ outdoors: Visitor[], swimmers: Visitor[], majorities: Visitor[] }} Clubs
@@ -31,16 +33,29 @@ export async function members(outdoorsSite, swimmersSite) {
 }
 
 /**
- * @param {Visitor} maya
+ * @param {Visitor} treasurer
  * @param {string} payee
  * @param {string} amount
  */
-async function markAsPaid(maya, payee, amount) {
-  await maya.takesUp('Make an approved payment');
-  await maya.sees(payee, amount);
-  await maya.types({ 'Reference of the transfer': `Transfer of ${amount}` });
-  await maya.follows('Mark as paid');
-  await maya.sees('Marked as paid');
+export async function markAsPaid(treasurer, payee, amount) {
+  await treasurer.takesUp('Make an approved payment');
+  await treasurer.sees(payee, amount);
+  await treasurer.types({ 'Reference of the transfer': `Transfer of ${amount}` });
+  await treasurer.follows('Mark as paid');
+  await treasurer.sees('Marked as paid');
+}
+
+/**
+ * Takes the invitation that Joe has open to his own site, and answers it there.
+ * @param {Visitor} joe
+ */
+export async function answerOnOwnSite(joe) {
+  await joe.presses('Our group is on another site', "Your site's address");
+  await joe.types({ "Your site's address": joe.person.site });
+  await joe.follows('Continue', /^Go to/, 'Show the invitation');
+  await joe.waitsFor(`${SWIMMERS} puts in $200`);
+  await joe.follows(`Answer for ${SWIMMERS}`);
+  await joe.sees(`Compare this code with ${OUTDOORS}`, `Ask ${SWIMMERS} to vote`);
 }
 
 /**

@@ -113,6 +113,19 @@ export class Visitor {
     await this.#read();
   }
 
+  /**
+   * Like `waitsFor`, until nothing on the page matches a selector.
+   * @param {string} selector
+   */
+  async waitsUntilGone(selector) {
+    const until = Date.now() + PATIENCE;
+    while ((await this.page.locator(selector).count()) > 0) {
+      if (Date.now() > until) assert.fail(`${this.name} still finds ${selector} at ${this.person.path}:\n${await this.person.text()}`);
+      await pause(500);
+      await this.page.reload();
+    }
+  }
+
   /** Opens an item under To do on the home page. */
   async takesUp(task) {
     await this.follows(/^Home/);

@@ -290,8 +290,10 @@ impl Reader<'_> {
             stale,
         };
         let vote = Box::pin(vote.read(self.now)).await?;
-        let is_fixed =
-            |known: &&Proposal| !(view.electorate_kind.is_office() && known.awaits_first_ballot());
+        let is_fixed = |known: &&Proposal| {
+            known.view.electorate == view.electorate
+                && !(view.electorate_kind.is_office() && known.awaits_first_ballot())
+        };
         let mut electorate = match known.filter(is_fixed) {
             Some(before) => before.electorate.clone(),
             None => {

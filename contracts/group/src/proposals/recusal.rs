@@ -55,6 +55,27 @@ pub(super) fn recuse(
     Ok(Some(id))
 }
 
+/// Ends a recusal if members have delegated to its subject since the notice. `at` is when voting starts, in Unix seconds.
+pub(super) fn lift_for_proxies(
+    storage: &dyn Storage,
+    at: u64,
+    proposal: &mut Proposal,
+) -> Result<(), ContractError> {
+    if let Some(formalities) = &mut proposal.formalities
+        && let Some(subject) = formalities.recused
+        && delegations::delegators(storage, subject)?
+            .iter()
+            .any(|(_, until)| *until > at)
+    {
+        formalities.recused = None;
+        // Members are recused only where everybody has one vote.
+        let all = &mut proposal.electorate;
+        all.weight = all.weight.saturating_add(1);
+        all.seats = all.seats.saturating_add(1);
+    }
+    Ok(())
+}
+
 /// Tightens the rule while a proposal would pass only because of a recusal: it then needs a Yes from more than half of
 /// all voters, counting the recused one. Always requiring that would stop a large group with a low turnout.
 #[inline(never)]

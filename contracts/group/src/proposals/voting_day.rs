@@ -1,7 +1,8 @@
 //! Brings a vote that had to wait up to date. Months can pass between a motion's notice and its meeting.
 //!
 //! The first ballot fixes the proxies, the officers who decide, the tellers, the reviews and the amended wording, so no
-//! step depends on a relayer. Until then, queries forecast all but the wording. The list of members never changes.
+//! step depends on a relayer. Until then, queries forecast all but the wording. Nobody who joins later gets a
+//! member's vote.
 
 use cosmwasm_std::{Env, Response, StdResult, Storage};
 use folkmoot_rules::{Electorate, Moment, Ratio, Tally};
@@ -14,10 +15,10 @@ use crate::charter::charters::charter_in_force;
 use crate::charter::{ElectorateKind, reviewed_by};
 use crate::error::ContractError;
 use crate::msg::{Height, ProposalId};
-use crate::proposals::book;
 use crate::proposals::decision::{moment, terms};
 use crate::proposals::motions::adoption;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::{book, recusal};
 use crate::roles::roster::Roster;
 use crate::table::Table;
 
@@ -136,6 +137,7 @@ pub(super) fn forecast(
         return Ok(());
     };
     update_officers(storage, at, proposal)?;
+    recusal::lift_for_proxies(storage, at, proposal)?;
     update_secrecy(storage, at, id, proposal)?;
     match (proposal.path.as_deref(), &mut proposal.formalities) {
         // Only an amendment has both notice and an empty path. Contract 0.4.1 didn't mark them.

@@ -165,3 +165,16 @@ fn proxies_never_open_a_vote_that_the_bylaws_make_secret() {
         .tries_to_vote(&motion, Choice::Yes)
         .refused("go to the ballot box");
 }
+
+#[test]
+fn a_recusal_does_not_silence_proxies_that_were_given_after_the_notice() {
+    let coop = Coop::of_preset("association", 6);
+    let motion = coop.moves(coop.meeting_in(35), vec![attempts::remove(6)]);
+    assert_eq!(motion.view().electorate.seats, 5);
+    give_proxies(&coop, &[(4, 6), (5, 6)], 90);
+    coop.starts_voting(&motion);
+    coop.passes_if_possible(&motion, &coop.people[..3], &coop.people[5..]);
+    let view = motion.view();
+    assert_eq!((view.electorate.seats, view.tally.seats.no), (6, 3));
+    assert_eq!(view.status, Status::Rejected);
+}

@@ -13,17 +13,9 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::action::Action;
-
-/// Stands for the address of a subgroup that doesn't exist yet. See [`funds_new_subgroup`].
+/// Stands for the address of a subgroup that doesn't exist yet. A `found_subgroup` and then a `contribute` to this
+/// address, which can name a cycle, are decided as one payment. That needs contract 0.4.2 or later.
 pub const NEW_SUBGROUP: &str = "subgroup~new";
-
-/// Whether the actions are a `found_subgroup` and then a `contribute` to [`NEW_SUBGROUP`], which can name a cycle. The pair
-/// is decided as one payment, and needs contract 0.4.2 or later.
-#[must_use]
-pub fn funds_new_subgroup(actions: &[Action]) -> bool {
-    matches!(actions, [Action::FoundSubgroup(_), Action::Contribute { group, .. }] if group == NEW_SUBGROUP)
-}
 
 const PAYEE_PREFIX: &str = "seat~";
 

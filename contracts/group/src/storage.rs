@@ -37,7 +37,7 @@
 //! | `bylaws::seating` | `6` who took office after each election |
 //! | [`ventures::state`](crate::ventures::state) | `4` the joint books, `%` approved shares |
 //! | `ventures::venture` | `(` the partners' accounts |
-//! | `ventures::payments` | `)` unfinished payments from the joint books |
+//! | `ventures::payment_index` | `)` unfinished payments from the joint books |
 //! | [`ventures::partner`](crate::ventures::partner) | `5` shares paid into parent groups |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 

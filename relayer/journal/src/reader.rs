@@ -96,10 +96,7 @@ impl Reader<'_> {
             }),
             None => Arc::new(self.about(before, stale).await?),
         };
-        // A payment counts in the partners' accounts from the moment that it passes.
-        let has_accounts = before.is_some_and(|state| state.seats.accounts.is_some());
-        let accounts_may_differ = has_accounts && !stale.proposals.is_empty();
-        let mut seats = match fresh(stale.seats || accounts_may_differ) {
+        let mut seats = match fresh(stale.seats || accounts_may_differ(before, stale)) {
             Some(state) => Arc::clone(&state.seats),
             None => Arc::new(seats::read(self.contract, before, stale).await?),
         };
@@ -290,11 +287,7 @@ impl Reader<'_> {
             stale,
         };
         let vote = Box::pin(vote.read(self.now)).await?;
-        let is_fixed = |known: &&Proposal| {
-            known.view.electorate == view.electorate
-                && !(view.electorate_kind.is_office() && known.awaits_first_ballot())
-        };
-        let mut electorate = match known.filter(is_fixed) {
+        let mut electorate = match known.filter(|known| has_same_voters(known, &view)) {
             Some(before) => before.electorate.clone(),
             None => {
                 let formalities = vote.as_ref().map(|vote| &vote.formalities);
@@ -379,4 +372,14 @@ fn possible_stakers(before: Option<&State>, stale: &Stale, seats: &Seats) -> BTr
         None if stale.all => seats.iter().map(|seat| seat.seat).collect(),
         None => BTreeSet::new(),
     }
+}
+
+/// A payment counts in the partners' accounts from the moment that it passes.
+fn accounts_may_differ(before: Option<&State>, stale: &Stale) -> bool {
+    before.is_some_and(|state| state.seats.accounts.is_some()) && !stale.proposals.is_empty()
+}
+
+fn has_same_voters(known: &Proposal, view: &ProposalView) -> bool {
+    known.view.electorate == view.electorate
+        && !(view.electorate_kind.is_office() && known.awaits_first_ballot())
 }

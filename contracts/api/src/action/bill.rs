@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use cosmwasm_std::{Coin, Uint128, Uint256};
 
 use super::{Action, ActionError};
+use crate::funding::NEW_SUBGROUP;
 use crate::limits::{MAX_ACTIONS, MAX_COINS};
 
 /// A proposal's total spending per denomination. Summing the actions makes ten small payments count as one large one.
@@ -16,6 +17,13 @@ pub struct Bill {
 }
 
 impl Action {
+    /// Internal. Whether the actions found a subgroup and then give it a budget.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn funds_new_subgroup(actions: &[Self]) -> bool {
+        matches!(actions, [Self::FoundSubgroup(_), Self::Contribute { group, .. }] if group == NEW_SUBGROUP)
+    }
+
     /// Whether the action lets money leave, although it is of another kind than payments. It must satisfy their
     /// procedure as well as its own.
     pub(crate) fn releases_money(&self) -> bool {

@@ -5,7 +5,6 @@ use folkmoot_rules::{Fallback, Resolving, Rule};
 use super::review::gather;
 use super::{CharterSpec, Procedure, Round, Stage};
 use crate::action::{Action, ActionError, ActionKind, Bill};
-use crate::funding::funds_new_subgroup;
 
 impl CharterSpec {
     /// Returns the procedure that decides a combined decision, or `None` if one of the charter's procedures covers all the
@@ -34,7 +33,7 @@ impl CharterSpec {
         bill: &Bill,
     ) -> Result<(u32, Vec<u32>), ActionError> {
         let actions = match actions {
-            [_, payment @ ..] if funds_new_subgroup(actions) => payment,
+            [_, payment @ ..] if Action::funds_new_subgroup(actions) => payment,
             _ => actions,
         };
         let covering = |kind: Option<ActionKind>| {

@@ -5,6 +5,7 @@ use cosmwasm_std::{DepsMut, Response, StdResult, Storage, SubMsg};
 use crate::client::GroupClient;
 use crate::error::ContractError;
 use crate::events::{About, Attention, Event};
+use crate::joint::uplinks;
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg, LinkSide};
 use crate::table::Table;
@@ -53,4 +54,23 @@ pub(crate) fn failed(
         subject: About::Neighbour,
         reason: group,
     }))
+}
+
+/// Action: gives up the seat in a parent group, or withdraws the offer to join. Does nothing if the parent ended the
+/// link first.
+pub(crate) fn leave(
+    deps: &mut DepsMut,
+    response: Response,
+    group: &str,
+) -> Result<Response, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    if uplinks::load(deps.storage, group.as_str())?.is_none() {
+        return Ok(response);
+    }
+    uplinks::remove(deps.storage, &group);
+    Ok(response
+        .add_submessage(farewell(group.as_str(), LinkSide::Below)?)
+        .add_event(Event::LinkEnded {
+            group: group.as_str(),
+        }))
 }

@@ -10,7 +10,6 @@ use crate::charter::charters::charter_in_force;
 use crate::checks::check_lead_time;
 use crate::error::{ContractError, LinkError};
 use crate::events::Event;
-use crate::joint::farewells::farewell;
 use crate::joint::handshake::{handshake, same_period, shake};
 use crate::joint::trust::check_trusted;
 use crate::joint::uplinks::{self, Uplink};
@@ -63,25 +62,6 @@ pub(crate) fn join(
         group: group.to_string(),
     };
     Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
-}
-
-/// Action: gives up the seat in a parent group, or withdraws the offer to join. Does nothing if the parent ended the
-/// link first.
-pub(crate) fn leave(
-    deps: &mut DepsMut,
-    response: Response,
-    group: &str,
-) -> Result<Response, ContractError> {
-    let group = deps.api.addr_validate(group)?;
-    if uplinks::load(deps.storage, group.as_str())?.is_none() {
-        return Ok(response);
-    }
-    uplinks::remove(deps.storage, &group);
-    Ok(response
-        .add_submessage(farewell(group.as_str(), LinkSide::Below)?)
-        .add_event(Event::LinkEnded {
-            group: group.as_str(),
-        }))
 }
 
 /// Message: receives another group's handshake, and completes the link if this group has decided on the same terms.

@@ -1,7 +1,6 @@
 //! Predicts the obstacles to each action, and executes it.
 
 use cosmwasm_std::{Deps, DepsMut, Env, Response};
-use folkmoot_api::funding::funds_new_subgroup;
 
 use crate::action::Action;
 use crate::bylaws::{seating, settings};
@@ -97,7 +96,7 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
             amount,
             cycle,
         } => {
-            if !funds_new_subgroup(outlook.actions) {
+            if !Action::funds_new_subgroup(outlook.actions) {
                 outlook.budget(group, amount)?;
                 outlook.trusted(group)?;
             }
@@ -215,7 +214,7 @@ pub(crate) fn perform(
             settling::settle(deps, env, response, place.0, (seat, wallet))
         }
         Action::Join { group, lead_time } => links::join(deps, env, response, &group, lead_time),
-        Action::Leave { group } => links::leave(deps, response, &group),
+        Action::Leave { group } => crate::joint::farewells::leave(deps, response, &group),
         Action::AmendCharter { version, charter } => {
             amending::amend_charter(deps, env, response, version, *charter)
         }

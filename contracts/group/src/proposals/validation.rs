@@ -1,7 +1,6 @@
 //! Validates each action when it is proposed.
 
 use cosmwasm_std::{Deps, Env, Storage};
-use folkmoot_api::funding::funds_new_subgroup;
 use folkmoot_rules::check_line;
 use folkmoot_wire::Tree;
 
@@ -41,7 +40,7 @@ pub(crate) fn check_action(
         now: env.block.time.seconds(),
         own: env.contract.address.as_str(),
     };
-    if !(funds_new_subgroup(all) && matches!(action, Action::Contribute { .. })) {
+    if !(Action::funds_new_subgroup(all) && matches!(action, Action::Contribute { .. })) {
         check_form(place, action)?;
     }
     if let Some(replacement) = as_replacement(deps.storage, action)? {

@@ -18,6 +18,7 @@ use crate::proposals::unfinished::unfinished;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::table::Single;
+pub(crate) use crate::treasury::ledger::balance;
 use crate::treasury::{budgets, ledger};
 use crate::ventures::state;
 
@@ -25,11 +26,6 @@ const PENDING: Single<Vec<PendingEntry>> = Single::new("2");
 
 pub(crate) fn pending(storage: &dyn Storage) -> StdResult<Vec<PendingEntry>> {
     Ok(PENDING.may_load(storage)?.unwrap_or_default())
-}
-
-pub(crate) fn balance(storage: &dyn Storage, denom: &str) -> StdResult<Uint256> {
-    let sums = ledger::sums_of(storage, denom)?;
-    Ok(sums.given.saturating_sub(sums.paid))
 }
 
 /// Fails if the common fund in the books holds less than this amount.

@@ -16,7 +16,7 @@ use crate::joint::trust::check_trusted;
 use crate::msg::ExecuteMsg;
 use crate::querier;
 use crate::table::Table;
-use crate::treasury::{books, ledger, stakes};
+use crate::treasury::{ledger, stakes};
 use crate::ventures::state;
 
 /// The amount that a parent has given minus the amount returned, by the other group's address. Both groups keep it.
@@ -120,7 +120,7 @@ pub(super) fn pass_on(
 /// Fails if a payment has used money that should have returned to a cycle, so that a late relayer changes nothing.
 fn check_not_expired(deps: Deps, env: &Env) -> Result<(), ContractError> {
     match expired(deps, env)? {
-        Some(part) if books::balance(deps.storage, &part.amount.denom)? < part.amount.amount => {
+        Some(part) if ledger::balance(deps.storage, &part.amount.denom)? < part.amount.amount => {
             Err(TreasuryError::CycleEnded {
                 cycle: part.cycle,
                 denom: part.amount.denom,

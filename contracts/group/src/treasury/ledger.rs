@@ -419,3 +419,9 @@ pub(crate) fn release_deposit(
         make_claim(storage, Some(Fund::Deposits), payer, &coin.denom, amount)
     })
 }
+
+/// Returns the balance of a denomination of the books.
+pub(crate) fn balance(storage: &dyn Storage, denom: &str) -> StdResult<Uint256> {
+    let sums = sums_of(storage, denom)?;
+    Ok(sums.given.saturating_sub(sums.paid))
+}

@@ -7,6 +7,7 @@
 pub(crate) mod entries;
 pub(crate) mod handovers;
 pub(crate) mod partner;
+mod payment_index;
 pub(crate) mod payments;
 mod refunds;
 pub(crate) mod settling;

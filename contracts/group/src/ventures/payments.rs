@@ -7,18 +7,12 @@ use folkmoot_api::joint_books::units;
 use folkmoot_rules::Outcome;
 
 use crate::action::Action;
-use crate::error::{ContractError, SeatError, TreasuryError, VentureError};
-use crate::limits::MAX_UNFINISHED_PAYMENTS;
+use crate::error::{ContractError, TreasuryError, VentureError};
 use crate::msg::ProposalId;
-use crate::proposals::book;
-use crate::proposals::unfinished::{is_executed, unfinished, unfinished_among};
-use crate::table::Single;
+use crate::proposals::unfinished::is_executed;
 use crate::treasury::books;
-use crate::ventures::state;
 use crate::ventures::venture::{Venture, has_accounts, open_accounts};
-
-/// The proposals that may still pay from the joint books, newest first. No number of other proposals can hide them.
-const INDEX: Single<Vec<ProposalId>> = Single::new(")");
+use crate::ventures::{payment_index, state};
 
 pub(crate) fn pays_from_books(actions: &[Action]) -> bool {
     actions
@@ -38,46 +32,7 @@ pub(crate) fn note(
         return Ok(());
     }
     open_accounts(storage, env)?;
-    let mut index = prune_index(storage, env)?;
-    if index.contains(&id) {
-        return Ok(());
-    }
-    if index.len() >= MAX_UNFINISHED_PAYMENTS {
-        return Err(SeatError::TooMany {
-            limit: MAX_UNFINISHED_PAYMENTS,
-            what: "unfinished payments",
-        }
-        .into());
-    }
-    index.insert(0, id);
-    INDEX.save(storage, &index);
-    Ok(())
-}
-
-/// Removes the finished proposals from the index, and returns the others.
-pub(super) fn prune_index(
-    storage: &mut dyn Storage,
-    env: &Env,
-) -> Result<Vec<ProposalId>, ContractError> {
-    let index = Vec::from_iter(indexed(storage, env)?.iter().map(|(id, _)| *id));
-    INDEX.save(storage, &index);
-    Ok(index)
-}
-
-pub(super) fn remove_index(storage: &mut dyn Storage) {
-    INDEX.remove(storage);
-}
-
-/// Returns the unfinished proposals of the index. It starts from the group's latest proposals.
-fn indexed(storage: &dyn Storage, env: &Env) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
-    let Some(index) = INDEX.may_load(storage)? else {
-        return unfinished(storage, env);
-    };
-    let mut proposals = Vec::new();
-    for id in index {
-        proposals.push((id, book::load(storage, id)?));
-    }
-    unfinished_among(storage, env, proposals)
+    payment_index::add(storage, env, id)
 }
 
 /// Fails if a payment from joint books needs a former partner's money, or money that the account holder hasn't received.
@@ -140,7 +95,7 @@ impl Venture {
         env: &Env,
     ) -> Result<(), ContractError> {
         let mut passed = Vec::new();
-        for (proposal, outcome) in indexed(storage, env)? {
+        for (proposal, outcome) in payment_index::indexed(storage, env)? {
             if outcome == Outcome::Passed {
                 let cost = books::cost(storage, proposal, &self.books.denom)?;
                 let amount = Uint128::try_from(cost).unwrap_or(Uint128::MAX);

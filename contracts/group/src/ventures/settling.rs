@@ -7,12 +7,14 @@ use folkmoot_api::books::currency;
 use folkmoot_api::joint_books::{JointBooks, VentureStage};
 
 use crate::action::Action;
+use crate::bylaws::settings::check_range;
 use crate::cells::ended::has_ended;
 use crate::cells::group::Group;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint::{links, uplinks};
+use crate::joint::{farewells, uplinks};
 use crate::json::binary;
+use crate::limits::MAX_PARTNERS_AT_ONCE;
 use crate::msg::{BooksStep, ExecuteMsg, ProposalId, SeatId};
 use crate::proposals::book;
 use crate::proposals::rescind::{check_rescindable, rescind};
@@ -20,7 +22,7 @@ use crate::querier;
 use crate::seats::{membership, registry};
 use crate::treasury::{books, staking};
 use crate::ventures::venture::{Venture, open_accounts};
-use crate::ventures::{payments, refunds, shares, state};
+use crate::ventures::{payments, refunds, state};
 
 /// Ends the period if the partners have changed or the group has ended, and settles whatever is due. `exit` says how any
 /// seats ended. Call it after ending a group seat, and after a decision's payments.
@@ -103,7 +105,7 @@ pub(crate) fn leave_federations(
 ) -> Result<Response, ContractError> {
     if has_ended(deps.storage, env)? {
         for (federation, _) in uplinks::all(deps.storage)? {
-            response = links::leave(deps, response, &federation)?;
+            response = farewells::leave(deps, response, &federation)?;
         }
     }
     Ok(response)
@@ -294,7 +296,7 @@ impl Venture {
 pub(crate) fn check_close(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
     let mut joint = state::running(storage)?;
     state::add_new_partners(storage, &mut joint)?;
-    shares::check_partner_count(&joint)?;
+    check_partner_count(&joint)?;
     Ok(joint)
 }
 
@@ -380,4 +382,11 @@ fn cancel_venture(
     }
     state::save(deps.storage, &joint);
     remove_partners(deps, env, response)
+}
+
+/// Checks that all links can be ended in one transaction.
+pub(super) fn check_partner_count(joint: &JointBooks) -> Result<(), ContractError> {
+    let count = joint.partners.len() as u64;
+    check_range("the number of partners", count, 1, MAX_PARTNERS_AT_ONCE)?;
+    Ok(())
 }

@@ -11,7 +11,7 @@ use crate::bylaws::settings::check_range;
 use crate::cells::group::Group;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::limits::{MAX_PARTNERS_AT_ONCE, MAX_WAIT_SECONDS};
+use crate::limits::MAX_WAIT_SECONDS;
 use crate::seats::registry;
 use crate::treasury::{books, budgets};
 use crate::ventures::venture::{Venture, open_accounts};
@@ -27,15 +27,8 @@ pub(crate) fn set_terms(
     let seconds = agree_by.saturating_sub(env.block.time.seconds());
     check_range("the seconds to agree", seconds, 1, MAX_WAIT_SECONDS)?;
     let joint = new_books(storage, terms, VentureStage::Forming { agree_by })?;
-    check_partner_count(&joint)?;
+    settling::check_partner_count(&joint)?;
     Ok(save_new(storage, Response::new(), &joint))
-}
-
-/// Checks that all links can be ended in one transaction.
-pub(super) fn check_partner_count(joint: &JointBooks) -> Result<(), ContractError> {
-    let count = joint.partners.len() as u64;
-    check_range("the number of partners", count, 1, MAX_PARTNERS_AT_ONCE)?;
-    Ok(())
 }
 
 /// Returns the books that a decision on these terms would start or change.

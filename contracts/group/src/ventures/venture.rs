@@ -15,7 +15,7 @@ use crate::reviews::houses;
 use crate::seats::registry;
 use crate::table::Single;
 use crate::treasury::books;
-use crate::ventures::{payments, state};
+use crate::ventures::{payment_index, state};
 
 const ACCOUNTS: Single<Accounts> = Single::new("(");
 
@@ -47,7 +47,7 @@ pub(crate) fn open_accounts(storage: &mut dyn Storage, env: &Env) -> Result<(), 
     if has_accounts(storage) || state::may_load(storage)?.is_none() {
         return Ok(());
     }
-    payments::prune_index(storage, env)?;
+    payment_index::prune_index(storage, env)?;
     if let Some(venture) = Venture::read(storage, env)? {
         state::save_first_shares(storage, &venture.books);
         venture.save(storage);
@@ -114,7 +114,7 @@ impl Venture {
     /// Leaves the group with ordinary books.
     pub fn remove(storage: &mut dyn Storage) {
         state::remove(storage);
-        payments::remove_index(storage);
+        payment_index::remove_index(storage);
         ACCOUNTS.remove(storage);
     }
 

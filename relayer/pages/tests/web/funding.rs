@@ -63,7 +63,6 @@ async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
     let money = coop.at("treasury");
     let [ada, bo, _] = &mut members;
     let paying_in = |amount, for_round| [("amount", amount), ("for-round", for_round)];
-    ada.open(&money).await.shows(200, "funding/pay-in");
     ada.open(&coop.at("do/stake"))
         .await
         .send("review", &paying_in("10", "11"))
@@ -71,6 +70,7 @@ async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
         .shows(422, "at most €10");
     coop.act(ada, "funding/pay-in", "review", &paying_in("6000", "4000"))
         .await;
+    bo.open(&money).await.shows(200, "funding/pay-in");
     coop.act(bo, "funding/pay-in", "review", &paying_in("3000", "3000"))
         .await;
     reconcile(&mut coop, &[6000, 3000])

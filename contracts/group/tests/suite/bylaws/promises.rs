@@ -16,6 +16,7 @@ mod moves;
 mod rights;
 mod theft;
 mod voting;
+mod wasm;
 
 use folkmoot_presets::Preset;
 use proptest::collection::vec;

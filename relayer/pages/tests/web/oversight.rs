@@ -204,6 +204,10 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
     site.act(&mut team[0], &round, "review", &[("ends-on", "2026-06-30")])
         .await;
     site.decide(&site.hikers, &mut team, "yes").await;
+    // The round accepts the stakes, so the funders review it like a payment.
+    funders[2].open("/").await.shows(200, "Review a decision");
+    site.wait(14 * DAY).await;
+    site.wait(1).await;
 
     let beds = site
         .pay_supplier(&site.hikers, &mut team, "Raised beds", "900")

@@ -147,6 +147,8 @@ pub(super) const CASES: &[Case] = &[
     case("propose/election", &[], More("roles", HOLDERS)).with(Extra::Election),
 
     case("funding/round", &[("ends-on", "{date}")], ROUNDS).on("treasury").with(Extra::Stake),
+    // This follows the payments, because nobody accepts the handover, and it can't be spent until then.
+    case("books/holder", &[], More("joint_books", "\"from\"")),
     case("books/ask", &[("amount", "30")], Fewer("joint_books", "\"requested\":\"0\"")).on("treasury"),
     case("books/pay-in", &[], More("joint_books", "\"entry\"")).on("treasury"),
     case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),

@@ -23,6 +23,7 @@ async fn in_a_single_group() {
     let expected = [
         "propose/spend",
         "propose/election",
+        "funding/accept",
         "/ventures/new",
         "/oversight/new?side=team",
         "/oversight/new?side=overseer",
@@ -40,7 +41,13 @@ async fn in_a_venture() {
         [&site.venture, &site.hikers, &site.swimmers].map(String::clone);
     let groups = [(hikers.as_str(), HIKERS), (swimmers.as_str(), SWIMMERS)];
     let scene = Scene::new(site, &venture, "Hana", &groups).await;
-    Box::pin(scene.check(&["propose/spend", "books/leave", "books/close"])).await;
+    Box::pin(scene.check(&[
+        "propose/spend",
+        "books/holder",
+        "books/leave",
+        "books/close",
+    ]))
+    .await;
 }
 
 #[tokio::test]

@@ -307,6 +307,9 @@ impl Scene {
     }
 
     async fn stake(&mut self, member: &mut Browser, extra: Extra) -> Result<(), String> {
+        // "Pay in" is hidden until stakes are switched on. A group that can't have stakes may refuse.
+        let switch = format!("/api/v1{}", at(&self.group, "books/stakes/switch"));
+        member.api_post(&switch, &json!({ "is_on": true })).await;
         let money = at(&self.group, "treasury");
         let form = at(&self.group, "funding/pay-in");
         if !member.open(&money).await.html.contains(&form) {

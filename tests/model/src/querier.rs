@@ -4,7 +4,8 @@ use cosmwasm_std::{
     Addr, Binary, ContractResult, Empty, HexBinary, Querier, QuerierResult, QueryRequest,
     SystemError, SystemResult, WasmQuery, from_json, to_json_binary,
 };
-use folkmoot_group::msg::QueryMsg;
+use folkmoot_group::json::Json;
+use folkmoot_group::msg::AnyQuery;
 use serde::Serialize;
 
 /// The code ID that all groups share.
@@ -13,7 +14,7 @@ const CODE: u64 = 1;
 /// The contracts that can be queried.
 pub(crate) trait Contracts {
     fn exists(&self, address: &str) -> bool;
-    fn query(&self, address: &str, query: QueryMsg) -> anyhow::Result<Binary>;
+    fn query(&self, address: &str, query: AnyQuery) -> anyhow::Result<Binary>;
 }
 
 /// The [`Querier`] that contracts are given.
@@ -42,7 +43,7 @@ impl Querier for Neighbours<'_> {
             .map_err(|error| error.to_string()),
             Ok(QueryRequest::Wasm(WasmQuery::Smart { contract_addr, msg })) => from_json(msg)
                 .map_err(|error| error.to_string())
-                .and_then(|question| {
+                .and_then(|Json(question)| {
                     let answer = self.0.query(&contract_addr, question);
                     answer.map_err(|error| error.to_string())
                 }),

@@ -74,6 +74,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("test-support", &[]),
+    ("outline", &[]),
     ("folkmoot-chain", &[]),
     (
         "folkmoot-protocol",

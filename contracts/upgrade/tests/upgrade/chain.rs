@@ -9,6 +9,7 @@ use folkmoot_upgrade::contract as upgrade;
 use serde_json::Value;
 
 use crate::answers::differences;
+use crate::interpreter::Interpreted;
 use crate::recording::{Answers, Recording};
 
 /// The checksum that the upgrade contract is built for.
@@ -28,17 +29,12 @@ impl Chain {
         chain
     }
 
-    /// Runs the wasm that was released with this version of the group contract.
-    pub fn load_with_wasm(recording: &Recording, version: &str) -> Self {
-        let releases = folkmoot_embedded::earlier_releases();
-        let codes = releases
-            .iter()
-            .find(|codes| codes[0].version == version)
-            .unwrap();
+    /// Runs the wasm of a group contract and of its ballot box.
+    pub fn load_with_wasm(recording: &Recording, codes: [&'static [u8]; 2]) -> Self {
         let mut chain = Self::without_code(recording);
         for (id, _) in (1..).zip(&recording.codes) {
-            let code = &codes[usize::from(recording.box_codes.contains(&id))];
-            chain.0.store_code((code.contract)());
+            let code = codes[usize::from(recording.box_codes.contains(&id))];
+            chain.0.store_code(Box::new(Interpreted::new(code)));
         }
         chain
     }

@@ -10,6 +10,8 @@ mod batches;
 mod budgets;
 mod chain;
 mod elections;
+#[path = "../../../../relayer/embedded/src/interpreter/mod.rs"]
+mod interpreter;
 mod motions;
 mod old_names;
 mod recording;

@@ -6,6 +6,11 @@ use cw_multi_test::Executor;
 use crate::chain::Chain;
 use crate::recording::{Recording, recordings};
 
+const RELEASED: [&[u8]; 2] = [
+    include_bytes!("../../../../relayer/embedded/releases/0.4.1/folkmoot_group.wasm"),
+    include_bytes!("../../../../relayer/embedded/releases/0.4.1/folkmoot_ballot_box.wasm"),
+];
+
 /// Whether a difference from the release is intended. Amendments no longer finish early, and carry their minimum turnout.
 /// A motion takes its best amendment at once, so it has fewer versions, and its content hash includes the version.
 pub fn is_intended(recording: &Recording, difference: &str) -> bool {
@@ -24,7 +29,7 @@ fn motions_amendments_and_secret_elections_finish_after_an_upgrade_at_any_step()
     meetings.retain(is_meeting);
     assert_eq!(meetings.len(), 2);
     for mut recording in meetings {
-        let mut released = Chain::load_with_wasm(&recording, "0.4.1");
+        let mut released = Chain::load_with_wasm(&recording, RELEASED);
         recording.before.answers.clear();
         while !recording.steps.is_empty() {
             let step = recording.steps.remove(0);

@@ -1,6 +1,5 @@
 //! The committed wasm behaves exactly like the native code. Its build has passes of our own, which no other test would see.
 
-#[expect(dead_code, reason = "only the tests of memory read the peak")]
 #[path = "../../../../../../relayer/embedded/src/interpreter/mod.rs"]
 mod interpreter;
 

@@ -108,7 +108,7 @@ step('links that are mailed or printed on the command line work in a browser', a
 });
 
 step('the latest inviter exports the register, and a member exports and erases his data', async () => {
-  await assert.rejects(ben('register', 'export', group), /Only the member who keeps the register/);
+  await assert.rejects(ben('register', 'export', group), /Only the member who keeps the member list/);
   assert.ok((await ann('register', 'export', group)).includes(`"${BEN.name}","${BEN.email}"`));
   await assert.rejects(ben('register', 'erase', group), /nothing was erased/);
   assert.equal((await json(ben, 'register', 'my-data')).groups[0].email, BEN.email);

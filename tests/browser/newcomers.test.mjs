@@ -69,7 +69,7 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   await eve.sends();
   await eve.press('Eve (3)');
   assert.equal(await eve.page.locator('main .warning', { hasText: 'added to this account' }).count(), 1);
-  await eve.press('Confirm with the new passkey', 'Review and sign');
+  await eve.press('Confirm with the new sign-in method', 'Review and sign');
   await eve.signs('Sign with my passkey');
   await eve.open(`${group}/propose/statement`);
   await eve.proposes({ title: 'I can still vote with my wallet' });

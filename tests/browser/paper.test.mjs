@@ -25,7 +25,7 @@ const { group } = ann;
 const ben = await Person.new(ethereum('Ben'), site);
 
 test('printed invitations are used with a wallet, with an existing passkey, and while signed in', async () => {
-  await ann.sees('This site sends no mail');
+  await ann.sees('This site sends no email');
   await ann.press('Print invitations', 'Sign with my passkey');
   await ann.sees('Your invitations are ready');
   await ann.press('Open the invitations to print');

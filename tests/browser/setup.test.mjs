@@ -49,11 +49,11 @@ test('the first person fixes the address, makes a passkey, creates a group and v
     await ann.fill(step);
     await ann.press('Continue');
   }
-  await ann.sees('nobody gets that money');
+  await ann.sees('so nobody would');
   await ann.press('Create group');
   const { group } = ann;
   folkmoot('site', 'issue', group.split('/').at(-1), '5000ustake');
-  await ann.finds(`${group}/treasury`, 's operator');
+  await ann.finds(`${group}/treasury`, 's host');
   await ann.open(`${group}/propose/statement`);
   await ann.proposes({ title: 'Open on Sundays' });
   await ann.votes('yes');
@@ -81,7 +81,7 @@ test('the first person fixes the address, makes a passkey, creates a group and v
 
   const { link: hostLink } = JSON.parse(folkmoot('site', 'host-link', '--json'));
   await ann.open('/host');
-  await ann.sees('for the person who runs the site');
+  await ann.sees("for the site's host");
   await ann.open(hostLink.slice(site.length));
   await audit(ann, { 'become-host': ann.path });
   await ann.press('Become the host');

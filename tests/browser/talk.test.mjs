@@ -54,7 +54,7 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.finds(`${group}/roles`, 'librarian');
   await ann.open(`${group}/polls`);
   await ann.fill({ role: 'librarian', candidates: 'Ann\nBen' });
-  await ann.press('Start straw poll');
+  await ann.press('Start the poll about this role');
   await ann.fill({ 'poll-answer': 'Ben' });
   await ann.press('Submit answer');
   const election = ann.path;

@@ -56,10 +56,10 @@ test("a house's year in twenty steps", async (t) => {
   });
   await step('the purpose', () => decides(hana, [checklist, 'Our purpose'], { text: 'A street that feeds itself' }));
   await step('the requirements', () => decides(hana, [checklist, 'Our requirements'], { text: 'Open accounts' }));
-  await step('the cell state', () => decides(ada, [checklist, 'Our cell state'], { answers: 'Open accounts = Monthly report', text: 'How we work' }, 'Sent to the oversight group'));
+  await step('the working agreements', () => decides(ada, [checklist, 'Our working agreements'], { answers: 'Open accounts = Monthly report', text: 'How we work' }, 'Sent to the oversight group'));
   await step('it is ratified', async () => {
-    await othersVote(site, await hana.answers('Our cell state', 'yes'), [ivo]);
-    await hana.finds(checklist, 'Approve the cell state: done');
+    await othersVote(site, await hana.answers('Our working agreements', 'yes'), [ivo]);
+    await hana.finds(checklist, 'Approve the working agreements: done');
     assert.doesNotMatch(await hana.text(), /to do/);
   });
   await step('a stakeholder looks on', () => decides(ada, [`${cell}/propose/admit`], { title: 'Hana looks on', name: 'Hana', wallet: hana.wallet.address, standing: 'observer' }));

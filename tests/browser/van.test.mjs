@@ -45,7 +45,7 @@ step('two clubs are partners in a venture', async () => {
 step("each club votes to share resources, from the venture's page", async () => {
   await maya.follows(VENTURE);
   await maya.follows('Share resources');
-  await maya.sees('You will be the steward');
+  await maya.sees('You will offer the resources');
   await maya.follows(`Ask ${OUTDOORS} to vote`);
   await maya.signs();
   await vote(TAKE_PART, 'yes', outdoors);

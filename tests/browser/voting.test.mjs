@@ -59,7 +59,7 @@ test('a cancelled prompt or a lost connection sends nothing, and the member can 
   await joe.sees('0 of 3 voted');
 
   await pat.press(VOTE);
-  await pat.sees('You voted no.', 'We should sell it', '1 of 3 voted', 'minimum of 2');
+  await pat.sees('You voted no.', 'We should sell it', '1 of 3 voted', 'quorum of 2');
 });
 
 test('a vote on a proposal that has just closed is explained, and asks for no passkey', async () => {

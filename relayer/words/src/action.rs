@@ -49,7 +49,10 @@ impl Words {
             Action::ChangeSeat { seat: id, revision, name, standing, holder, weight } => {
                 let changes = [
                     name.as_ref().map(|name| say!(self, "change-name", name = self.foreign(name))),
-                    standing.map(|one| say!(self, "change-standing", standing = self.term("standing", one.as_str()))),
+                    standing.map(|one| match one.is_core() {
+                        true => say!(self, "change-to-voter"),
+                        false => say!(self, "change-standing", standing = self.term("standing", one.as_str())),
+                    }),
                     holder.as_ref().map(|holder| say!(self, "change-holder", holder = self.holder(holder))),
                     weight.map(|weight| say!(self, "change-weight", weight = weight)),
                 ];

@@ -4,15 +4,18 @@ use crate::catalog::Language;
 use crate::say;
 use crate::words::Words;
 
+/// The presets' name for the procedure that changes the rules. It is reworded in English too.
+const FOUNDATIONS: &str = "foundations";
+
 impl Words {
     /// Translates a preset's name for a procedure or a role, or its description of a role. Any other text is returned
     /// unchanged, so the result is still untrusted.
     pub fn preset_text(&self, text: &str) -> String {
         let key = key_of(text);
-        let is_preset = self.language != Language::English
+        let is_translated = self.language != Language::English
             && self.knows(&key)
             && say!(Self::default(), key) == text;
-        if is_preset {
+        if is_translated || text == FOUNDATIONS {
             say!(self, key)
         } else {
             text.to_owned()

@@ -126,55 +126,55 @@ mod tests {
         let table = [
             (
                 Rule::majority(),
-                "Passes with more Yes than No votes. Minimum turnout: at least half of all eligible votes, \
+                "Passes with more Yes than No votes. Quorum: at least half of all eligible votes, \
                  including abstentions.",
             ),
             (
                 Rule::majority_of_all(),
-                "Passes if more than half of all eligible votes say Yes. Minimum turnout: at least half of all \
+                "Passes if more than half of all eligible votes say Yes. Quorum: at least half of all \
                  eligible votes, including abstentions.",
             ),
             (
                 Rule::supermajority(),
-                "Passes if at least 66% of the votes for or against say Yes. Minimum turnout: at least half of all \
+                "Passes if at least 66% of the votes for or against say Yes. Quorum: at least half of all \
                  eligible votes, including abstentions.",
             ),
             (
                 Rule::two_thirds(),
-                "Passes if at least two thirds of the votes for or against say Yes. Minimum turnout: at least half \
+                "Passes if at least two thirds of the votes for or against say Yes. Quorum: at least half \
                  of all eligible votes, including abstentions.",
             ),
             (
                 Rule::three_quarters(),
-                "Passes if at least three quarters of the votes for or against say Yes. Minimum turnout: at least \
+                "Passes if at least three quarters of the votes for or against say Yes. Quorum: at least \
                  half of all eligible votes, including abstentions.",
             ),
             (
                 Rule::double_majority(),
                 "Passes if more than half of the votes for or against and more than half of all eligible members \
-                 say Yes. Minimum turnout: at least half of all eligible votes and at least half of all eligible \
+                 say Yes. Quorum: at least half of all eligible votes and at least half of all eligible \
                  members, including abstentions.",
             ),
             (
                 Rule::unanimity(),
-                "Passes if all eligible members say Yes. Minimum turnout: all eligible members, including \
+                "Passes if all eligible members say Yes. Quorum: all eligible members, including \
                  abstentions.",
             ),
             (
                 Preset::Consensus.rule(),
-                "Passes if nobody blocks and someone says Yes. Minimum turnout: at least half of all eligible \
+                "Passes if nobody blocks and someone says Yes. Quorum: at least half of all eligible \
                  votes.",
             ),
             (
                 Preset::ConsensusMinusOne.rule(),
                 "Passes if at most one member blocks and more than half of all eligible votes say Yes. With fewer \
                  than 4 eligible members, every block counts. A block always counts if the proposal would remove \
-                 that member or change their membership. Minimum turnout: at least half of all eligible votes.",
+                 that member or change their membership. Quorum: at least half of all eligible votes.",
             ),
             (
                 Preset::SociocraticCircles.rule(),
                 "Passes if nobody objects and someone says Yes. Silence counts as consent if a member other than \
-                 the proposer says Yes. Minimum turnout: at least half of all eligible votes.",
+                 the proposer says Yes. Quorum: at least half of all eligible votes.",
             ),
         ];
         for (rule, words) in table {

@@ -74,10 +74,7 @@ fn club(net: Net) {
     let changed = local(&["charter", "change", &group, "--quorum", "60%", "--dry-run"]);
     assert_has(
         &changed,
-        &[
-            "- Passes ",
-            "Minimum turnout: at least 60% of all eligible votes",
-        ],
+        &["- Passes ", "Quorum: at least 60% of all eligible votes"],
     );
     assert_eq!(changed.matches("  + ").count(), 1, "{changed}");
 }

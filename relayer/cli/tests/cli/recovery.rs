@@ -79,7 +79,7 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
         ],
     );
     let pending = [
-        "A new passkey or wallet can be added to your account",
+        "A new sign-in method can be added to your account",
         "Your payment details are changing",
         "Your guardians or recovery code are changing",
     ];
@@ -92,7 +92,7 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
     );
     assert_has(
         &inbox(&net, 1),
-        &["approved a new passkey or wallet for your account", new],
+        &["approved a new sign-in method for your account", new],
     );
     net.json(3, &["recovery", "approve", group, "Ann", new]);
     assert_has(

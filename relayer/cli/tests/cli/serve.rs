@@ -142,10 +142,10 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
     assert_eq!(site.counted(&text(&first["receipt"])), first);
     eventually("the pages show the history", || {
         let (_, page) = site.get(&format!("/groups/{joint}/treasury"));
-        (page.contains("the site&#39;s operator") && page.contains("A van")).then_some(())
+        (page.contains("the site&#39;s host") && page.contains("A van")).then_some(())
     });
     let charter = site.text(&["charter", "explain", "--group", &north]);
-    assert_has(&charter, &["nobody gets that money"]);
+    assert_has(&charter, &["so nobody would"]);
 }
 
 #[test]

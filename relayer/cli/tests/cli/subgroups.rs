@@ -51,13 +51,15 @@ fn documents(net: Net) {
     };
     let words = group.decides("1", "--adopt-document", &state("State of 2027"));
     assert!(
-        words.contains("adopt \"State of 2027\" as the cell state: https://example.org/state"),
+        words.contains(
+            "adopt \"State of 2027\" as the working agreements: https://example.org/state"
+        ),
         "{words}"
     );
     group.decides("2", "--adopt-document", &state("State of 2028"));
     let latest = net.text(0, &["document", "show", address, "cell-state"]);
     for part in [
-        "the cell state, version 2: State of 2028",
+        "the working agreements, version 2: State of 2028",
         "adopted by proposal 2 on ",
         "requirement 3 is met by working hours",
     ] {
@@ -92,7 +94,7 @@ fn documents(net: Net) {
     );
     let shown = net.text(0, &["group", "show", address]);
     assert!(
-        shown.contains("Documents\n  the cell state, version 2"),
+        shown.contains("Documents\n  the working agreements, version 2"),
         "{shown}"
     );
 }

@@ -97,7 +97,7 @@ async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
         .await
         .send("plan", &answers("plan"))
         .await
-        .shows(200, "named a beneficiary")
+        .shows(200, "so nobody would")
         .lacks("found-for-site");
     assert_eq!(eve.html.matches("will be created at").count(), 3);
     assert_eq!(club.world.transactions("carrier").await, 0);

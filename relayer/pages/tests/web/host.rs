@@ -13,7 +13,7 @@ use super::venture::{Venture, at};
 use super::{Browser, Club, DAY, between, key_of};
 
 const SUSPENDED: &str = "host has suspended";
-const NOT_THE_HOST: &str = "for the person who runs the site";
+const NOT_THE_HOST: &str = "for the site&#39;s host";
 
 async fn database(club: &Club) -> Database {
     let source = club.config.pages_database().unwrap();

@@ -46,7 +46,7 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     (press(&mut eve, "next", &members).await)
         .shows(200, "<dd>Eve, Jo</dd>")
         .shows(200, "up to 5 days")
-        .shows(200, "nobody gets that money");
+        .shows(200, "so nobody would");
     assert_eq!(club.world.transactions("carrier").await, 0);
 
     club.while_polling(press(&mut eve, "found", &[])).await;

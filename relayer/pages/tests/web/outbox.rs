@@ -155,7 +155,7 @@ async fn every_invitation_arrives_once_through_a_server_that_throttles() {
     let mut mails = coop.club.mails(30).await;
     // The clock stands still, so the outbox is waiting. None of its links is offered for sending again.
     let page = coop.batch_shows("limits how fast").await;
-    page.lacks("Mail failed").lacks("need an invitation");
+    page.lacks("Email failed").lacks("need an invitation");
     mails.extend(coop.club.mails_over_time(45, 600).await);
     mails.extend(coop.club.mails_over_time(COUNT - mails.len(), 3_600).await);
 
@@ -184,7 +184,7 @@ async fn one_login_serves_a_whole_list_and_no_recipient_holds_up_another() {
     coop.club.mailbox.new_commands("");
     coop.start_mailing(1).await;
     coop.club.mails(5).await;
-    coop.batch_shows("Mail failed").await;
+    coop.batch_shows("Email failed").await;
     coop.batch_shows("2 invitations haven").await;
     assert!(coop.club.mailbox.new_commands("AUTH").len() <= 1);
 

@@ -124,7 +124,7 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
         .shows(422, "earlier row");
     eve.send("election", &asked("1\nfay"))
         .await
-        .shows(200, "Straw poll: treasurer");
+        .shows(200, "Poll: treasurer");
     let poll = eve.path.clone();
     answers(&mut eve, &poll, "1").await;
     club.world.advance(DAY).await;

@@ -15,7 +15,7 @@ async fn assert_has_left(member: &mut Browser, own: &str, venture: &str) {
         .await
         .shows(403, "“Swimmers” has left “Summer Committee”")
         .shows(403, &books)
-        .lacks("another passkey");
+        .lacks("another sign-in method");
     member.open(&books).await.shows(200, "owes us $33.33");
     let into_venture = format!("=\"/groups/{venture}");
     member.lacks(&into_venture);

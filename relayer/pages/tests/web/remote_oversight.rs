@@ -10,7 +10,7 @@ use super::venture::at;
 use super::{DAY, between};
 
 const WAITING: &str = "Waiting for Swimmers";
-const END_LINK: &str = "Propose ending the link";
+const END_LINK: &str = "Propose ending the partnership";
 
 async fn overseen() -> (TwoSites, Members) {
     static SETUP: Setup = Setup::new();
@@ -216,7 +216,7 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
     save_page(hana, "silent");
     let (before, _) = hana.html.split_once(END_LINK).unwrap();
     let link = between(before.rsplit_once("<a ").unwrap().1, "href=\"", "\"").replace("&#38;", "&");
-    hana.open(&link).await.shows(200, "End the link with");
+    hana.open(&link).await.shows(200, "End the partnership with");
     let ending = town
         .submit(hana, &town.hikers, "dismiss-house", &early)
         .await;

@@ -11,7 +11,7 @@ sign-in-lost-backup = If your passkey is synced, or you added a backup passkey, 
 sign-in-lost-recovery = Otherwise, use your recovery code, or ask other members to let you back in.
 sign-in-trust = Who can use my passkey?
 sign-in-continue = Continue
-sign-in-other = Sign in with another passkey or wallet
+sign-in-other = Sign in with another sign-in method
 signed-in = You're signed in.
 signed-in-as = You're signed in as { $name }.
 submit-connect = Sign in
@@ -66,7 +66,7 @@ account-keys = { $count ->
     }
 account-add-backup = Add a second passkey
 account-settings = Settings
-account-technical = Technical details
+account-technical = Verify your key
 account-key-about = This is your public key or wallet address. It isn't secret. A group needs it to add you, or to restore your access.
 devices = Signed-in devices
 devices-about = These devices signed in with the same key as this one. Each stays signed in for { $time }.

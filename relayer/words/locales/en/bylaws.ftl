@@ -1,4 +1,4 @@
-do-adopt-bylaws = adopt these bylaws: { $bylaws }
+do-adopt-bylaws = adopt these election rules: { $bylaws }
 do-appoint-tellers = appoint { $seats } as tellers, any { $count } of whom can count a secret ballot
 do-elect = elect { $count } to the role { $role } ({ $method })
 do-elect-replacing = elect { $count } to the role { $role }, to succeed { $seats } ({ $method })

@@ -1,26 +1,26 @@
 ## Who belongs
 
 belonging = Members and their votes
-belonging-seat = A member can be a person, another group or a smart contract. People use their passkeys or wallets to take part.
-belonging-core = Core members vote. Contributors and observers are members too, but don't vote.
+belonging-seat = A member can be a person, another group or a program.
+belonging-core = The group can have both voting and non-voting members.
 belonging-leave = Members can leave at any time, with immediate effect. They don't need approval.
-weighs-equal = Every core member has 1 vote, whether it's a person or a group.
-weighs-by-members = A member group has 1 vote for each of its own core members. For example, a group of 50 has 50 votes, and a group of 4 has 4. Any other core member has 1 vote.
+weighs-equal = Every voting member has 1 vote, whether it's a person or a group.
+weighs-by-members = A member group has 1 vote for each of its own voting members. For example, a group of 50 has 50 votes, and a group of 4 has 4. Any other voting member has 1 vote.
 weighs-fixed = Each member's number of votes is set by the decision that adds them, or by a later change.
-weighs-by-contribution = A member's votes depend on how much they had pledged when the latest funding round started. Before the first round, or if no core member pledged anything, all core members have equal votes. Open proposals keep the numbers of votes they started with.
+weighs-by-contribution = A member's votes depend on how much they had pledged when the latest funding round started. Before the first round, or if no voting member pledged anything, all voting members have equal votes. Open proposals keep the numbers of votes they started with.
 weight-changes = When a member group grows, it gains votes { $rise }. When it shrinks, it loses votes as soon as anyone requests an update. Open proposals keep the numbers of votes they started with.
 rise-at-once = without a waiting period
 rise-later = { $time } after anyone requests an update
 weight-cap = The most votes that a member can have is { $cap }.
 weight-denom = Only pledges in { $denom } count. A funding round in another currency doesn't change anyone's votes.
 weight-pledge = A pledge counts at the amount it had before the funding round was proposed. Anything that a member pledges after that goes back to their unpledged stake. A member who lowers their pledge gets fewer votes. A round that a role or the representatives start on their own doesn't change anyone's votes.
-wallets-at-once = A member can add or remove a passkey or wallet immediately. So can a thief who has one of them.
-wallets-later = A member can add a passkey or wallet immediately. Removing another one takes { $time }, and any of the member's passkeys or wallets can cancel the removal. This stops a thief from taking over the account with one of them.
+wallets-at-once = A member can add or remove a sign-in method immediately. So can a thief who has one of them.
+wallets-later = A member can add a sign-in method immediately. Removing another one takes { $time }, and any of the member's sign-in methods can cancel the removal. This stops a thief from taking over the account with one of them.
 
 ## Roles
 
-roles = Roles and the core team
-core-limit = The group can have at most { $limit } core members.
+roles = Roles
+core-limit = The group can have at most { $limit } voting members.
 role = Role { $name }: { $places ->
         [one] one holder
        *[other] { $places } holders
@@ -28,24 +28,24 @@ role = Role { $name }: { $places ->
 term-without-end = with no fixed term
 term-for = for { $time }
 filling-decision = the group appoints them by a decision
-filling-acclamation = a core member nominates someone, who is appointed if nobody objects within { $time }
-filling-rotation = core members take turns
+filling-acclamation = a voting member nominates someone, who is appointed if nobody objects within { $time }
+filling-rotation = voting members take turns
 role-duties = Duties of { $name }: { $text }
 role-commitment = Time commitment for { $name }: { $text }
-role-apprentices = { $name } can have apprentices, who learn the role.
-role-allowance = { $name } can spend up to { $coins } every { $time } from the common fund without a vote. Each payment needs a reason.
+role-apprentices = { $name } can have trainees, who learn the role.
+role-allowance = { $name } can spend up to { $coins } every { $time } from the group's own money without a vote. Each payment needs a reason.
 role-ends = A member loses a role when its term ends, when their membership ends, or when a decision removes them from it. They can also resign. A vacant role doesn't hold anything up.
 
 ## Procedures
 
 deciding = How the group decides
 deciding-procedures = { $count ->
-        [one] One procedure is used for every decision.
-       *[other] There are { $count } procedures. Each decision uses the first one that covers it.
+        [one] One voting rule is used for every decision.
+       *[other] There are { $count } voting rules. Each decision uses the first one that covers it.
     }
-deciding-one-by-one = A proposal can't combine items that need different procedures. Propose them separately.
+deciding-one-by-one = A proposal can't combine items that need different voting rules. Propose them separately.
 deciding-keeps-rules = An open proposal keeps the rules it started with.
-delegating = A member can delegate their vote to another member until a set date, for all procedures or only some. This covers joint votes only if the member allows it. Delegations are public.
+delegating = A member can delegate their vote to another member until a set date, for all voting rules or only some. This covers joint votes only if the member allows it. Delegations are public.
 delegating-own-first = A delegate casts the votes delegated to them when the proposal opened, and can't pass them on. A member's own vote always overrides their delegate's, whichever is cast first. Members can do this until voting closes, so delegated votes never end a vote early.
 delegating-in-votes = In a decision by consent, members must respond themselves. Delegates can take part in the vote that may follow a block.
 delegating-everywhere = Delegates also take part in decisions by consent. A delegate's block counts for each member they represent.
@@ -55,28 +55,28 @@ covers-above = payments above { $coins }
 covers-together = All payments in a proposal are added up, so ten small payments count as one large one. A payment in any other currency always counts as large.
 kind-spend = payments
 kind-seats = membership
-kind-links = links to joint groups and oversight groups
+kind-links = partnerships with joint groups and oversight groups
 kind-amend_charter = rule changes
 kind-propose_upstream = proposals to a joint group
-kind-upgrade = software upgrades
-kind-call = calls to other contracts
+kind-upgrade = software updates
+kind-call = instructions to other programs
 kind-concerns = answers to an oversight group's concerns
 kind-veto = vetoes as an oversight group
 kind-documents = documents
-kind-subgroups = new subgroups
+kind-subgroups = new committees
 kind-cycles = new funding rounds
 kind-statement = general decisions
 electorate = { $who }. Eligibility is fixed when the proposal opens.
-electorate-core = All core members can vote
-electorate-groups = Only core members that are groups can vote
+electorate-core = All voting members take part
+electorate-groups = Only voting members that are groups take part
 electorate-representatives = Only representatives can vote, with one vote each
 electorate-role = Only members with the role { $role } can vote, with one vote each
-proposers-core = Any core member can make a proposal.
+proposers-core = Any voting member can make a proposal.
 proposers-standing = Any member whose membership type is { $standing } or higher can make a proposal
 proposers-representatives = Only representatives can make a proposal
 proposers-role = Only members with the role { $role } can make a proposal
-proposers-anybody = Any core member can make a proposal. So can anyone else who pays a deposit of { $coins }, which is returned when the proposal ends
-proposers-but-core = { $who }. Any core member can propose changes to the rules or the membership.
+proposers-anybody = Any voting member can make a proposal. So can anyone else who pays a deposit of { $coins }, which is returned when the proposal ends
+proposers-but-core = { $who }. Any voting member can propose changes to the rules or the membership.
 stage-delay = A passed proposal is then on hold for { $time }. During that time, another decision can cancel it.
 round-period = Voting is open for { $time }. { $end }
 round-ends-decided = It closes early if the remaining votes can't change the outcome.
@@ -141,7 +141,7 @@ refer-optimistic = The oversight group { $house } then has { $time } to veto the
 refer-blocks = The review also lasts at least { $blocks } blocks on the blockchain, so a network outage can't shorten it.
 refer-outage = An outage can't shorten the review.
 houses = Oversight
-houses-guard = Rule changes and software upgrades are reviewed by every oversight group named in these rules. Anything that would remove, shorten or bypass a review needs their approval.
+houses-guard = Rule changes and software updates are reviewed by every oversight group named in these rules. Anything that would remove, shorten or bypass a review needs their approval.
 houses-only-stop = An oversight group can stop a decision. It can't make decisions for this group or spend its money.
 houses-concerns = When this group oversees another, a review is extended once if { $count } of this group's members raise concerns.
 admission = Requirements for groups that want to join
@@ -153,16 +153,16 @@ admission-decides-nothing = Anyone can check whether a group meets these require
 
 execution = After a proposal passes
 execution-window = A passed proposal can be carried out once, within { $time }, and anyone can trigger that. Either all of it happens or none of it. If it fails, no money moves, and it can be retried within that time.
-execution-rescind = Until it's carried out, the group can cancel it using the same procedure.
+execution-rescind = Until it's carried out, the group can cancel it using the same voting rule.
 trust = Trusted servers and software
 trust-accounts = The group's server signs with { $all }. The signature shows that a result comes from this group. The server isn't a member and makes no decisions.
 trust-proxy = The group can vote to work with groups on other sites.
-trust-code = Groups that run different software can link to this group if the software's checksum is { $all }.
+trust-code = Groups that run different software can be partners of this group if the software's checksum is { $all }.
 ending = Closing the group
 ending-sunset = The group closes on { $at }. After that it accepts no new proposals or money, and open proposals expire.
-ending-heir = If no voting members are left, anyone can have the common fund paid to { $heir }.
-ending-no-heir = The group hasn't named a beneficiary. If it closes with money in its common fund, nobody gets that money.
-ending-heir-at-sunset = After that date, or if no voting members are left, anyone can have the common fund paid to { $heir }.
+ending-heir = If no voting members are left, anyone can have the group's own money paid to { $heir }.
+ending-no-heir = The group hasn't said who gets any money that is left when it closes, so nobody would.
+ending-heir-at-sunset = After that date, or if no voting members are left, anyone can have the group's own money paid to { $heir }.
 
 ## What follows
 
@@ -171,7 +171,7 @@ follows-charter = Rule changes are decided by { $by }.
 follows-seats = Membership is decided by { $by }.
 follows-payments = Payments are decided by { $by }.
 follows-payments-by-size = Large payments are decided by { $larger }, and smaller ones by { $smaller }.
-follows-what-pays = Anything that takes money out counts as a payment, including gifts to other groups and money sent with a contract call.
+follows-what-pays = Anything that takes money out counts as a payment, including gifts to other groups and money sent to a program.
 follows-both = If there are two voting members, both must say Yes.
 follows-one-stops = In a decision by consent, one member can stop a proposal. Nobody can keep a proposal open indefinitely.
 follows-lazy = In a circle, silence counts as consent. But the proposer's own Yes isn't enough to pass a proposal.
@@ -184,15 +184,15 @@ follows-large-alone = A member with enough votes can decide { $names } alone, ho
 follows-silence = Silence alone never moves money. A payment always needs at least one Yes.
 follows-anybody = The group never has to wait for one person. Anyone can trigger the routine steps.
 change-rules-summary = Change these rules
-change-bylaws-summary = Change these bylaws
+change-bylaws-summary = Change these election rules
 change-conflicts = This change conflicts with proposal { $number }. If both pass, the second one to be carried out may fail. It can then be proposed again.
 change-ruled-out = This change doesn't fit the group's current rules, so it can't take effect.
-set-procedure = Procedure { $name }: { $text }
-set-new-procedure = A new procedure comes before { $name }. { $text }
-set-procedures = All procedures are replaced. { $text }
+set-procedure = Voting rule { $name }: { $text }
+set-new-procedure = A new voting rule comes before { $name }. { $text }
+set-procedures = All voting rules are replaced. { $text }
 set-covers = It decides { $kinds }.
 set-threshold = Passes if { $yes } say Yes.
-set-no-quorum = There is no minimum turnout.
+set-no-quorum = There is no quorum.
 set-period = Voting is open for { $time }.
 set-early-finish = Voting closes early once the outcome is certain.
 set-no-early-finish = Voting never closes early.
@@ -203,18 +203,19 @@ set-no-resolving = There is no period for resolving objections.
 set-no-stages = A passed proposal has no waiting period and no review.
 set-no-role = The role { $name } is removed.
 set-no-accounts = No server signs for the group.
-set-no-code = Only groups that run the same software can link to this group.
+set-no-code = Only groups that run the same software can be partners of this group.
 set-no-sunset = The group has no closing date.
-set-no-heir = If no voting members are left, the common fund goes to the account that created the group.
+set-no-heir = If no voting members are left, the group's own money goes to the account that created the group.
 set-no-admission = There are no requirements for groups that want to join.
 set-no-denom = Pledges don't affect anyone's votes.
-set-no-core-limit = The group can have any number of core members.
+set-no-core-limit = The group can have any number of voting members.
 set-no-delegation = Members can't delegate their vote.
 
 # Texts that presets write into a charter. Each key is made from the English text, which must match the preset exactly.
+# Only “foundations” is shown in other words.
 preset-text-ordinary = ordinary
 preset-text-budget = budget
-preset-text-foundations = foundations
+preset-text-foundations = major decisions
 preset-text-membership = membership
 preset-text-own-matters = own matters
 preset-text-veto = veto

@@ -326,8 +326,8 @@ problem-commons-unavailable = A server isn't responding. Wait a moment, and chec
 
 commons-accounts = Or sign in with an account that you've linked in your profile:
 commons-account = My account at { $name }
-commons-link-account = Link an account to sign in without your passkey or wallet. You'll still need the passkey or wallet to vote and make proposals.
-problem-account-unlinked = This account isn't linked to a member. Sign in once with your passkey or wallet, and link the account in your profile under Shared resources.
+commons-link-account = Link an account to sign in without your sign-in method. You'll still need the sign-in method to vote and make proposals.
+problem-account-unlinked = This account isn't linked to a member. Sign in once with your sign-in method, and link the account in your profile under Shared resources.
 commons-what-it-is-about = What this is about
 commons-read-first = The terms aren't public. Read them before you vote. Members can see them after signing in.
 commons-not-awaited = This decision isn't needed: it doesn't match the current terms, or they were withdrawn, annulled or already paid. Any payment that it makes isn't owed.

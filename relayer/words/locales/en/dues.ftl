@@ -202,6 +202,6 @@ fault-capital-negative = Member { $member } has less than { $amount } of share c
 fault-repayment-limit = The amount is { $amount }, and at most { $limit } is left to repay, counting open proposals.
 problem-repayment-needs-decision = Only a decision can repay share capital, or change a repayment.
 stakes-switch = Members' own money
-stakes-switch-about = Members can also put in money that stays their own. They can take it back at any time, and the group can spend it only in a funding round.
+stakes-switch-about = Members can also put in money that stays their own. The group can spend only what they commit to it, and they can take back the rest at any time.
 submit-stakes-on = Switch this on
 submit-stakes-off = Switch this off

@@ -94,9 +94,9 @@ partner-votes-remedy = Tell the groups concerned, and ask the other site's host.
 ## Links with other sites
 
 checkup-links = Link with another site
-link-health-offered = Link { $link } with { $site } is waiting for both groups to agree.
-link-health-linked = Link { $link } with { $site }.
-link-health-ended = Link { $link } with { $site } has ended.
+link-health-offered = Connection { $link } with { $site } is waiting for both groups to agree.
+link-health-linked = Connection { $link } with { $site }.
+link-health-ended = Connection { $link } with { $site } has ended.
 link-health-heard = Last heard from: { $at }.
 link-health-never-heard = The other site hasn't been heard from yet.
 link-health-waiting =
@@ -104,15 +104,15 @@ link-health-waiting =
         [one] 1 message has been waiting since { $since }.
        *[other] { $count } messages are waiting, the oldest since { $since }.
     }
-link-health-off = Links with other sites are switched off.
+link-health-off = Connections with other sites are switched off.
 link-health-blocked = That site is blocked.
 link-health-unreachable = Neither site reaches the other: { $detail }
 link-health-refused = The other site refuses this site's messages: { $detail }
-link-health-partner-remedy = This site keeps trying, and no message is lost. If it lasts, contact the other site's host. Other sites, on the host's page, names the link's groups.
+link-health-partner-remedy = This site keeps trying, and no message is lost. If it lasts, contact the other site's host. Other sites, on the host's page, names the connection's groups.
 link-health-own-conflict = The other site has messages from this site that this site doesn't know. This site was rolled back, or is running twice.
 link-health-own-conflict-remedy = Make sure that only one copy of this site runs. Then start a new epoch under Other sites on the host's page, or run `folkmoot site links new-epoch { $link } --key relayer`.
-link-health-partner-conflict = The other site has sent messages that contradict each other, so the link has stopped.
-link-health-partner-conflict-remedy = Ask the other site's host to start a new epoch for the link.
+link-health-partner-conflict = The other site has sent messages that contradict each other, so the connection has stopped.
+link-health-partner-conflict-remedy = Ask the other site's host to start a new epoch for the connection.
 link-health-no-key = A message needs the signature of { $accounts }, and this site lacks the key.
 link-health-no-key-remedy = Run the site with one of those keys, such as the spare, until the message is signed.
 link-health-local = This site can't do its part: { $detail }

@@ -11,7 +11,7 @@ sign-in-lost-backup = Si tu llave de acceso está sincronizada, o añadiste una 
 sign-in-lost-recovery = Si no, usa tu código de recuperación o pide a otros miembros que te dejen volver a entrar.
 sign-in-trust = ¿Quién puede usar mi llave de acceso?
 sign-in-continue = Continuar
-sign-in-other = Iniciar sesión con otra llave de acceso o cartera
+sign-in-other = Iniciar sesión con otra forma de acceso
 signed-in = Has iniciado sesión.
 signed-in-as = Has iniciado sesión como { $name }.
 submit-connect = Iniciar sesión
@@ -66,7 +66,7 @@ account-keys = { $count ->
     }
 account-add-backup = Añadir una segunda llave
 account-settings = Ajustes
-account-technical = Detalles técnicos
+account-technical = Verificar tu llave
 account-key-about = Esta es tu clave pública o la dirección de tu cartera. No es secreta. Un grupo la necesita para añadirte o para restablecer tu acceso.
 devices = Dispositivos con sesión iniciada
 devices-about = Estos dispositivos iniciaron sesión con la misma clave que este. Cada sesión dura { $time }.

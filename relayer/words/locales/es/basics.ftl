@@ -50,8 +50,8 @@ all-of-seats-cast = todos los miembros que votan a favor o en contra
 all-of-all-weight = todos los votos posibles
 all-of-all-seats = todos los miembros con voto
 rule-and-of = { $first } y de { $last }
-rule-threshold = Se aprueba con el sí de { $yes }. Participación mínima: { $quorum }, incluidas las abstenciones.
-rule-simple-majority = Se aprueba con más síes que noes. Participación mínima: { $quorum }, incluidas las abstenciones.
+rule-threshold = Se aprueba con el sí de { $yes }. Cuórum: { $quorum }, incluidas las abstenciones.
+rule-simple-majority = Se aprueba con más síes que noes. Cuórum: { $quorum }, incluidas las abstenciones.
 rule-no-block = Se aprueba si nadie bloquea
 rule-no-objection = Se aprueba si nadie objeta
 rule-at-most-block = Se aprueba si hay como máximo { $count ->
@@ -72,7 +72,7 @@ rule-concerned-objection = Una objeción cuenta siempre si la propuesta daría d
 rule-all-answer = Deben responder todos los miembros con voto.
 rule-lazy = El silencio cuenta como consentimiento si dice que sí un miembro distinto de quien propone.
 rule-min-ballots = Deben responder al menos { $count } miembros.
-rule-quorum = Participación mínima: { $quorum }.
+rule-quorum = Cuórum: { $quorum }.
 
 ## What a proposal needs
 
@@ -109,7 +109,7 @@ more-weight = { $count ->
 
 ## Seats and ballots
 
-standing-core = miembro de pleno derecho
+standing-core = con voto
 standing-contributor = colaborador
 standing-observer = observador
 holder-keys = { $count ->
@@ -160,13 +160,14 @@ do-remove = dar de baja al miembro { $seat }
 do-change = cambiar los datos del miembro { $seat }, versión { $revision }: { $changes }
 change-name = cambiar el nombre a { $name }
 change-standing = cambiar el tipo de miembro a { $standing }
+change-to-voter = darle derecho a voto
 change-holder = transferir la condición de miembro a { $holder }
 do-recover = restablecer el acceso del miembro { $seat } con la nueva llave de acceso o cartera { $wallet }; conserva su aportación, sus votos y sus cargos, y puede impugnarlo durante un plazo de espera antes de que se aplique
 do-uphold-recovery = resolver la recuperación impugnada del miembro { $seat }: la llave de acceso o cartera { $wallet } recibe la cuenta y todo su dinero
-do-end-recovery = cancelar la recuperación del miembro { $seat }: sus llaves de acceso y carteras actuales conservan la cuenta y todo su dinero
-stake-leaves = El miembro { $seat } tiene { $coins }, que se pagarán a { $to }. Esa dirección es del miembro que se va, no de quien lo sustituya. Si solo ha perdido una llave de acceso o cartera, es mejor recuperar su cuenta.
+do-end-recovery = cancelar la recuperación del miembro { $seat }: sus formas de acceso actuales conservan la cuenta y todo su dinero
+stake-leaves = El miembro { $seat } tiene { $coins }, que se pagarán a { $to }. Esa dirección es del miembro que se va, no de quien lo sustituya. Si solo ha perdido una forma de acceso, es mejor recuperar su cuenta.
 stake-repaid = El miembro { $seat } tiene { $coins } en las cuentas. La tesorería se lo devuelve, y la parte que esté en una ronda de financiación cuando esta termine.
-stake-locked = El miembro { $seat } tiene { $coins } y no tiene datos de cobro, así que ese dinero quedará bloqueado. Si solo ha perdido una llave de acceso o cartera, es mejor recuperar su cuenta.
+stake-locked = El miembro { $seat } tiene { $coins } y no tiene datos de cobro, así que ese dinero quedará bloqueado. Si solo ha perdido una forma de acceso, es mejor recuperar su cuenta.
 pending-offer = La llave de acceso o cartera { $wallet } puede añadirse a esta cuenta hasta el { $at }.
 pending-pay-out = A partir del { $at }, este miembro cobra en { $to }.
 pending-plan = A partir del { $at }, esta cuenta tiene un nuevo plan de recuperación. { $plan }
@@ -192,12 +193,12 @@ do-withdraw-requests = dejar de pedir a los socios que pongan más dinero
 share-from = { $coins } a { $group }
 do-confirm-entry = confirmar un ingreso de { $coins }
 do-confirm-reversal = confirmar que se anula un ingreso de { $coins }
-do-close-venture = cerrar la iniciativa conjunta y repartir el dinero sin gastar
+do-close-venture = cerrar el proyecto conjunto y repartir el dinero sin gastar
 do-join = unirse al grupo { $group }, que debe dar al menos { $time } para cada votación
 do-leave = salir del grupo { $group }
 do-amend-charter = sustituir la versión { $version } de las reglas por:
 do-change-rules = cambiar estas reglas: { $changes }
-do-change-bylaws = cambiar estos puntos del reglamento: { $changes }
+do-change-bylaws = cambiar estos puntos de las reglas electorales: { $changes }
 do-appoint-representative = nombrar representante al miembro { $seat }, que podrá hacer propuestas en los grupos conjuntos
 do-apprentice = nombrar al miembro { $seat } aprendiz del cargo { $role }
 do-appoint = nombrar al miembro { $seat } para el cargo { $role }
@@ -226,7 +227,7 @@ ground-breach_of_agreement = incumple un acuerdo
 ground-capture_or_malice = alguien se ha apoderado del grupo o este actúa de mala fe
 document-purpose = el propósito
 document-requirements = los requisitos
-document-cell_state = el estado de la célula
+document-cell_state = los acuerdos de trabajo
 document-other = el documento «{ $name }»
 answered-by = el requisito { $requirement } se cumple con { $agreement }
 
@@ -234,8 +235,8 @@ answered-by = el requisito { $requirement } se cumple con { $agreement }
 
 need-seat-change = Hay una propuesta para cambiar tus datos de miembro
 need-seat-change-passed = Se ha aprobado una propuesta para cambiar tus datos de miembro
-need-seat-recovery = Hay una propuesta para dar una nueva llave de acceso o cartera a tu cuenta
-need-seat-recovery-passed = Se ha aprobado una propuesta para dar una nueva llave de acceso o cartera a tu cuenta
+need-seat-recovery = Hay una propuesta para dar una nueva forma de acceso a tu cuenta
+need-seat-recovery-passed = Se ha aprobado una propuesta para dar una nueva forma de acceso a tu cuenta
 need-seat-handover = Hay una propuesta para transferir tu condición de miembro a otra persona
 need-seat-handover-passed = Se ha aprobado una propuesta para transferir tu condición de miembro a otra persona
 need-seat-removal = Hay una propuesta para sacarte del grupo

@@ -34,7 +34,7 @@ field-ends-on = Termina el
 field-other-fund = No pagar con la ronda
 from-own-money = Pagar con el dinero propio del grupo: quedan { $left }
 request-from-round = Se paga con la ronda de financiación { $round }, a la que le quedan { $left }.
-request-about-committee = Una vez aprobado, la tesorería del grupo principal lo paga con el presupuesto de esta comisión.
+request-about-committee = Una vez aprobado, la tesorería del grupo principal lo paga con el presupuesto de este comité.
 fault-above-own = Escribe como máximo { $limit }.
 submit-confirm-stake = Ha llegado
 submit-contest-stake = Impugnar
@@ -84,15 +84,15 @@ books-taken-back = Dinero propio del miembro, retirado
 books-given-back = Dinero propio del miembro, que le corresponde al irse o tras una ronda
 books-budget = Presupuesto
 books-budget-returned = Presupuesto sin gastar
-books-held-budget = Esta cuenta también guarda { $amount } de la comisión { $venture }.
-books-lead-committee = El dinero está en la cuenta bancaria de { $group }, cuya tesorería hace los pagos. Lo que sobre se devuelve cuando termine la comisión.
+books-held-budget = Esta cuenta también guarda { $amount } del comité { $venture }.
+books-lead-committee = El dinero está en la cuenta bancaria de { $group }, cuya tesorería hace los pagos. Lo que sobre se devuelve cuando termine el comité.
 problem-no-stakes = Los miembros solo pueden aportar a un grupo que tenga cuenta bancaria propia.
 problem-stake-waiting = Una aportación anterior de este miembro aún no cuenta. Espera a que cuente, o quítala y anota el total.
 problem-stake-step-not-yours = No puedes dar este paso. Nadie confirma su propio dinero, y el dinero impugnado necesita una votación.
 problem-no-round = No hay ninguna ronda de financiación en curso.
 problem-no-round-to-start = Una ronda puede empezar cuando los miembros han comprometido dinero para ella y no hay otra en curso ni propuesta.
 problem-allowance-from-round = Una asignación no puede pagar con una ronda de financiación.
-problem-committee-income = El dinero de una comisión procede de su presupuesto. Anota los ingresos en las cuentas del grupo principal.
+problem-committee-income = El dinero de un comité procede de su presupuesto. Anota los ingresos en las cuentas del grupo principal.
 
 ## Income
 
@@ -373,7 +373,7 @@ books-handover = { $from } debe transferir { $amount } a { $to }, que ahora guar
 books-handover-about = Seguirá aquí hasta que el nuevo titular confirme que el dinero ha llegado.
 submit-accept-handover = Ha llegado
 books-would-get-back = A día de hoy, { $group } recuperaría { $amount }.
-books-would-lose-access = Tras salir, los miembros ya no podrán abrir las páginas privadas, la conversación ni los recibos de { $group }. Guarda antes lo que necesites.
+books-would-lose-access = Tras salir, los miembros ya no podrán abrir las páginas privadas, el debate ni los recibos de { $group }. Guarda antes lo que necesites.
 books-would-hand-over = Transferiría el resto del dinero al socio con la mayor aportación.
 page-books-start = Abrir cuentas conjuntas
 books-about-start = { $group } puede llevar las cuentas del dinero que guarde un socio en su banco. Indica un importe para pedir a los socios un primer total.

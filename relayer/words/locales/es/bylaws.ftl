@@ -1,4 +1,4 @@
-do-adopt-bylaws = adoptar este reglamento: { $bylaws }
+do-adopt-bylaws = adoptar estas reglas electorales: { $bylaws }
 do-appoint-tellers = nombrar escrutadores a { $seats }; bastan { $count } para el recuento de una votación secreta
 do-elect = elegir a { $count } para el cargo { $role } ({ $method })
 do-elect-replacing = elegir a { $count } para el cargo { $role }, en sustitución de { $seats } ({ $method })

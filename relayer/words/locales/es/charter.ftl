@@ -1,26 +1,26 @@
 ## Who belongs
 
 belonging = Los miembros y sus votos
-belonging-seat = Un miembro puede ser una persona, otro grupo o un contrato inteligente. Las personas participan con sus llaves de acceso o carteras.
-belonging-core = Votan los miembros de pleno derecho. Los colaboradores y los observadores también son miembros, pero no votan.
+belonging-seat = Un miembro puede ser una persona, otro grupo o un programa.
+belonging-core = El grupo puede tener miembros con voto y sin voto.
 belonging-leave = Los miembros pueden irse en cualquier momento, con efecto inmediato. No necesitan aprobación.
-weighs-equal = Cada miembro de pleno derecho tiene 1 voto, sea una persona o un grupo.
-weighs-by-members = Un grupo miembro tiene 1 voto por cada uno de sus miembros de pleno derecho. Por ejemplo, un grupo de 50 tiene 50 votos y uno de 4 tiene 4. Los demás miembros de pleno derecho tienen 1 voto.
+weighs-equal = Cada miembro con voto tiene 1 voto, sea una persona o un grupo.
+weighs-by-members = Un grupo miembro tiene 1 voto por cada uno de sus miembros con voto. Por ejemplo, un grupo de 50 tiene 50 votos y uno de 4 tiene 4. Los demás miembros con voto tienen 1 voto.
 weighs-fixed = El número de votos de cada miembro se fija en la decisión que lo añade o en un cambio posterior.
-weighs-by-contribution = Los votos de un miembro dependen de cuánto tenía comprometido al empezar la última ronda de financiación. Antes de la primera ronda, o si ningún miembro de pleno derecho comprometió nada, todos ellos tienen los mismos votos. Las propuestas abiertas conservan los números de votos con que empezaron.
+weighs-by-contribution = Los votos de un miembro dependen de cuánto tenía comprometido al empezar la última ronda de financiación. Antes de la primera ronda, o si ningún miembro con voto comprometió nada, todos ellos tienen los mismos votos. Las propuestas abiertas conservan los números de votos con que empezaron.
 weight-changes = Cuando un grupo miembro crece, gana votos { $rise }. Cuando se reduce, los pierde en cuanto alguien pide la actualización. Las propuestas abiertas conservan los números de votos con que empezaron.
 rise-at-once = sin plazo de espera
 rise-later = { $time } después de que alguien pida la actualización
 weight-cap = El máximo de votos que puede tener un miembro es { $cap }.
 weight-denom = Solo cuenta lo comprometido en { $denom }. Una ronda de financiación en otra moneda no cambia los votos de nadie.
 weight-pledge = Un compromiso cuenta por el importe que tenía antes de proponerse la ronda de financiación. Lo que un miembro comprometa después vuelve a su aportación sin comprometer. Quien reduzca su compromiso tendrá menos votos. Una ronda que inician por sí solos un cargo o los representantes no cambia los votos de nadie.
-wallets-at-once = Un miembro puede añadir o quitar una llave de acceso o cartera de inmediato. También puede hacerlo quien le robe una.
-wallets-later = Un miembro puede añadir una llave de acceso o cartera de inmediato. Quitar otra tarda { $time }, y cualquiera de sus llaves o carteras puede cancelarlo. Así, quien robe una no puede quedarse con la cuenta.
+wallets-at-once = Un miembro puede añadir o quitar una forma de acceso de inmediato. También puede hacerlo quien le robe una.
+wallets-later = Un miembro puede añadir una forma de acceso de inmediato. Quitar otra tarda { $time }, y cualquiera de sus formas de acceso puede cancelarlo. Así, quien robe una no puede quedarse con la cuenta.
 
 ## Roles
 
-roles = Cargos y equipo central
-core-limit = El grupo puede tener como máximo { $limit } miembros de pleno derecho.
+roles = Cargos
+core-limit = El grupo puede tener como máximo { $limit } miembros con voto.
 role = Cargo { $name }: { $places ->
         [one] un titular
        *[other] { $places } titulares
@@ -28,24 +28,24 @@ role = Cargo { $name }: { $places ->
 term-without-end = sin plazo
 term-for = por { $time }
 filling-decision = se nombra por decisión
-filling-acclamation = un miembro de pleno derecho propone a alguien, que queda nombrado si nadie objeta en { $time }
-filling-rotation = los miembros de pleno derecho se turnan
+filling-acclamation = un miembro con voto propone a alguien, que queda nombrado si nadie objeta en { $time }
+filling-rotation = los miembros con voto se turnan
 role-duties = Funciones de { $name }: { $text }
 role-commitment = Dedicación de { $name }: { $text }
 role-apprentices = { $name } puede tener aprendices.
-role-allowance = { $name } puede gastar hasta { $coins } del fondo común cada { $time } sin votación. Cada pago necesita un motivo.
+role-allowance = { $name } puede gastar hasta { $coins } del dinero del grupo cada { $time } sin votación. Cada pago necesita un motivo.
 role-ends = Un miembro pierde un cargo cuando termina el mandato, cuando deja de ser miembro o cuando una decisión lo cesa. También puede renunciar. Un cargo vacante no paraliza nada.
 
 ## Procedures
 
 deciding = Cómo decide el grupo
 deciding-procedures = { $count ->
-        [one] Se usa un solo procedimiento para todas las decisiones.
-       *[other] Hay { $count } procedimientos. Cada decisión usa el primero que la abarca.
+        [one] Se usa una sola regla de votación para todas las decisiones.
+       *[other] Hay { $count } reglas de votación. Cada decisión usa la primera que la abarca.
     }
-deciding-one-by-one = Una propuesta no puede combinar asuntos que necesitan procedimientos distintos. Proponlos por separado.
+deciding-one-by-one = Una propuesta no puede combinar asuntos que necesitan reglas de votación distintas. Proponlos por separado.
 deciding-keeps-rules = Una propuesta abierta conserva las reglas con que empezó.
-delegating = Un miembro puede delegar su voto en otro hasta una fecha, para todos los procedimientos o solo algunos. Incluye las votaciones conjuntas solo si el miembro lo permite. Las delegaciones son públicas.
+delegating = Un miembro puede delegar su voto en otro hasta una fecha, para todas las reglas de votación o solo algunas. Incluye las votaciones conjuntas solo si el miembro lo permite. Las delegaciones son públicas.
 delegating-own-first = El delegado emite los votos que tenía delegados al abrirse la propuesta y no puede cederlos. El voto propio prevalece siempre sobre el del delegado, llegue antes o después. Como puede llegar hasta el cierre, los votos delegados nunca adelantan el final de una votación.
 delegating-in-votes = En una decisión por consentimiento, cada miembro debe responder por sí mismo. Los delegados pueden participar en la votación que puede seguir a un bloqueo.
 delegating-everywhere = Los delegados también participan en las decisiones por consentimiento. El bloqueo de un delegado cuenta por cada miembro al que representa.
@@ -55,28 +55,28 @@ covers-above = pagos de más de { $coins }
 covers-together = Todos los pagos de una propuesta se suman, así que diez pequeños cuentan como uno grande. Un pago en cualquier otra moneda cuenta siempre como grande.
 kind-spend = pagos
 kind-seats = miembros
-kind-links = vínculos con grupos conjuntos y supervisores
+kind-links = acuerdos con grupos conjuntos y de supervisión
 kind-amend_charter = cambios de reglas
 kind-propose_upstream = propuestas a un grupo conjunto
 kind-upgrade = actualizaciones del software
-kind-call = llamadas a otros contratos
+kind-call = instrucciones a otros programas
 kind-concerns = respuestas a inquietudes de un grupo supervisor
 kind-veto = vetos como grupo supervisor
 kind-documents = documentos
-kind-subgroups = nuevos subgrupos
+kind-subgroups = nuevos comités
 kind-cycles = nuevas rondas de financiación
 kind-statement = decisiones generales
 electorate = { $who }. El derecho a voto se fija al abrirse la propuesta.
-electorate-core = Pueden votar todos los miembros de pleno derecho
-electorate-groups = Solo pueden votar los miembros de pleno derecho que son grupos
+electorate-core = Participan todos los miembros con voto
+electorate-groups = Solo participan los miembros con voto que son grupos
 electorate-representatives = Solo pueden votar los representantes, con un voto cada uno
 electorate-role = Solo pueden votar los titulares de { $role }, con un voto cada uno
-proposers-core = Cualquier miembro de pleno derecho puede hacer una propuesta.
+proposers-core = Cualquier miembro con voto puede hacer una propuesta.
 proposers-standing = Puede hacer una propuesta cualquier miembro de tipo { $standing } o superior
 proposers-representatives = Solo pueden proponer los representantes
 proposers-role = Solo pueden proponer los titulares de { $role }
-proposers-anybody = Cualquier miembro de pleno derecho puede hacer una propuesta. También cualquier otra persona que pague una fianza de { $coins }, que se devuelve al terminar la propuesta
-proposers-but-core = { $who }. Cualquier miembro de pleno derecho puede proponer cambios de reglas o de miembros.
+proposers-anybody = Cualquier miembro con voto puede hacer una propuesta. También cualquier otra persona que pague una fianza de { $coins }, que se devuelve al terminar la propuesta
+proposers-but-core = { $who }. Cualquier miembro con voto puede proponer cambios de reglas o de miembros.
 stage-delay = Después, la propuesta aprobada queda en espera { $time }. Durante ese plazo, otra decisión puede cancelarla.
 round-period = La votación está abierta durante { $time }. { $end }
 round-ends-decided = Se cierra antes si los votos pendientes no pueden cambiar el resultado.
@@ -153,16 +153,16 @@ admission-decides-nothing = Cualquiera puede comprobar si un grupo cumple estos 
 
 execution = Cuando se aprueba una propuesta
 execution-window = Una propuesta aprobada puede realizarse una vez, en un plazo de { $time }, y cualquiera puede ponerla en marcha. Se hace todo o nada. Si falla, no se mueve dinero y puede reintentarse dentro de ese plazo.
-execution-rescind = Hasta que se realice, el grupo puede cancelarla con el mismo procedimiento.
+execution-rescind = Hasta que se realice, el grupo puede cancelarla con la misma regla de votación.
 trust = Servidores y software de confianza
 trust-accounts = El servidor del grupo firma con { $all }. La firma indica que un resultado procede de este grupo. El servidor no es miembro ni toma decisiones.
 trust-proxy = El grupo puede votar para colaborar con grupos de otros sitios.
 trust-code = Los grupos que usan otro software pueden vincularse a este si la suma de verificación de ese software es { $all }.
 ending = Disolución del grupo
 ending-sunset = El grupo se disuelve el { $at }. Desde entonces no acepta propuestas nuevas ni dinero, y las propuestas abiertas caducan.
-ending-heir = Si no quedan miembros con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
-ending-no-heir = El grupo no ha indicado un beneficiario. Si se disuelve con dinero en el fondo común, nadie recibe ese dinero.
-ending-heir-at-sunset = Tras esa fecha, o si no quedan miembros con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
+ending-heir = Si no quedan miembros con voto, cualquiera puede hacer que el dinero del grupo se pague a { $heir }.
+ending-no-heir = El grupo no ha indicado quién recibe el dinero que quede al cerrar, así que nadie lo recibiría.
+ending-heir-at-sunset = Tras esa fecha, o si no quedan miembros con voto, cualquiera puede hacer que el dinero del grupo se pague a { $heir }.
 
 ## What follows
 
@@ -171,7 +171,7 @@ follows-charter = Los cambios de reglas los decide { $by }.
 follows-seats = Las altas, bajas y cambios de miembros los decide { $by }.
 follows-payments = Los pagos los decide { $by }.
 follows-payments-by-size = Los pagos grandes los decide { $larger }; los menores, { $smaller }.
-follows-what-pays = Todo lo que saca dinero cuenta como pago, incluidas las donaciones a otros grupos y el dinero enviado con una llamada a un contrato.
+follows-what-pays = Todo lo que saca dinero cuenta como un pago, incluidos los donativos a otros grupos y el dinero enviado a un programa.
 follows-both = Si hay dos miembros con voto, ambos deben decir que sí.
 follows-one-stops = En una decisión por consentimiento, un solo miembro puede detener una propuesta. Nadie puede mantenerla abierta indefinidamente.
 follows-lazy = En un círculo, el silencio cuenta como consentimiento. Pero el sí de quien propone no basta para aprobar una propuesta.
@@ -184,15 +184,15 @@ follows-large-alone = Un miembro con votos suficientes puede decidir { $names } 
 follows-silence = El silencio por sí solo no mueve dinero: un pago necesita al menos un sí.
 follows-anybody = El grupo nunca tiene que esperar a una sola persona. Cualquiera puede poner en marcha los pasos rutinarios.
 change-rules-summary = Cambiar estas reglas
-change-bylaws-summary = Cambiar estos puntos del reglamento
+change-bylaws-summary = Cambiar estos puntos de las reglas electorales
 change-conflicts = Este cambio choca con la propuesta { $number }. Si se aprueban las dos, puede fallar la que se ejecute en segundo lugar. En ese caso se puede proponer de nuevo.
 change-ruled-out = Este cambio no encaja con las reglas actuales del grupo, así que no puede entrar en vigor.
-set-procedure = Procedimiento { $name }: { $text }
-set-new-procedure = Se añade un procedimiento antes de { $name }. { $text }
-set-procedures = Se sustituyen todos los procedimientos. { $text }
+set-procedure = Regla de votación { $name }: { $text }
+set-new-procedure = Se añade una regla de votación antes de { $name }. { $text }
+set-procedures = Se sustituyen todas las reglas de votación. { $text }
 set-covers = Decide sobre { $kinds }.
 set-threshold = Se aprueba con el sí de { $yes }.
-set-no-quorum = No hay participación mínima.
+set-no-quorum = No hay cuórum.
 set-period = La votación dura { $time }.
 set-early-finish = La votación se cierra antes si el resultado ya es seguro.
 set-no-early-finish = La votación nunca se cierra antes de tiempo.
@@ -205,7 +205,7 @@ set-no-role = Se elimina el cargo { $name }.
 set-no-accounts = Ningún servidor firma por el grupo.
 set-no-code = Solo pueden vincularse los grupos que usan el mismo software.
 set-no-sunset = El grupo no tiene fecha de cierre.
-set-no-heir = Si no quedan miembros con voto, el fondo común pasa a la cuenta que creó el grupo.
+set-no-heir = Si no quedan miembros con voto, el dinero del grupo pasa a la cuenta que creó el grupo.
 set-no-admission = No hay requisitos para los grupos que quieran unirse.
 set-no-denom = Los compromisos de fondos no afectan a los votos de nadie.
 set-no-core-limit = El grupo puede tener cualquier número de miembros con voto.
@@ -214,7 +214,7 @@ set-no-delegation = Los miembros no pueden delegar su voto.
 # Texts that presets write into a charter. Each key is made from the English text, which must match the preset exactly.
 preset-text-ordinary = ordinario
 preset-text-budget = presupuesto
-preset-text-foundations = fundamentos
+preset-text-foundations = decisiones importantes
 preset-text-membership = membresía
 preset-text-own-matters = asuntos propios
 preset-text-veto = veto

@@ -1,11 +1,11 @@
 ## The command line's summary of a charter
 
-cli-basis-equal = Cada puesto de pleno derecho tiene 1 voto.
-cli-basis-by-members = Un grupo miembro tiene 1 voto por cada uno de sus puestos de pleno derecho, y los demás puestos tienen 1.
+cli-basis-equal = Cada puesto con voto tiene 1 voto.
+cli-basis-by-members = Un grupo miembro tiene 1 voto por cada uno de sus puestos con voto, y los demás puestos tienen 1.
 cli-basis-fixed = Cada puesto tiene los votos que se fijaron al admitirlo.
 cli-basis-by-contribution = Cada puesto tiene tantos votos como fondos comprometió en el último ciclo de financiación.
 cli-basis-capped = { $basis } Ningún puesto tiene más de { $cap }.
-cli-procedures = Decisiones (se aplica el primer procedimiento que corresponda):
+cli-procedures = Decisiones (se aplica la primera regla de votación que corresponda):
 cli-only-groups = Solo deciden los grupos miembros.
 cli-only-representatives = Solo deciden los representantes.
 cli-only-role = Solo deciden los titulares del cargo { $role }.
@@ -31,7 +31,7 @@ cli-trusted-code = Los grupos vinculados también pueden usar el código { $all 
 ## Actions and documents
 
 cli-statement = una declaración, sin acciones
-cli-and-charter = y los estatutos
+cli-and-charter = y las reglas
 cli-document = { $kind }, versión { $version }: { $title }
 cli-adopted = adoptado mediante la propuesta { $id } el { $at }
 cli-adopted-between = adoptado mediante la propuesta { $id } entre los puestos { $seats } el { $at }
@@ -48,7 +48,7 @@ cli-status-decided = decidida: { $outcome }; la votación sigue abierta hasta el
 cli-status-resolving = bloqueada; se puede resolver hasta el { $until }
 cli-status-delayed = aprobada; en espera hasta el { $until }
 cli-status-escalated = bloqueada y elevada al grupo supervisor, que puede decidir hasta el { $until }
-cli-status-awaiting-blocks = aprobada; el plazo de revisión ha terminado, pero aún no han pasado los bloques que exigen los estatutos
+cli-status-awaiting-blocks = aprobada; el plazo de revisión ha terminado, pero aún no han pasado los bloques que exigen las reglas
 cli-status-referred = aprobada; un grupo supervisor la revisa hasta el { $until }
 cli-status-vetoed = aprobada, pero vetada por un grupo supervisor
 cli-status-lapsed = aprobada, pero caducada: un grupo supervisor no la ratificó a tiempo
@@ -98,7 +98,7 @@ cli-house-linked = { $group }: vinculado; responde en { $time }
 
 cli-treasury-empty = vacía
 cli-treasury-more = para ver más, ejecuta `folkmoot treasury sums` o `folkmoot treasury gifts`
-cli-fund = { $fund } en el fondo común; hasta ahora, { $given } en donaciones o emisiones y { $paid } en pagos
+cli-fund = { $fund } en el dinero del grupo; hasta ahora, { $given } en donaciones o emisiones y { $paid } en pagos
 cli-in-stakes = { $amount } en aportaciones libres
 cli-in-pools = { $amount } en bolsas de ciclos de financiación
 cli-in-claims = { $amount } en cobros pendientes

@@ -202,6 +202,6 @@ fault-capital-negative = El miembro { $member } tiene menos de { $amount } de ca
 fault-repayment-limit = El importe es de { $amount }, y quedan como mucho { $limit } por reembolsar, contando las propuestas abiertas.
 problem-repayment-needs-decision = Solo una decisión puede reembolsar capital social o cambiar un reembolso.
 stakes-switch = Dinero propio de los miembros
-stakes-switch-about = Los miembros también pueden poner dinero que sigue siendo suyo. Pueden retirarlo cuando quieran, y el grupo solo puede gastarlo en una ronda de financiación.
+stakes-switch-about = Los miembros también pueden poner dinero que sigue siendo suyo. El grupo solo puede gastar lo que comprometan, y pueden retirar el resto en cualquier momento.
 submit-stakes-on = Activarlo
 submit-stakes-off = Desactivarlo

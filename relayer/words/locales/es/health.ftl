@@ -24,7 +24,7 @@ outbox-password = El servidor de correo ha rechazado la contraseña o el nombre 
 outbox-sender = El servidor de correo ha rechazado la dirección del remitente.
 outbox-rate-limit = El servidor de correo limita la velocidad de envío de este sitio.
 outbox-daily-quota = La cuenta de correo ha alcanzado su límite diario.
-outbox-pace = El sitio ha alcanzado el límite de envío que ha fijado quien lo aloja.
+outbox-pace = El sitio ha alcanzado el límite de envío que ha fijado quien lo administra.
 outbox-notices-first = Los recordatorios y los avisos de seguridad salen primero.
 outbox-message-refused = El servidor de correo ha rechazado este mensaje.
 outbox-delayed = En este momento el correo va con retraso.
@@ -83,9 +83,9 @@ registers-missing-remedy = Restaura una copia de seguridad, o pide a cada grupo 
 ## Links with other sites
 
 checkup-links = Enlace con otro sitio
-link-health-offered = El enlace { $link } con { $site } espera el acuerdo de los dos grupos.
-link-health-linked = Enlace { $link } con { $site }.
-link-health-ended = El enlace { $link } con { $site } ha terminado.
+link-health-offered = La conexión { $link } con { $site } espera el acuerdo de los dos grupos.
+link-health-linked = Conexión { $link } con { $site }.
+link-health-ended = La conexión { $link } con { $site } ha terminado.
 link-health-heard = Último contacto: { $at }.
 link-health-never-heard = Todavía no hay noticias del otro sitio.
 link-health-waiting =
@@ -93,21 +93,21 @@ link-health-waiting =
         [one] Hay 1 mensaje en espera desde { $since }.
        *[other] Hay { $count } mensajes en espera, el más antiguo desde { $since }.
     }
-link-health-off = Los enlaces con otros sitios están desactivados.
+link-health-off = Las conexiones con otros sitios están desactivadas.
 link-health-blocked = Ese sitio está bloqueado.
 link-health-unreachable = Ninguno de los dos sitios llega al otro: { $detail }
 link-health-refused = El otro sitio rechaza los mensajes de este sitio: { $detail }
-link-health-partner-remedy = Este sitio sigue intentándolo y no se pierde ningún mensaje. Si continúa, habla con quien aloja el otro sitio. Otros sitios, en la página del anfitrión, indica los grupos del enlace.
+link-health-partner-remedy = Este sitio sigue intentándolo y no se pierde ningún mensaje. Si continúa, habla con quien administra el otro sitio. Otros sitios, en la página de administración, indica los grupos de la conexión.
 link-health-own-conflict = El otro sitio tiene mensajes de este sitio que este sitio no conoce. Este sitio ha vuelto a un estado anterior, o está funcionando dos veces.
 link-health-own-conflict-remedy = Asegúrate de que solo funciona una copia de este sitio. Después inicia una nueva época en Otros sitios, en la página de administración, o ejecuta `folkmoot site links new-epoch { $link } --key relayer`.
-link-health-partner-conflict = El otro sitio ha enviado mensajes que se contradicen, así que el enlace se ha detenido.
-link-health-partner-conflict-remedy = Pide a quien aloja el otro sitio que inicie una nueva época para el enlace.
+link-health-partner-conflict = El otro sitio ha enviado mensajes que se contradicen, así que la conexión se ha detenido.
+link-health-partner-conflict-remedy = Pide a quien administra el otro sitio que inicie una nueva época para la conexión.
 link-health-no-key = Un mensaje necesita la firma de { $accounts }, y este sitio no tiene la clave.
 link-health-no-key-remedy = Inicia el sitio con una de esas claves, por ejemplo la de repuesto, hasta que el mensaje esté firmado.
 link-health-local = Este sitio no puede hacer su parte: { $detail }
 link-health-local-remedy = Corrige la causa. El sitio lo vuelve a intentar por sí solo.
 link-health-skew = Los relojes de los dos sitios difieren en { $difference }.
-link-health-skew-remedy = Corrige el reloj de este ordenador, o avisa a quien aloja el otro sitio. Cada sitio decide los plazos con su propio reloj.
+link-health-skew-remedy = Corrige el reloj de este ordenador, o avisa a quien administra el otro sitio. Cada sitio decide los plazos con su propio reloj.
 
 ## Backups
 
@@ -118,7 +118,7 @@ partner-votes-differ =
         [one] Un voto de otro sitio ha fallado la comprobación.
        *[other] { $count } votos de otros sitios han fallado la comprobación.
     } Propuesta { $proposal } con { $site }: { $reason }
-partner-votes-remedy = Avisa a los grupos afectados y pregunta a quien aloja el otro sitio. `folkmoot verify` comprueba un voto descargado de la página de la propuesta.
+partner-votes-remedy = Avisa a los grupos afectados y pregunta a quien administra el otro sitio. `folkmoot verify` comprueba un voto descargado de la página de la propuesta.
 
 checkup-backups = Copias de seguridad
 backups-off = Las copias diarias están desactivadas.

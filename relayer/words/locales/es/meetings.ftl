@@ -68,7 +68,7 @@ notice-when = Cuándo: { $at }, hasta { $until }
 notice-amendments = Puedes presentar una enmienda a una moción hasta que se abra la votación.
 notice-on-paper = Miembros que no reciben correo y necesitan una copia impresa ({ $count }):
 notice-waiting = Miembros cuyo correo aún no se ha enviado ({ $count }):
-notice-waiting-advice = El envío suele tardar unos minutos. Si siguen en esta lista, dales una copia impresa y avisa a quien aloja el sitio.
+notice-waiting-advice = El envío suele tardar unos minutos. Si siguen en esta lista, dales una copia impresa y avisa a quien administra el sitio.
 notice-sent-again = La convocatoria se enviará de nuevo por correo en unos minutos.
 submit-send-notice = Enviar de nuevo la convocatoria
 
@@ -163,7 +163,7 @@ hint-amendment-reason = Será la descripción de tu enmienda, y podrá leerla qu
 problem-motion-voting-open = La votación de esta reunión ya se ha abierto, o la reunión ya no está prevista.
 problem-motion-not-possible = Esta reunión no admite mociones. Todos sus votantes deben ser personas, y quien la programó debe pertenecer al grupo.
 problem-motion-too-early = Una moción puede proponerse como mucho 120 días antes de su reunión.
-problem-motion-too-late = Falta muy poco para la reunión: el reglamento del grupo exige más preaviso para este tipo de propuesta.
+problem-motion-too-late = Falta muy poco para la reunión: las reglas electorales del grupo exigen más preaviso para este tipo de propuesta.
 problem-motion-agenda-full = Esta reunión ya tiene 30 mociones.
 problem-motion-needs-vote = Esto no necesita votación, así que no puede esperar a una reunión.
 problem-motion-unamendable = Esta moción no se puede enmendar, porque es una elección, afecta a un solo miembro o adopta su propio texto como documento.

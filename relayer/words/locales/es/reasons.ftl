@@ -6,20 +6,20 @@ why-zero-amount = el importe en { $denom } debe ser mayor que 0
 why-doubled-denom = { $denom } aparece dos veces en un mismo importe
 why-overflow = los importes en { $denom } suman más de { $max }
 why-too-long = las acciones de una propuesta ocupan como máximo { $limit } bytes, no { $bytes }
-why-mixed-procedures = las acciones corresponden a dos procedimientos, «{ $first }» y «{ $second }»: abre una propuesta para cada uno
-why-rescind-alone = una revocación debe ser la única acción de su propuesta: se decide por el procedimiento de lo que revoca
+why-mixed-procedures = las acciones corresponden a dos reglas de votación, «{ $first }» y «{ $second }»: abre una propuesta para cada una
+why-rescind-alone = una revocación debe ser la única acción de su propuesta: se decide por la regla de votación de lo que revoca
 why-veto-alone = un veto debe ser la única acción de su propuesta: una vez abierto, suspende la decisión a la que se refiere
 why-call-target = una llamada no puede dirigirse a { $contract }, { $why }
 why-call-message = el mensaje de una llamada no es un JSON con números enteros, que es lo que aceptan los contratos
 why-code = el código { $code_id } { $why }
 why-outdated = se redactó sobre { $what } { $written }, pero está en vigor la { $current }: redáctalo de nuevo
 why-change-count = una lista de cambios tiene de 1 a { $limit } entradas, no { $found }
-why-change-unfit = el cambio { $number } nombra un procedimiento o cargo que no existe, o un ajuste que no le corresponde
+why-change-unfit = el cambio { $number } nombra una regla de votación o cargo que no existe, o un ajuste que no le corresponde
 why-change-conflict = el cambio { $number } afecta a una regla que otra decisión ya cambió: redáctalo de nuevo
 why-superseded = una propuesta posterior ya ha decidido el mismo asunto
-why-bylaws-outdated = el reglamento cambió después de abrirse esta propuesta: redáctala de nuevo
-why-bylaws-twice = una propuesta cambia el reglamento en una sola acción
-why-written-on-charter-version-but = se redactó sobre la versión { $written } de los estatutos, pero está en vigor la { $current }: redáctalo de nuevo
+why-bylaws-outdated = las reglas electorales cambiaron después de abrirse esta propuesta: redáctala de nuevo
+why-bylaws-twice = una propuesta cambia las reglas electorales en una sola acción
+why-written-on-charter-version-but = se redactó sobre la versión { $written } de las reglas, pero está en vigor la { $current }: redáctalo de nuevo
 why-word-revision = la revisión
 why-not-rescindable = la propuesta { $proposal } figura como «{ $status }»: solo se puede revocar una aprobada
 
@@ -47,23 +47,23 @@ why-trusted-code = códigos de confianza
 why-documents-of-admission = documentos para la admisión
 why-longest-lead-time-of-admission = el plazo de decisión máximo para la admisión
 why-admissions-note = la nota de admisión
-why-procedures-name = el nombre del procedimiento
-why-kinds-of-procedure = tipos de asunto por procedimiento
+why-procedures-name = el nombre de la regla de votación
+why-kinds-of-procedure = tipos de asunto por regla de votación
 why-denominations-of-bar = monedas por umbral
-why-word-procedures = procedimientos
+why-word-procedures = reglas de votación
 why-word-stages = etapas
 why-word-denomination = la moneda
 
 ## contracts/api/src/charter/error.rs
 
-why-no-procedure = los estatutos necesitan al menos un procedimiento
-why-last-must-cover-everything = el último procedimiento, «{ $name }», debe abarcarlo todo
-why-duplicate-procedure = el procedimiento «{ $name }» aparece dos veces en los estatutos
-why-unreachable = el procedimiento «{ $name }» va después de uno que lo abarca todo y nunca se usaría
-why-procedure-name = el nombre de un procedimiento debe ocupar de 1 a { $limit } bytes, no { $bytes }
-why-covers-nothing = el procedimiento «{ $name }» no abarca ninguna acción
-why-bar = procedimiento «{ $name }»: los importes por encima de los cuales decide los pagos deben indicar al menos una moneda, y cada una solo una vez
-why-first-stage = procedimiento «{ $name }»: se empieza por una única etapa de decisión; después vienen las revisiones de las cámaras y las esperas
+why-no-procedure = las reglas necesitan al menos una regla de votación
+why-last-must-cover-everything = la última regla de votación, «{ $name }», debe abarcarlo todo
+why-duplicate-procedure = la regla de votación «{ $name }» aparece dos veces en las reglas
+why-unreachable = la regla de votación «{ $name }» va después de una que lo abarca todo y nunca se usaría
+why-procedure-name = el nombre de una regla de votación debe ocupar de 1 a { $limit } bytes, no { $bytes }
+why-covers-nothing = la regla de votación «{ $name }» no abarca ninguna acción
+why-bar = regla de votación «{ $name }»: los importes por encima de los cuales decide los pagos deben indicar al menos una moneda, y cada una solo una vez
+why-first-stage = regla de votación «{ $name }»: se empieza por una única etapa de decisión; después vienen las revisiones de las cámaras y las esperas
 why-escalation = { $name }: la salida «escalate» (elevar) y una revisión en modo «escalate» justo después de la ronda van juntas, y las consultas de grupos superiores no admiten ninguna de las dos
 why-no-period = { $name }: el plazo debe ser mayor que 0 segundos
 why-charter-too-long = { $name }: { $value } supera el máximo de { $limit }
@@ -71,33 +71,33 @@ why-early-with-revoting = { $name }: si se puede cambiar el voto, nada se decide
 why-charter-too-many = como máximo { $limit } { $what }, no { $found }
 why-checksum = el código de confianza «{ $checksum }» no es una suma de control de 32 bytes
 why-cap = el tope del peso de un puesto debe estar entre 1 y { $limit }, y es { $cap }
-why-no-contribution-denom = si los puestos pesan según su aportación, los estatutos deben indicar qué moneda cuenta
+why-no-contribution-denom = si los puestos pesan según su aportación, las reglas deben indicar qué moneda cuenta
 why-contribution-denom = la moneda de las aportaciones debe ocupar de 1 a { $limit } bytes, no { $bytes }
 why-group-account = la cuenta del grupo «{ $account }» está mal escrita: { $reason }
 why-lead-time = el plazo de decisión de { $own } supera el de { $promised } prometido a un grupo superior
-why-no-house = procedimiento «{ $name }»: { $house } no ha aceptado ser cámara de este grupo
-why-house-twice = procedimiento «{ $name }»: { $house } revisa cada decisión una sola vez
-why-window = procedimiento «{ $name }»: un plazo de { $window } es menos de lo que necesita la cámara: { $least }
+why-no-house = regla de votación «{ $name }»: { $house } no ha aceptado ser cámara de este grupo
+why-house-twice = regla de votación «{ $name }»: { $house } revisa cada decisión una sola vez
+why-window = regla de votación «{ $name }»: un plazo de { $window } es menos de lo que necesita la cámara: { $least }
 why-response-time = { $what } tarda { $own }, más que el plazo de respuesta de { $promised } prometido como cámara
-why-veto-referred = el procedimiento «{ $name }» decide vetos: ninguna otra cámara los revisa
+why-veto-referred = la regla de votación «{ $name }» decide vetos: ninguna otra cámara los revisa
 why-no-concerns = el número de inquietudes que alargan el plazo debe ser mayor que 0
 why-concerns = el número de inquietudes que alargan el plazo es como máximo { $limit }, no { $found }
-why-blocks = procedimiento «{ $name }»: un plazo espera como máximo { $limit } bloques, no { $blocks }
+why-blocks = regla de votación «{ $name }»: un plazo espera como máximo { $limit } bloques, no { $blocks }
 why-coin = { $name }: una moneda ocupa de 1 a { $limit } bytes, y un importe es como máximo { $max }
-why-unknown-version = no existe la versión { $version } de los estatutos
+why-unknown-version = no existe la versión { $version } de las reglas
 why-sunset = la fecha de fin, el { $sunset_at }, debe estar en el futuro; ahora es { $now_at }
-why-no-heir = unos estatutos con fecha de fin deben nombrar un heredero, que recibe lo que quede
+why-no-heir = unas reglas con fecha de fin deben nombrar un heredero, que recibe lo que quede
 why-own-heir = un grupo no puede ser su propio heredero
 why-heir = la dirección del heredero «{ $heir }» está mal escrita: { $reason }
 why-note = la nota de admisión puede ocupar como máximo { $limit } bytes, no { $bytes }
 why-role-text = en un cargo, { $what } puede ocupar como máximo { $limit } bytes, no { $bytes }, y el nombre al menos 1
 why-places = el cargo «{ $role }» debe tener de 1 a { $limit } plazas, no { $places }
 why-role = el cargo «{ $role }» { $why }
-why-unknown-role = el procedimiento «{ $procedure }» nombra el cargo «{ $role }», que no está en los estatutos
-why-office-decides = el procedimiento «{ $name }» abarca { $what }, y eso no puede decidirlo un cargo: podría quedar vacante, y entonces nadie podría cubrirlo
-why-spends-on-silence = el procedimiento «{ $name }» abarca { $what }, y su cargo se cubre por aclamación: el silencio nunca mueve dinero
-why-deposit = procedimiento «{ $name }»: la fianza debe ser mayor que 0
-why-core-limit = el límite de puestos de pleno derecho debe ser mayor que 0
+why-unknown-role = la regla de votación «{ $procedure }» nombra el cargo «{ $role }», que no está en las reglas
+why-office-decides = la regla de votación «{ $name }» abarca { $what }, y eso no puede decidirlo un cargo: podría quedar vacante, y entonces nadie podría cubrirlo
+why-spends-on-silence = la regla de votación «{ $name }» abarca { $what }, y su cargo se cubre por aclamación: el silencio nunca mueve dinero
+why-deposit = regla de votación «{ $name }»: la fianza debe ser mayor que 0
+why-core-limit = el límite de puestos con voto debe ser mayor que 0
 
 ## contracts/api/src/charter/mod.rs
 
@@ -110,7 +110,7 @@ why-ratification = una ratificación
 
 ## contracts/api/src/charter/roles.rs
 
-why-appears-twice-in-charter = aparece dos veces en los estatutos
+why-appears-twice-in-charter = aparece dos veces en las reglas
 why-roles-name = el nombre del cargo
 why-roles-duties = la descripción de las tareas del cargo
 why-roles-commitment = la dedicación del cargo
@@ -139,8 +139,8 @@ why-word-agreement = el acuerdo
 
 why-length = { $what } debe ocupar de 1 a { $limit } bytes, no { $bytes }
 why-hash = el sha-256 de un documento tiene 32 bytes, no { $bytes }
-why-too-many-answers = el estado de una célula responde como máximo a { $limit } requisitos, no a { $found }
-why-answers-nothing = solo el estado de una célula responde a requisitos; el documento «{ $kind }», no
+why-too-many-answers = los acuerdos de trabajo responden como máximo a { $limit } requisitos, no a { $found }
+why-answers-nothing = solo los acuerdos de trabajo responden a requisitos; el documento «{ $kind }», no
 why-unknown = no existe el documento «{ $kind }»{ $version }
 why-no-document = no existe el documento «{ $kind }»
 why-no-document-of-version = no existe la versión { $version } del documento «{ $kind }»
@@ -150,7 +150,7 @@ why-twice = el puesto { $seat } aparece dos veces entre las partes
 why-no-party = el puesto { $seat } no puede ser parte: solo puede serlo el de un grupo vinculado y con voto
 why-acts = una propuesta entre partes solo adopta documentos suyos: lo que es de todos lo deciden todos
 why-rescind = la propuesta { $proposal } se decidió entre { $parties }: nadie más puede revocarla
-why-no-seat = el subgrupo «{ $name }» no tendría ningún puesto de pleno derecho
+why-no-seat = el subgrupo «{ $name }» no tendría ningún puesto con voto
 why-alive = el grupo continúa: votan { $seats } puestos, y { $ending }
 why-waits = el grupo continúa: votan { $seats } puestos, y hasta ahora nadie ha podido decidir en él: se puede disolver a partir del { $until_at }
 why-undone = la propuesta { $proposal } aún puede ejecutarse: ejecútala primero o espera a que termine
@@ -175,7 +175,7 @@ why-undecided = la propuesta { $proposal } sigue sin decidir hasta el { $until_a
 why-not-resolving = la propuesta { $proposal } figura como «{ $status }»: una nueva versión solo puede sustituir a una bloqueada, mientras se resuelven las objeciones
 why-last-version = la propuesta { $proposal } va por la versión { $limit }, y una propuesta tiene como máximo { $limit } versiones
 why-other-parties = la nueva versión de la propuesta { $proposal } sería entre otros puestos: abre otra propuesta
-why-other-procedure = la nueva versión se decidiría por el procedimiento «{ $new }», y la propuesta por «{ $old }»: abre otra propuesta
+why-other-procedure = la nueva versión se decidiría por la regla de votación «{ $new }», y la propuesta por «{ $old }»: abre otra propuesta
 why-other-cycle = hasta ahora la propuesta { $proposal } no abría un ciclo en { $denom }: abre otra propuesta
 why-decided = la propuesta { $proposal } ya está decidida: { $outcome }
 why-never-decided = la propuesta { $proposal } figura como «{ $status }»: no se decidió nada
@@ -215,9 +215,9 @@ why-word-seats = puestos
 
 ## contracts/api/src/error/delegation.rs
 
-why-not-allowed = los estatutos en vigor no permiten delegar el peso de un puesto en otro
+why-not-allowed = las reglas en vigor no permiten delegar el peso de un puesto en otro
 why-delegate = el puesto { $seat } no puede llevar el peso del puesto { $of }: { $why }
-why-procedure = los estatutos en vigor no tienen el procedimiento «{ $name }», y las consultas de un grupo superior se llaman «upstream»
+why-procedure = las reglas en vigor no tienen la regla de votación «{ $name }», y las consultas de un grupo superior se llaman «upstream»
 why-until = una delegación debe terminar después del { $now_at } y como muy tarde el { $latest_at }, no el { $until_at }
 why-no-vote = el puesto { $seat } no tiene voto que delegar
 why-full = el puesto { $seat } ya lleva el peso de { $limit } puestos, que es el máximo
@@ -255,10 +255,10 @@ why-no-concern = el puesto { $seat } no tiene ninguna inquietud sobre la propues
 ## contracts/api/src/error/mod.rs
 
 why-not-a-member = { $sender } no tiene puesto en este grupo
-why-not-core = el puesto { $seat } tiene la condición de { $standing }, y esto solo pueden hacerlo los de pleno derecho
+why-not-core = el puesto { $seat } tiene la condición de { $standing }, y esto solo pueden hacerlo los que tienen voto
 why-word-contributor = colaborador
 why-word-observer = observador
-why-word-core = miembro de pleno derecho
+why-word-core = miembro con voto
 why-not-linked = el grupo del puesto { $seat } aún no se ha unido
 why-needs-signatures = el puesto { $seat } necesita { $needed } firmas, y una transacción lleva 1: envía órdenes y votos firmados
 why-group-seat = el puesto { $seat } es de un grupo: vota elevando el resultado de su consulta, y se va por decisión de ese grupo
@@ -267,7 +267,7 @@ why-not-founder = esto solo puede hacerlo quien funda el grupo, { $founder }, no
 why-not-itself = esto solo puede hacerlo el propio grupo al ejecutar una decisión, no { $sender }
 why-not-proposer = esto solo puede hacerlo quien hizo la propuesta, el puesto { $proposer }, no el puesto { $seat }
 why-not-outside-proposer = esto solo puede hacerlo quien hizo la propuesta, no { $sender }
-why-may-not-propose = el puesto { $seat } no puede proponer por el procedimiento «{ $procedure }»: está reservado a { $only }
+why-may-not-propose = el puesto { $seat } no puede proponer por la regla de votación «{ $procedure }»: está reservado a { $only }
 why-api-deposit = para proponer hace falta una fianza de exactamente { $deposit }; lo enviado: { $sent }
 why-word-nothing = nada
 why-not-in-role = el puesto { $seat } no tiene el cargo «{ $role }»
@@ -289,7 +289,7 @@ why-api-not-its-wallet = { $wallet } no es una cartera del puesto { $seat }
 why-not-offered = el puesto { $seat } no ha invitado a { $wallet }: antes debe añadirla una de sus carteras
 why-last-wallet = el puesto { $seat } necesita { $needed } carteras, y se quedaría con { $left }: añade una primero
 why-not-a-contract = { $address } no es un contrato de esta cadena
-why-api-code = { $address } usa el código { $checksum }, en el que los estatutos no confían
+why-api-code = { $address } usa el código { $checksum }, en el que las reglas no confían
 why-api-unsealed = el contrato { $address } no está sellado: lo administra { $admin }, y debe hacerlo el propio contrato o nadie
 why-itself = un grupo no puede formar parte de sí mismo
 why-own-house = un grupo no puede ser su propia cámara
@@ -345,7 +345,7 @@ why-stake-locked = el puesto { $seat } tiene { $coins } y no tiene dirección de
 
 ## contracts/api/src/error/roles.rs
 
-why-roles-unknown = los estatutos en vigor no tienen el cargo «{ $role }»
+why-roles-unknown = las reglas en vigor no tienen el cargo «{ $role }»
 why-roles-full = el cargo «{ $role }» no tiene plazas libres (ocupadas: { $places } de { $places })
 why-filling = el cargo «{ $role }» se cubre por { $filling }, no por { $wanted }
 why-apprentices = el cargo «{ $role }» tiene como máximo { $limit } aprendices
@@ -358,10 +358,10 @@ why-roles-window-over = se podía objetar hasta el { $until_at }; ahora es { $no
 why-window-open = se puede objetar hasta el { $until_at }; ahora es { $now_at }
 why-objected = el puesto { $by } objetó la candidatura del puesto { $seat } al cargo «{ $role }»
 why-roles-reason = un motivo debe ocupar de 1 a { $limit } bytes, no { $bytes }
-why-nobody-in-turn = ningún puesto de pleno derecho está libre para tomar el turno en el cargo «{ $role }»
+why-nobody-in-turn = ningún puesto con voto está libre para tomar el turno en el cargo «{ $role }»
 why-no-allowance = el cargo «{ $role }» no tiene asignación
 why-allowance = el cargo «{ $role }» puede gastar { $left } hasta el { $until_at }, no { $amount }
-why-roles-core-limit = los estatutos limitan a { $limit } los puestos de pleno derecho, y este sería el número { $count }
+why-roles-core-limit = las reglas limitan a { $limit } los puestos con voto, y este sería el número { $count }
 
 ## contracts/api/src/error/treasury.rs
 
@@ -543,7 +543,7 @@ why-seats-name = el nombre del puesto
 
 ## contracts/group/src/charter/agreed.rs
 
-why-charter-version = la versión de los estatutos
+why-charter-version = la versión de las reglas
 
 ## contracts/group/src/contract.rs
 
@@ -578,7 +578,7 @@ why-word-decided = decidida
 ## contracts/group/src/proposals/foresight.rs
 
 why-pool-of-cycle = la bolsa del ciclo { $number }
-why-common-fund = el fondo común
+why-common-fund = el dinero del grupo
 why-this-groups-already = ya es el de este grupo
 why-cant-be-this-groups-which = no puede ser el de este grupo, que nadie puede cambiar
 why-not-on-this-chain = no está en esta cadena
@@ -682,7 +682,7 @@ why-token-limit = un miembro puede tener { $limit } tokens, y tienes { $count }
 ## Lookups
 
 why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }
-why-host-dropped-group = quien aloja este sitio ha retirado el grupo { $group }
+why-host-dropped-group = quien administra este sitio ha retirado el grupo { $group }
 why-unsigned-files = tus archivos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
 why-unsigned-texts = tus textos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
 why-archive-over-limit = el archivo ocupa al menos { $bytes } bytes, y el límite es { $most }
@@ -815,7 +815,7 @@ why-invitation-waiting = se han unido { $claimed } de { $count } miembros fundad
 ## The books
 
 why-books-denom = las cuentas se llevan en una denominación como books~EUR, no en { $denom }
-why-books-not-coins = { $denom } solo existe en las cuentas de este grupo, y solo se puede gastar del fondo común
+why-books-not-coins = { $denom } solo existe en las cuentas de este grupo, y solo se puede gastar del dinero del grupo
 why-books-full = este apunte ya está pendiente de confirmación, o lo están otros { $limit }
 why-books-not-pending = ese apunte no está pendiente de confirmación
 why-books-stake-waiting = este miembro ya tiene una aportación pendiente
@@ -823,7 +823,7 @@ why-books-stake-pledge = solo quien hace una aportación puede comprometerla, y 
 why-books-not-own-stake = solo puede descartar una aportación quien la hizo o quien la anotó
 why-books-stake-needs-decision = esta aportación solo cuenta si lo deciden los miembros
 why-books-stake-not-due = esta aportación debe confirmarse y pasar después una semana sin que nadie la impugne
-why-books-committee = el dinero de una comisión solo procede del grupo que la creó
+why-books-committee = el dinero de un comité solo procede del grupo que lo creó
 why-books-no-budget = un presupuesto solo puede ir a un subgrupo sin cuentas propias, y volver de él
 why-books-stake-too-large = una aportación puede ser como máximo de { $limit }, no de { $amount }
 why-books-promised = hay pagos aprobados que necesitan este dinero, así que se pueden retirar como máximo { $there } { $denom }
@@ -835,9 +835,9 @@ why-books-own-entry = el apunte debe confirmarlo otro miembro
 
 why-venture-no-books = el grupo conjunto no lleva libros
 why-venture-has-books = el grupo ya lleva libros
-why-venture-forming = la iniciativa conjunta no empieza hasta que todos los socios la aprueben
-why-venture-not-forming = la iniciativa conjunta ya ha empezado o terminado
-why-venture-ended = la iniciativa conjunta ha terminado, o ha pasado el plazo para aprobarla
+why-venture-forming = el proyecto conjunto no empieza hasta que todos los socios la aprueben
+why-venture-not-forming = el proyecto conjunto ya ha empezado o terminado
+why-venture-ended = el proyecto conjunto ha terminado, o ha pasado el plazo para aprobarla
 why-venture-may-still-agree = ningún socio se ha negado, y pueden aprobarla hasta el { $until_at }
 why-venture-not-a-partner = { $group } no es socio de este grupo conjunto
 why-venture-currency = los libros conjuntos se llevan en { $denom }, no en { $found }
@@ -849,7 +849,7 @@ why-venture-no-path = el apunte no indica ningún grupo conjunto
 why-venture-own-entry = el apunte debe confirmarlo otro socio
 why-venture-not-account-holder = este paso debe darlo el socio titular de la cuenta bancaria
 why-venture-partners-only = solo los tesoreros de los socios llevan los libros de un grupo conjunto
-why-venture-entries-waiting = confirma o descarta los apuntes pendientes antes de cerrar la iniciativa conjunta
+why-venture-entries-waiting = confirma o descarta los apuntes pendientes antes de cerrar el proyecto conjunto
 why-venture-no-longer-silent = el socio ha vuelto a responder, así que para excluirlo hace falta una propuesta nueva
 why-venture-seconds = el plazo en segundos para aprobarla
 why-venture-partners = el número de socios

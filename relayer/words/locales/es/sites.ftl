@@ -1,14 +1,14 @@
 ## What members read about content that hasn't crossed between sites
 
 remote-gap-title = Aquí falta algo de { $group }
-remote-gap-unreadable = Este sitio necesita una actualización para leer parte de lo que ha enviado { $group }. Hasta entonces, pueden faltar propuestas y los importes pueden estar desfasados. No se pierde nada. Avisa a quien aloja este sitio.
-remote-gap-no-room = Este sitio no tiene espacio para parte de lo que ha enviado { $group }, así que aquí faltan recibos, comentarios o propuestas. Pide a ese grupo que los envíe de otra forma, y avisa a quien aloja este sitio.
-remote-gap-unknown-statement = El sitio de { $group } envió un voto o una solicitud que este sitio no pudo leer por completo. Pide a quien aloja este sitio que lo actualice, y pregunta a ese grupo qué envió.
+remote-gap-unreadable = Este sitio necesita una actualización para leer parte de lo que ha enviado { $group }. Hasta entonces, pueden faltar propuestas y los importes pueden estar desfasados. No se pierde nada. Avisa a quien administra este sitio.
+remote-gap-no-room = Este sitio no tiene espacio para parte de lo que ha enviado { $group }, así que aquí faltan recibos, comentarios o propuestas. Pide a ese grupo que los envíe de otra forma, y avisa a quien administra este sitio.
+remote-gap-unknown-statement = El sitio de { $group } envió un voto o una solicitud que este sitio no pudo leer por completo. Pide a quien administra este sitio que lo actualice, y pregunta a ese grupo qué envió.
 remote-gap-unreadable-there = El sitio de { $group } necesita una actualización para leer parte de lo que se envió desde aquí. Hasta entonces, a sus miembros pueden faltarles propuestas, o pueden ver importes antiguos.
 remote-gap-no-room-there = El sitio de { $group } no tiene espacio para parte de lo que se envió desde aquí, así que a sus miembros les faltan recibos, comentarios o propuestas.
 remote-old-release = { $whereabouts } · su sitio necesita una actualización para compartir transferencias y cuentas bancarias
 payee-erased = Un miembro
-problem-receipts-of-old-site = El sitio de un grupo socio no tiene espacio para más recibos hasta que su anfitrión lo actualice. Envía la solicitud sin él.
+problem-receipts-of-old-site = El sitio de un grupo socio no tiene espacio para más recibos hasta que quien lo administra lo actualice. Envía la solicitud sin él.
 problem-receipt-not-arrived = Este recibo no está en este sitio. Si viene de otro sitio, puede que aún esté en camino, así que vuelve a intentarlo más tarde.
 
 ## The books of a venture that the group has left
@@ -28,12 +28,12 @@ link-health-release = El otro sitio usa la versión { $release }.
 link-health-old-release = El otro sitio usa la versión 0.1.1, que omite los tipos de contenido más recientes hasta que se actualice.
 link-health-unreadable = Elementos que esta versión no puede leer: { $count }.
 link-health-unreadable-remedy = Actualiza este sitio. Entonces leerá esos elementos.
-link-health-over-quota = Elementos que superan los límites de almacenamiento de este enlace: { $count }.
-link-health-over-quota-remedy = Los grupos deben intercambiar esos elementos de otra forma. Si faltan propuestas, necesitan un enlace nuevo.
+link-health-over-quota = Elementos que superan los límites de almacenamiento de esta conexión: { $count }.
+link-health-over-quota-remedy = Los grupos deben intercambiar esos elementos de otra forma. Si faltan propuestas, necesitan una conexión nueva.
 link-health-refused-items = Elementos rechazados por no ser válidos o llegar tarde: { $count }.
 link-health-unknown-statement = Un mensaje firmado no se pudo leer por completo: { $at }.
 link-health-unknown-statement-remedy = Actualiza este sitio, que entonces volverá a leer el mensaje. Una aportación o una petición de voto rechazada debe enviarse de nuevo.
 link-health-unreadable-there = Elementos que el otro sitio no puede leer: { $count }.
-link-health-unreadable-there-remedy = Pide a quien aloja el otro sitio que lo actualice.
+link-health-unreadable-there-remedy = Pide a quien administra el otro sitio que lo actualice.
 link-health-over-quota-there = Elementos para los que el otro sitio no tiene espacio: { $count }.
 link-health-refused-items-there = Elementos que el otro sitio rechazó por no ser válidos o llegar tarde: { $count }.

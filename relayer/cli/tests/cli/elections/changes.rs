@@ -43,7 +43,7 @@ fn independent_changes_all_apply_and_conflicts_are_reported_before_signing() {
     coop.says(
         1,
         "charter explain --group G",
-        &["at most 20 core members", "1/5"],
+        &["at most 20 voting members", "1/5"],
     );
     let shown = coop.run(1, "bylaws show G --json").json();
     assert_eq!(shown["bylaws"]["max_proxies"], 1);

@@ -64,7 +64,10 @@ fn a_linked_site_is_restored_verified_and_exported() {
     wait_for_question(&country);
     wait_until_in_step([&town, &country]);
     assert_has(&country.log(), &["started a new epoch"]);
-    assert_has(&town.run(&["doctor"]).stdout, &["Link ", "Last heard from"]);
+    assert_has(
+        &town.run(&["doctor"]).stdout,
+        &["Connection ", "Last heard from"],
+    );
 
     let new_epoch =
         |link: &str, key: &str| country.run(&["site", "links", "new-epoch", link, "--key", key]);

@@ -1,9 +1,12 @@
 //! No party wins a disputed recovery by the order or the timing of its messages.
 
 use cosmwasm_std::Storage;
+use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_group::msg::{Initiator, PendingChange};
+use folkmoot_rules::Status;
 
 use super::*;
+use crate::world::spec;
 
 fn guardians_name(club: &Club, wallet: &Person) {
     club.approves(2, wallet).ok();
@@ -198,4 +201,26 @@ fn a_dispute_that_began_under_contract_0_4_0_keeps_the_guardians_choice() {
     });
     club.uses_code(&thief).ok();
     group_upholds_the_new_phone(&club);
+}
+
+#[test]
+fn a_motion_to_end_one_recovery_does_not_end_the_next() {
+    let club = Club::new().with_plan(&[]);
+    club.decides(vec![recover(&club.new)]);
+    let opens_at = Seconds::days(60).after(club.world.now());
+    let msg = ExecuteMsg::ProposeMotion {
+        proposal: spec("End the recovery", vec![settle(None)]),
+        meeting: MeetingSpec::new(1, SeatId(2), opens_at, opens_at + 7_200),
+    };
+    club.others[0].sends(&club.group, &msg).ok();
+    let motion = club.group.newest();
+    club.decides(vec![settle(None)]);
+
+    club.world.advance_to(opens_at);
+    club.uses_code(&club.new).ok();
+    motion.is_voted(&club.others, []);
+    club.world.advance_to(motion.deadline());
+    motion.executes();
+    assert_eq!(motion.status(), Status::ExecutionFailed);
+    assert!(recovery(&club.group).is_some());
 }

@@ -2,16 +2,17 @@
 
 use folkmoot_api::bylaws::{Bylaws, Formalities};
 use folkmoot_api::changes::RuleChange;
+use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_group::action::{ActionKind, Ground};
 use folkmoot_group::charter::{Covers, ElectorateKind, Proposers};
 use folkmoot_presets::{House, Preset, Setting};
-use folkmoot_rules::Status;
+use folkmoot_rules::{ReviewMode, SeatId, Status};
 
 use super::*;
 use crate::bylaws::{ballot_box, bylaws};
-use crate::world::houses::{Funders, appoint_house, become_house};
+use crate::world::houses::{Funders, appoint_house, become_house, refer};
 use crate::world::roles::role;
-use crate::world::{CODE, checksum};
+use crate::world::{CODE, checksum, spec};
 
 const SHARE: u128 = 40_000;
 const FORK: &[u8] = b"a fork";
@@ -151,6 +152,41 @@ fn the_funders_of_an_overseen_team_can_veto_the_decision() {
     veto.is_voted(&funders.people, []);
     veto.executes();
     assert_eq!(proposal.status(), Status::Vetoed);
+    assert_eq!(balance(&team.group), OPENING_BALANCE);
+}
+
+#[test]
+fn a_combined_decision_keeps_its_review_and_its_threshold_as_a_motion() {
+    let week = Seconds::days(7);
+    let rules = || with_budget(Rule::majority()).decides(Rule::three_quarters(), week);
+    let venture = invited(5, rules().spec());
+    let team = &venture.clubs[0];
+    let funders = Club::new(&venture.world, "Funders", 2, charter().spec());
+    team.decides(vec![appoint_house(&funders.group, week)]);
+    funders.decides(vec![become_house(&team.group, week)]);
+    let review = refer(&funders.group, ReviewMode::Optimistic, Seconds::days(14));
+    team.decides(vec![actions::amend(
+        1,
+        rules().then("budget", review).spec(),
+    )]);
+
+    for yes in [3, 4] {
+        let opens_at = week.after(venture.world.now());
+        let msg = ExecuteMsg::ProposeMotion {
+            proposal: spec("Join", joining(&venture.group, SHARE)),
+            meeting: MeetingSpec::new(1, SeatId(1), opens_at, opens_at + 7_200),
+        };
+        team.people[0].sends(&team.group, &msg).ok();
+        let motion = team.group.newest();
+        venture.world.advance_to(opens_at);
+        motion.is_voted(&team.people[..yes], &team.people[yes..]);
+        venture.world.advance_to(motion.deadline());
+        match yes {
+            3 => assert_eq!(motion.status(), Status::Rejected),
+            _ => assert!(matches!(motion.status(), Status::Referred { .. })),
+        }
+        assert!(motion.execution().outcome().is_err());
+    }
     assert_eq!(balance(&team.group), OPENING_BALANCE);
 }
 

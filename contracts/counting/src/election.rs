@@ -86,14 +86,15 @@ impl Totals<'_> {
                     places.saturating_add(marks),
                 )
             }
-            // Each candidate in a ranked run-off had a quota in the first vote.
+            // Each candidate in a ranked run-off had a quota, or half of the ballots, in the first vote.
             (Edition::Current, None) if self.is_runoff => 0,
-            (Edition::Current, None) => {
-                let valid = self.turnout.saturating_sub(self.blank.unwrap_or(0));
-                more_than(valid, places.saturating_add(1))
-            }
+            (Edition::Current, None) => more_than(self.valid_ballots(), places.saturating_add(1)),
         };
         by_method.max(self.min_votes)
+    }
+
+    fn valid_ballots(&self) -> u64 {
+        self.turnout.saturating_sub(self.blank.unwrap_or(0))
     }
 
     fn marks(&self) -> u64 {
@@ -138,14 +139,20 @@ impl Totals<'_> {
         if self.support.iter().any(falls_short) {
             let usual = self.among_supported(ballots.clone(), self.min_votes)?;
             let leaders = usual.winners.elected.iter().chain(&usual.winners.tied);
-            if !leaders
-                .filter_map(|leader| self.support.get(*leader))
-                .any(falls_short)
-            {
+            let mut support = leaders.filter_map(|leader| self.support.get(*leader));
+            if !support.any(falls_short) || self.is_even_split(&usual.winners) {
                 return Ok(usual);
             }
         }
         self.among_supported(ballots, needed)
+    }
+
+    /// Whether two candidates tie for the only place with half of the ballots each. Half is one short of a quota, but the
+    /// winner of their run-off has one.
+    fn is_even_split(&self, winners: &Winners) -> bool {
+        let half = self.valid_ballots().div_ceil(2);
+        let has_half = |candidate: &usize| self.support.get(*candidate) >= Some(&half);
+        self.places == 1 && winners.tied.len() == 2 && winners.tied.iter().all(has_half)
     }
 
     /// Candidates with less support than `needed` are left out first, as if they had withdrawn.

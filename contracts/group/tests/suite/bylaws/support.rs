@@ -295,3 +295,44 @@ fn a_runoff_confirms_or_rejects_each_leader_without_a_majority() {
     assert_eq!(coop.holders("board"), [1, 8]);
     assert_eq!(coop.group.newest().id, runoff.id);
 }
+
+#[test]
+fn an_even_split_of_rankings_for_one_place_opens_a_runoff() {
+    let coop = Coop::with_charter(charter().role(chair(365)), 10, usual);
+    let action = elect("chair", 1, Method::ScottishStv, &[]);
+    let election = coop.calls_election(action, &[1, 2, 3]).unwrap();
+    coop.everybody_marks(&election, |seat| if seat <= 5 { &[1] } else { &[2] });
+    coop.runs_to_end(&election);
+    assert!(coop.holders("chair").is_empty());
+    let runoff = coop.group.newest();
+    assert_eq!(coop.formalities(&runoff).runoff_of, Some(election.id));
+    coop.everybody_marks(&runoff, |seat| if seat <= 4 { &[1] } else { &[2] });
+    coop.runs_to_end(&runoff);
+    assert_eq!(coop.holders("chair"), [2]);
+}
+
+#[test]
+fn after_a_tie_below_the_quota_the_holder_stays_until_another_election() {
+    let coop = Coop::with_charter(charter().role(chair(365)), 9, usual);
+    coop.decides(appoint(9, "chair"));
+    coop.world.advance(Seconds::days(320));
+    let action = || elect("chair", 1, Method::ScottishStv, &[9]);
+    let tied = coop.calls_election(action(), &[1, 2, 3]).unwrap();
+    coop.everybody_marks(&tied, |seat| match seat {
+        1..=3 => &[1],
+        4..=6 => &[2],
+        _ => &[3],
+    });
+    coop.runs_to_end(&tied);
+    assert_eq!(coop.holders("chair"), [9]);
+    assert_eq!(coop.group.newest().id, tied.id);
+
+    let again = coop.calls_election(action(), &[1, 2, 3]).unwrap();
+    coop.everybody_marks(&again, |seat| match seat {
+        1..=3 => &[1],
+        4..=6 => &[2],
+        _ => &[3, 2],
+    });
+    coop.runs_to_end(&again);
+    assert_eq!(coop.holders("chair"), [2]);
+}

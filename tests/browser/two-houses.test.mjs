@@ -10,7 +10,7 @@ import { cosmos, ethereum } from './lib/wallets.mjs';
 const site = await demo('joint-venture');
 
 function kindsIn(file, row) {
-  const table = readFileSync(new URL(`../../relayer/pages/src/forms/${file}`, import.meta.url), 'utf8');
+  const table = readFileSync(new URL(`../../relayer/pages/src/propose/${file}`, import.meta.url), 'utf8');
   return [...table.matchAll(row)].map(([, kind]) => kind);
 }
 

@@ -1,60 +1,57 @@
 //! The server-rendered web app, in which members read proposals, discuss them and vote.
 //!
 //! Pages read the journal's [`Model`](folkmoot_journal::Model), never a node, and pass signed messages to an
-//! [`Intake`]. A page is a function from a request to a screen: a typed view model (`views/`) with a template of its
+//! [`Intake`]. A page is a function from a request to a screen: a typed view model with a template of its
 //! own (`templates/screens/`). Templates escape all text that members wrote. Every page works without JavaScript.
 
+mod account;
 mod api;
+mod app;
 mod assets;
-mod attachments;
 mod books;
 mod closed_chain;
+mod committees;
 mod commons;
 mod compat;
-mod database;
+mod confirm;
 mod demo;
-mod demo_member;
+mod describe;
 mod discussion;
 mod elections;
 mod error;
-mod forms;
 mod founding;
-mod host;
+mod groups;
+mod home;
 mod host_page;
-mod intake;
 mod invitations;
 mod mail;
+mod meetings;
+mod members;
+mod money;
 mod notifications;
-mod partner_checks;
+mod oversight;
+mod proposals;
+mod propose;
 mod recovery;
 mod register;
 mod request;
-mod restores;
-mod seat_summary;
-mod sessions;
-mod setup;
+mod rules;
 mod signing;
 mod site;
-mod suspension;
-mod token;
-mod transfer;
 mod ui;
-mod user_agent;
 mod ventures;
-mod views;
-mod wizards;
 
 use folkmoot_services::paths;
 
 /// Internal.
 #[doc(hidden)]
 pub use api::{site_api_paths, site_api_routes};
+pub use app::restores::{record_restore, restore_sql};
 #[doc(hidden)]
 pub use compat::*;
-pub use database::{DatabaseError, schema};
 /// Internal.
 #[doc(hidden)]
-pub use demo_member::DemoMember;
+pub use demo::member::DemoMember;
 pub use discussion::files::Upload;
 pub use error::Refusal;
 pub use folkmoot_protocol::intake::Call;
@@ -62,21 +59,22 @@ pub use folkmoot_protocol::intake::Call;
 #[doc(hidden)]
 pub use folkmoot_services::founding::links::PARTNERS;
 use folkmoot_services::query;
-pub use host::{Host, MailSettings};
 /// Internal.
 #[doc(hidden)]
 pub use host_page::describe_size;
-pub use intake::Intake;
 pub use mail::{Mail, MailError};
 /// Internal.
 #[doc(hidden)]
 pub use mail::{MailSecurity, MailServer};
+pub use site::ANYBODY;
+pub use site::client_addr::ClientAddr;
 /// Internal.
 #[doc(hidden)]
-pub use request::KnownMember;
-pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};
-pub use restores::{record_restore, restore_sql};
-pub use site::ANYBODY;
+pub use site::client_addr::KnownMember;
+pub use site::client_queue::{ClientQueues, ClientTurn, QueueFull};
+pub use site::database::{DatabaseError, schema};
+pub use site::host::{Host, MailSettings};
+pub use site::intake::Intake;
 pub use site::{
     ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,
 };

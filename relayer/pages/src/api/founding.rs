@@ -10,7 +10,7 @@ use folkmoot_services::founding::{NewGroup, Person, links};
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
-use crate::founding;
+use crate::founding::creation;
 use crate::mail::public_address;
 use crate::register::{Privacy, Profile};
 use crate::request::RequestContext;
@@ -35,7 +35,7 @@ pub(super) async fn is_founder(req: &RequestContext, wallet: &str) -> bool {
 }
 
 async fn check_founder(req: &RequestContext, input: FounderCheck) -> Result<Done, Refusal> {
-    founding::permission(req, input.link_secret.as_deref()).await?;
+    creation::permission(req, input.link_secret.as_deref()).await?;
     if let Some(secret) = &input.link_secret {
         links::present(&req.site.db, secret, req.services().wallet()?).await?;
     }
@@ -52,7 +52,7 @@ pub(super) fn read_email(typed: &str) -> Result<String, Error> {
 }
 
 async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGroup, Refusal> {
-    let permission = founding::permission(req, input.link_secret.as_deref()).await?;
+    let permission = creation::permission(req, input.link_secret.as_deref()).await?;
     if input.seed.len() < MIN_SEED {
         let detail = format!(
             "the seed needs {MIN_SEED} characters, but has {}",
@@ -85,12 +85,12 @@ async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGrou
         },
         founder_email: input.email.as_deref().map(read_email).transpose()?,
     };
-    let sponsor = founding::sponsor(req).await?;
+    let sponsor = creation::sponsor(req).await?;
     let sealed = group.seal(req.services(), sponsor, &input.seed)?;
     let confirmation_sent = match input.dry_run {
         true => None,
         false => {
-            founding::create(req, &sealed, &permission)
+            creation::create(req, &sealed, &permission)
                 .await?
                 .confirmation_sent
         }

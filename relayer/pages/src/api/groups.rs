@@ -11,9 +11,9 @@ use folkmoot_services::secret::id_of;
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
+use crate::notifications::inbox;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::views::inbox;
 
 pub(super) fn operations() -> Vec<Operation> {
     vec![

@@ -14,9 +14,8 @@ use folkmoot_services::paging::{PageQuery, Paged};
 use serde_json::Value;
 
 use super::operation::{Operation, operation};
-use crate::discussion::meeting::notice;
-use crate::discussion::minutes;
 use crate::error::Refusal;
+use crate::meetings::{minutes, notice};
 use crate::request::RequestContext;
 
 type Details = Result<MeetingDetails, Refusal>;

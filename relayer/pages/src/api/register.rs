@@ -13,8 +13,8 @@ use serde_json::Value;
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
+use crate::register::transfer;
 use crate::request::RequestContext;
-use crate::transfer;
 
 pub(super) fn operations() -> Vec<Operation> {
     vec![

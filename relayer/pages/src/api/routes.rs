@@ -19,8 +19,10 @@ use serde_json::Value;
 use super::operation::Operation;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
-use crate::request::{KnownMember, RequestContext, bearer_of, poll_on_blocking_threads};
+use crate::request::{RequestContext, bearer_of};
 use crate::site::Pages;
+use crate::site::client_addr::KnownMember;
+use crate::site::renderer::poll_on_blocking_threads;
 
 /// In bytes. The largest attachment fits in base64.
 const MAX_LARGE_BODY: usize = 3_000_000;

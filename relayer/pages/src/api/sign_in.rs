@@ -10,9 +10,9 @@ use folkmoot_protocol::site_api::sign_in::{
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::sessions::Session;
 use crate::signing::challenge::{self, Signer};
 use crate::signing::create_session;
+use crate::site::sessions::Session;
 
 pub(super) fn operations() -> Vec<Operation> {
     vec![

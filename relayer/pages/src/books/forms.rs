@@ -7,7 +7,7 @@ use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewCharge, 
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
-use crate::token::id_of;
+use crate::site::token::id_of;
 use crate::ui::{Control, Form};
 use folkmoot_services::discussion::files::MAX_FILE;
 

@@ -10,8 +10,8 @@ pub(crate) mod decisions;
 mod export;
 pub(crate) mod former;
 mod forms;
+pub(crate) mod fund;
 pub(crate) mod funding;
-mod links;
 mod orders;
 pub(crate) mod parts;
 pub(crate) mod report;
@@ -20,14 +20,11 @@ pub(crate) mod screen;
 pub(crate) mod statement;
 pub(crate) mod statement_row;
 pub(crate) mod transfers;
-mod unpaid;
 mod work;
 
 use folkmoot_journal::Group;
 use folkmoot_services::books;
 pub(crate) use folkmoot_services::books::{Line, Payment, consequences, latest_lines};
-pub(crate) use links::{Photo, receipt_link};
-pub(crate) use unpaid::Unpaid;
 pub(crate) use work::Work;
 
 use crate::request::RequestContext;

@@ -11,10 +11,10 @@ use folkmoot_services::permissions::Operation;
 use folkmoot_services::seal::seal;
 use folkmoot_words::say;
 
+use super::fund::{paying_round, round_note};
 use super::orders::sign;
-use crate::discussion::meeting::motions::add_meeting_field;
 use crate::discussion::threads;
-use crate::forms::fund::{paying_round, round_note};
+use crate::meetings::motions::add_meeting_field;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text};
 use crate::{discussion, paths};

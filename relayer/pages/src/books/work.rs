@@ -10,7 +10,7 @@ use folkmoot_words::say;
 
 use super::checks::ToCheck;
 use super::forms;
-use super::links::{Photo, receipt_link};
+use crate::describe::receipts::{Photo, receipt_link};
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Buttons, Form, Page, Pager, Text};

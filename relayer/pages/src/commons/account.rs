@@ -11,8 +11,8 @@ use super::context::{path, require_hub};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::sessions::Session;
-use crate::token::random_token;
+use crate::site::sessions::Session;
+use crate::site::token::random_token;
 use crate::ui::{Buttons, Text};
 
 /// The path that the provider redirects back to.
@@ -43,7 +43,7 @@ pub(super) async fn caller(req: &RequestContext, hub: &Hub) -> Result<Option<Cal
 
 /// Like [`caller`], but registers a guest who has a seat in a cooperative. A member who is registered already stays as
 /// they are, so this never returns a role that a steward has taken away.
-pub(super) async fn member(req: &RequestContext, hub: &Hub) -> Result<Option<Caller>, Refusal> {
+pub(crate) async fn member(req: &RequestContext, hub: &Hub) -> Result<Option<Caller>, Refusal> {
     let Some(found) = caller(req, hub).await? else {
         return Ok(None);
     };

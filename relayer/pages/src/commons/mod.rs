@@ -23,7 +23,7 @@ pub(crate) mod start;
 mod steps;
 mod terms;
 pub(crate) mod title;
-mod todo;
+pub(crate) mod todo;
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_commons::{Kind, Uuid};

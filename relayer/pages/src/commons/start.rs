@@ -15,11 +15,10 @@ use folkmoot_words::say;
 
 use super::context::require_hub;
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::signing;
-use crate::token::id_of;
+use crate::site::token::id_of;
 use crate::ui::{Form, FormScreen, Link, Page};
+use crate::{paths, signing};
 
 /// The suggested spending limit, in the currency's smallest unit.
 const USUAL_LIMIT: i64 = 20_000;

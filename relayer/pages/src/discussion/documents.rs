@@ -9,10 +9,10 @@ use folkmoot_words::say;
 
 use super::comments::handle_delete;
 use super::files::{self, Attachment, Destination};
-use super::names::Names;
-use super::posts::require_author;
+use crate::describe::authors::Names;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::author::require_author;
 use crate::ui::{Chip, EmptyState, Form, Icon, Link, Page, Pager, Tone};
 
 #[derive(Template)]

@@ -7,10 +7,10 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_services::archive::MAX_ARCHIVE;
-use folkmoot_services::discussion::Post;
-use folkmoot_services::discussion::files::MAX_FILE;
-use folkmoot_services::discussion::files::{self, FileDetails, MAX_IN_THREAD, MEGABYTE, NewFile};
-use folkmoot_services::discussion::{attendee, documents};
+use folkmoot_services::discussion::files::{
+    self, FileDetails, MAX_FILE, MAX_IN_THREAD, MEGABYTE, NewFile,
+};
+use folkmoot_services::discussion::{Post, attendee, documents};
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::{Words, say};
 
@@ -51,7 +51,11 @@ impl Upload {
         req.load_session().await;
         let wallet = req.signed_in()?;
         match creates_group {
-            true => drop(crate::founding::permission(&req, secret).await.ok()?),
+            true => drop(
+                crate::founding::creation::permission(&req, secret)
+                    .await
+                    .ok()?,
+            ),
             false => {
                 let group = req.model.group(group)?;
                 let is_overseer = attendee(req.services(), group, Operation::Comment).is_ok();
@@ -141,14 +145,14 @@ pub(super) fn limits(words: &Words) -> String {
 
 /// A file as a discussion shows it.
 pub(super) struct Attachment {
-    pub(super) link: Link,
+    pub(crate) link: Link,
     pub(super) size: String,
-    pub(super) sha256: String,
+    pub(crate) sha256: String,
 }
 
 impl Attachment {
     /// Returns `None` if the post isn't a file.
-    pub(super) fn of(req: &RequestContext, post: &Post) -> Option<Self> {
+    pub(crate) fn of(req: &RequestContext, post: &Post) -> Option<Self> {
         let FileDetails { bytes, sha256 } = FileDetails::of(post)?;
         Some(Self {
             link: Link {

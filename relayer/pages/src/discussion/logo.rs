@@ -7,9 +7,9 @@ use folkmoot_services::discussion::files::NewFile;
 use folkmoot_services::discussion::logos::{self, MAX_BYTES};
 use folkmoot_words::say;
 
-use super::names::Names;
-use super::posts::require_author;
+use crate::describe::authors::Names;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::author::require_author;
 use crate::ui::{Avatar, Form, Page};
 
 #[derive(Template)]

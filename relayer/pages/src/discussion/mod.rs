@@ -3,27 +3,18 @@
 
 mod audience;
 mod comments;
-mod demo_comments;
 pub(crate) mod documents;
 pub(crate) mod files;
 pub(crate) mod logo;
-mod logo_cache;
-pub(crate) mod meeting;
-pub(crate) mod meetings;
 pub(crate) mod mentions;
-pub(crate) mod minutes;
 mod my_posts;
-mod names;
 pub(crate) mod polls;
-mod posts;
-mod signers;
-mod thread;
+pub(crate) mod thread;
 mod thread_pages;
 pub(crate) mod threads;
 mod topics;
 
 pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;
-pub(crate) use logo_cache::LogoCache;
 pub(crate) use my_posts::own;
 pub(crate) use thread::{Discussion, show as thread};
 pub(crate) use topics::{index, share_draft, topic};

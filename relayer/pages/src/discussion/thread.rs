@@ -15,14 +15,14 @@ use folkmoot_services::member_names::is_member_name;
 use folkmoot_services::permissions::Operation;
 
 use super::comments::{Comment, handle_delete};
-use super::names::Names;
-use super::posts::require_author_in;
 use super::thread_pages::{self, Row};
 use super::{audience, files};
+use crate::describe::authors::Names;
 use crate::error::Refusal;
 use crate::paths;
 use crate::paths::COMMENT;
 use crate::request::{Reply, RequestContext};
+use crate::signing::author::require_author_in;
 use crate::ui::{Chip, Form, Link, Page, Pager, Tone};
 
 #[derive(Template)]

@@ -12,12 +12,12 @@ use folkmoot_services::member_names::is_member_name;
 use folkmoot_words::say;
 
 use super::files::{self, Destination};
-use super::names::{Names, shown_title};
-use super::posts::require_author;
 use super::thread::Discussion;
+use crate::describe::authors::{Names, shown_title};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::author::require_author;
 use crate::ui::{Chip, Form, FormScreen, Link, Page, Pager, ProposalCard, Prose, Text, Tone};
 
 /// The query parameter with which a proposal's form names the thread that it came from.

@@ -11,16 +11,16 @@ use folkmoot_services::membership::has_partners;
 use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
-use super::meetings::{self, Meetings};
-use super::names::{Names, shown_title};
-use super::posts::require_author;
 use super::thread::Discussion;
 use super::{mentions, threads};
+use crate::describe::authors::{Names, shown_title};
+use crate::describe::preview::Preview;
 use crate::error::Refusal;
+use crate::meetings::list::Meetings;
 use crate::request::{Answer, Reply, RequestContext, Submission};
+use crate::signing::author::require_author;
 use crate::ui::{Chip, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
-use crate::views::preview::Preview;
-use crate::{paths, signing};
+use crate::{meetings, paths, signing};
 
 #[derive(Template)]
 #[template(path = "screens/topics.html")]
@@ -79,7 +79,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
         (Icon::Calendar, link("page-date-poll", "polls/dates")),
         (Icon::Document, link("page-documents", "documents")),
     ];
-    let meetings = meetings::section(&mut page, group).await?;
+    let meetings = meetings::list::section(&mut page, group).await?;
     let screen = Index {
         req,
         actions,

@@ -7,7 +7,7 @@ use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::status;
+use crate::describe::status;
 use crate::paths;
 use crate::request::RequestContext;
 

@@ -7,7 +7,8 @@ use folkmoot_words::say;
 
 use super::ballot::proxies;
 use super::files::BOOTH_CHECKSUM;
-use super::{orders, status};
+use super::orders;
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Link, Page, Text};

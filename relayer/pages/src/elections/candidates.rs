@@ -8,8 +8,9 @@ use folkmoot_rules::{SeatId, visible};
 use folkmoot_words::say;
 
 use super::ballot::Ballot;
+use super::orders;
 use super::panel::Panel;
-use super::{orders, status};
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Form, Notice, Page, Text};

@@ -12,7 +12,7 @@ use folkmoot_words::say;
 
 use super::rounds::Rounds;
 use super::secrecy::silent_tellers;
-use super::status;
+use crate::describe::status;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Bar, Chip, Link, Tone};

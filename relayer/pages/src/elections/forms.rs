@@ -249,7 +249,7 @@ fn percent(
     old: Option<Ratio>,
     least: u64,
 ) -> Option<Ratio> {
-    let shown = old.map_or(0, |share| super::status::share_of(100, share));
+    let shown = old.map_or(0, |share| crate::describe::status::share_of(100, share));
     form.preset(name, shown);
     let percent = form.number(name, least..=100);
     form.in_sentence(name);

@@ -15,7 +15,6 @@ mod panel;
 mod rounds;
 mod secrecy;
 pub(crate) mod setup;
-pub(crate) mod status;
 pub(crate) mod tellers;
 
 pub(crate) use candidates::Candidates;

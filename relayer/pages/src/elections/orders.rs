@@ -5,7 +5,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 
-use super::status;
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::signing;

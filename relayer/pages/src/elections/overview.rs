@@ -8,10 +8,9 @@ use folkmoot_words::say;
 
 use super::secrecy::Secrecy;
 use super::setup::{self, Step};
-use super::status;
+use crate::describe::{cards, status};
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Icon, Page, Pager, ProposalCard, Text};
-use crate::views::cards;
 
 #[derive(Template)]
 #[template(path = "screens/elections.html")]

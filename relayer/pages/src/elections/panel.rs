@@ -8,7 +8,8 @@ use folkmoot_rules::{BallotOptions, SeatId};
 use folkmoot_words::say;
 
 use super::ballot::{Ballot, proxies};
-use super::{orders, status};
+use super::orders;
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;

@@ -10,7 +10,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::status;
+use crate::describe::status;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Link, Page};

@@ -6,8 +6,9 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::booth::OwnBooth;
+use super::orders;
 use super::secrecy::{Secrecy, silent_tellers};
-use super::{orders, status};
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Icon, Link, Live, Page, Text};

@@ -8,6 +8,7 @@ mod founders;
 mod groups;
 mod mail;
 mod overview;
+pub(crate) mod setup;
 mod sizes;
 
 pub(crate) use access::use_link;

@@ -3,7 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use crate::founding::Created;
+use crate::founding::creation::Created;
 use crate::paths;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Buttons, Notice, Page};

@@ -9,9 +9,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
 use crate::mail::{Letter, Round};
-use crate::request::{ClientAddr, RequestContext};
+use crate::request::RequestContext;
 use crate::site::Site;
-use crate::token::{Expiring, id_of, random_token};
+use crate::site::client_addr::ClientAddr;
+use crate::site::token::{Expiring, id_of, random_token};
 
 /// The request makes the first attempt. Rounds of notices leave it this much time.
 const FIRST_ATTEMPT: Seconds = Seconds::minutes(2);

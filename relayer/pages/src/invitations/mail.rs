@@ -16,7 +16,7 @@ use folkmoot_words::{Words, say};
 use crate::mail::{Failure, Letter, Priority};
 use crate::request::RequestContext;
 use crate::site::Site;
-use crate::token::random_token;
+use crate::site::token::random_token;
 
 /// An invitation counts as failed once the server has put off its recipient for this long.
 const LONGEST_DEFERRAL: Seconds = Seconds::days(1);

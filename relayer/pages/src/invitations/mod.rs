@@ -1,14 +1,12 @@
 //! The pages for inviting people and for joining. [`folkmoot_services::invitations`] does the work.
 
 pub(crate) mod batch;
-mod edit;
 mod former_json;
 pub(crate) mod founded;
 pub(crate) mod issue;
 pub(crate) mod join;
 pub(crate) mod joined;
 mod mail;
-pub(crate) mod names;
 pub(crate) mod order;
 pub(crate) mod overview;
 pub(crate) mod print;
@@ -19,7 +17,6 @@ mod review;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-pub(crate) use edit::restore_list;
 pub(crate) use folkmoot_services::founding::Person;
 pub(crate) use folkmoot_services::invitations::Invitee;
 pub(crate) use issue::SEED_COOKIE;

@@ -10,11 +10,11 @@ use folkmoot_services::invitations::{self, ProposedList, requests};
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
-use super::edit::restore_long_list;
 use super::review::{Review, Step, next_step};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
+use crate::signing::member_list::restore_long_list;
 use crate::ui::{Figure, Form, Page};
 
 /// The most requests to join that the page lists. The others follow once these have been handled.

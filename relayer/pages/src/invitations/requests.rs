@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::Refusal;
 use crate::mail::public_address;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::token::Expiring;
+use crate::site::token::Expiring;
 use crate::ui::{Avatar, Control, Form, Page};
 
 /// The most requests that one network address can make in a day. It allows for a table at a fair.

@@ -8,7 +8,7 @@ use lettre::message::{Mailbox, SinglePart};
 use lettre::{Address, Message};
 
 use super::address::public_address;
-use crate::token::random_token;
+use crate::site::token::random_token;
 
 /// A plain-text message to one recipient.
 pub(crate) struct Letter {

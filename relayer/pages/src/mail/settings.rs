@@ -15,7 +15,7 @@ use super::schedule::{Failure, Priority};
 use super::server::{MailSecurity, MailServer};
 use super::{health, trial};
 use crate::error::Refusal;
-use crate::host::MailSettings;
+use crate::site::host::MailSettings;
 use crate::ui::{Control, Form, Page};
 
 /// The longest setting, in bytes.

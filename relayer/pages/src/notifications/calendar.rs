@@ -7,10 +7,10 @@ use folkmoot_services::oversight::overseen_by;
 use folkmoot_services::subscriptions::links::{self, Owner};
 use folkmoot_words::say;
 
-use super::icalendar::{CalendarEvent, EventStatus, calendar};
-use crate::elections::status::deadline;
+use crate::describe::status::deadline;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
+use crate::ui::icalendar::{CalendarEvent, EventStatus, calendar};
 use crate::{commons, paths};
 
 pub(crate) fn of_group(req: &RequestContext) -> Reply {

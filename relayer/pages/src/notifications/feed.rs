@@ -6,9 +6,9 @@ use folkmoot_journal::Group;
 use folkmoot_services::notices::{Kind, Notice, news};
 use folkmoot_services::subscriptions::links::{self, Owner};
 
+use super::inbox;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::rfc3339;
-use crate::views::inbox;
 
 /// The most entries in a feed.
 const MAX_ENTRIES: usize = 50;
@@ -76,7 +76,7 @@ fn feed(req: &RequestContext, title: String, notices: Vec<Notice>) -> Answer {
         // An entry's ID is a URI, and other keys can contain any text.
         key: match is_news(&notice) {
             true => notice.key,
-            false => format!("inbox/{}", crate::token::id_of(&notice.key)),
+            false => format!("inbox/{}", crate::site::token::id_of(&notice.key)),
         },
         title: notice.headline,
         path: notice.path,

@@ -8,9 +8,9 @@ use folkmoot_services::notices::mailing::DueMail;
 use folkmoot_services::subscriptions::mail::Subscription;
 use folkmoot_words::say;
 
-use crate::discussion::meeting::notice;
 use crate::error::Refusal;
 use crate::mail::Letter;
+use crate::meetings::notice;
 use crate::request::RequestContext;
 
 pub(super) async fn write(

@@ -3,20 +3,18 @@
 mod calendar;
 mod edits;
 mod feed;
-mod icalendar;
+pub(crate) mod inbox;
 mod letters;
 mod mail;
 mod reminders;
-mod stream;
-mod stream_limits;
+pub(crate) mod stream;
 mod subscriptions;
 mod up_to_date;
 
+pub(crate) use crate::ui::icalendar::EventStatus;
 pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
 pub(crate) use edits::EditedGroups;
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
-pub(crate) use icalendar::{CalendarEvent, EventStatus, calendar as calendar_of};
 pub(crate) use stream::stream;
-pub(crate) use stream_limits::StreamLimits;
 pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};
 pub(crate) use up_to_date::UpToDate;

@@ -12,13 +12,12 @@ use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::mailed::{self, Mailed};
 use folkmoot_words::Words;
 
-use super::letters;
 use super::up_to_date::UpToDate;
+use super::{inbox, letters};
 use crate::error::Refusal;
 use crate::mail::Round;
 use crate::request::RequestContext;
 use crate::site::{Pages, Site};
-use crate::views::inbox;
 
 /// A long round looks for new recoveries this often.
 const RECOVERY_INTERVAL: Duration = Duration::from_secs(60);

@@ -11,8 +11,8 @@ use axum::response::{IntoResponse, Response};
 use folkmoot_journal::{Group, Model};
 use futures::StreamExt;
 
-use crate::request::ClientAddr;
 use crate::site::Pages;
+use crate::site::client_addr::ClientAddr;
 
 /// Sends an event immediately, in case a change was missed, and then one for each change. The data is the block height.
 pub(crate) async fn stream(

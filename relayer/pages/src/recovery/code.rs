@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::public_point;
-use crate::token::Expiring;
+use crate::site::token::Expiring;
 
 /// A code begins with this many hex digits of its public key's x coordinate, by which its seat is found.
 const PREFIX_DIGITS: usize = 10;
@@ -144,6 +144,6 @@ pub(super) async fn submit(req: &RequestContext) -> Reply {
     let receipt = req.site.intake.service().submit(&group, signed).await?;
     Ok(Answer::redirect(format!(
         "/receipts/{receipt}?paper={}",
-        crate::signing::USED_RECOVERY_CODE
+        crate::confirm::receipt::USED_RECOVERY_CODE
     )))
 }

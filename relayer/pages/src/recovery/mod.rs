@@ -8,7 +8,7 @@ pub(crate) mod progress;
 pub(crate) mod reminder;
 pub(crate) mod restore;
 pub(crate) mod settlement;
-mod short_code;
+pub(crate) mod short_code;
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ use crate::invitations::Invitee;
 use crate::mail::{Letter, Round};
 use crate::paths;
 use crate::site::Site;
-use crate::token::random_token;
+use crate::site::token::random_token;
 
 /// Mails each member whose seat somebody is recovering, at the address in the register. This reaches a member who has no
 /// subscription, or whose subscription a thief has stopped.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::backup;
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::token::Expiring;
+use crate::site::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
 struct Reminder;

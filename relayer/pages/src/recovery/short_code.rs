@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::token::Expiring;
+use crate::site::token::Expiring;
 
 /// Crockford's base 32, which has no letters that look or sound like digits.
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -69,7 +69,7 @@ pub(super) async fn publish(req: &RequestContext, wallet: &Wallet) -> Result<(),
 }
 
 /// Returns the key that has this code. The code is computed again, so that a changed database can't substitute a key.
-pub(super) async fn find(req: &RequestContext, typed: &str) -> Result<Option<Wallet>, Refusal> {
+pub(crate) async fn find(req: &RequestContext, typed: &str) -> Result<Option<Wallet>, Refusal> {
     let code = normalised(typed);
     let found: Option<NewKey> = req.site.tokens.get(&code, req.clock()).await?;
     Ok(found

@@ -33,7 +33,7 @@ pub(crate) enum Answer {
 
 /// Marks a response after which the database's log needn't be scrubbed.
 #[derive(Clone, Copy)]
-pub(super) struct NothingDeleted;
+pub(crate) struct NothingDeleted;
 
 impl Answer {
     pub(crate) fn json(body: impl Serialize) -> Self {

@@ -7,8 +7,8 @@ use folkmoot_services::api_tokens;
 
 use super::context::RequestContext;
 use crate::error::Refusal;
-use crate::sessions::Session;
 use crate::site::Pages;
+use crate::site::sessions::Session;
 
 impl RequestContext {
     /// Creates the context of a REST request. Cookies are ignored, so another site can't act through a member's browser.

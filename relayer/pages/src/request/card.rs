@@ -1,7 +1,7 @@
 //! Sessions that began with a voting card.
 
 use super::context::RequestContext;
-use crate::sessions::{CARD_LIFETIME, Session};
+use crate::site::sessions::{CARD_LIFETIME, Session};
 
 /// The form field with which `assets/card.js` marks a sign-in.
 const CARD: &str = "card";

@@ -15,13 +15,13 @@ use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
-use super::client_addr::{ClientAddr, KnownMember};
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::register::{Privacy, Readable};
-use crate::sessions::Session;
+use crate::site::client_addr::{ClientAddr, KnownMember};
+use crate::site::sessions::Session;
+use crate::site::token::{id_of, random_token};
 use crate::site::{Pages, Site};
-use crate::token::{id_of, random_token};
 
 /// The name of the cookie and of the form field that must match in every POST.
 pub(crate) const CSRF: &str = "csrf";
@@ -59,7 +59,7 @@ pub(crate) struct RequestContext {
     pub(crate) unsent: Values,
     /// The content of the uploaded file. Its name is in `posted`.
     pub(crate) file: Bytes,
-    pub(super) segments: Values,
+    pub(crate) segments: Values,
     cookies: Values,
 }
 

@@ -6,8 +6,8 @@ use cookie::{Cookie, SameSite};
 use folkmoot_rules::Seconds;
 
 use super::values::Values;
-use crate::sessions::{CARD_LIFETIME, SESSION_LIFETIME};
 use crate::site::Site;
+use crate::site::sessions::{CARD_LIFETIME, SESSION_LIFETIME};
 
 /// The lifetime of cookies that hold preferences.
 const PREFERENCE_LIFETIME: Seconds = Seconds::days(365);
@@ -28,7 +28,7 @@ impl Site {
 
     /// Formats a `Set-Cookie` header. An empty value deletes the cookie. Cookies about the holder of a voting card end
     /// with the card's session.
-    pub(super) fn cookie(&self, name: &str, value: &str, is_for_card: bool) -> String {
+    pub(crate) fn cookie(&self, name: &str, value: &str, is_for_card: bool) -> String {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
             "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
@@ -49,7 +49,7 @@ impl Site {
     }
 
     /// Returns a request's cookies that belong to this site, without their prefix. Malformed ones are ignored.
-    pub(super) fn cookies_of(&self, headers: &HeaderMap) -> Values {
+    pub(crate) fn cookies_of(&self, headers: &HeaderMap) -> Values {
         let lines = headers.get_all(header::COOKIE).iter();
         let all =
             lines.flat_map(|line| Cookie::split_parse(String::from_utf8_lossy(line.as_bytes())));

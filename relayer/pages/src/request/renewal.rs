@@ -1,14 +1,14 @@
 //! Keeps a browser signed in for as long as it is used.
 
 use super::context::{CSRF, RequestContext};
-use crate::token::id_of;
+use crate::site::token::id_of;
 
 /// A member can't act without any one of these cookies.
 const COOKIES: [&str; 3] = ["session", "wallet", CSRF];
 
 impl RequestContext {
     /// Extends the session, if that is due. The request must end in [`Self::respond`], which extends the cookies.
-    pub(super) async fn renew_session(&mut self) {
+    pub(crate) async fn renew_session(&mut self) {
         let now = self.clock();
         let session = self.signed_in().and(self.session.as_ref());
         let Some(renewed) = session.and_then(|session| session.renewed(now)) else {
@@ -21,7 +21,7 @@ impl RequestContext {
     }
 
     /// Adds a renewed session's cookies to those of a response, except any that the response changes.
-    pub(super) fn add_renewed_cookies(&self, cookies: &mut Vec<(&'static str, String)>) {
+    pub(crate) fn add_renewed_cookies(&self, cookies: &mut Vec<(&'static str, String)>) {
         for name in COOKIES {
             if self.is_renewed && cookies.iter().all(|(changed, _)| *changed != name) {
                 cookies.push((name, self.cookie(name).to_owned()));

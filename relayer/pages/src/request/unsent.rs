@@ -7,7 +7,7 @@ use super::context::{FILE, RequestContext};
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::paths;
-use crate::token::Expiring;
+use crate::site::token::Expiring;
 
 /// The query parameter with the token of an unsent form.
 const PARAMETER: &str = "unsent";
@@ -43,7 +43,7 @@ impl RequestContext {
     }
 
     /// Loads the unsent form that the URL names, or deletes it if the visitor is sending it now.
-    pub(super) async fn load_unsent(&mut self) {
+    pub(crate) async fn load_unsent(&mut self) {
         let (tokens, token, now) = (&self.site.tokens, self.query_param(PARAMETER), self.clock());
         let found: Option<Unsent> = tokens.get(token, now).await.unwrap_or_default();
         let is_own = |one: &Unsent| self.session.is_some() && one.browser == self.browser_id();

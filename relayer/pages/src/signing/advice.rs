@@ -10,7 +10,7 @@ use crate::ui::{Buttons, Notice, Page, Text};
 
 /// Links that open `path` in a wallet app, because a phone's own browser has no wallets. `wallets` are those that may
 /// sign, or empty if any wallet will do.
-pub(super) fn wallet_apps(req: &RequestContext, wallets: &[Wallet], path: &str) -> Buttons {
+pub(crate) fn wallet_apps(req: &RequestContext, wallets: &[Wallet], path: &str) -> Buttons {
     let (origin, words) = (&req.site.settings.origin, &req.words);
     // MetaMask's links always use HTTPS.
     let Some(host) = origin.strip_prefix("https://") else {

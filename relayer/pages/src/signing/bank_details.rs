@@ -12,7 +12,7 @@ use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{RequestContext, Submission};
-use crate::token::random_token;
+use crate::site::token::random_token;
 
 /// Stores a signing request, which can be signed on its page or over REST.
 pub(crate) async fn prepare(

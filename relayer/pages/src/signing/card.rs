@@ -54,7 +54,7 @@ pub(super) fn for_newcomer(req: &RequestContext, holder: &str) -> Value {
 }
 
 /// Returns the settings for a message that one of `wallets` must sign, or null if the visitor signed in without a card.
-pub(super) fn for_signing(req: &RequestContext, wallets: &[Wallet]) -> Value {
+pub(crate) fn for_signing(req: &RequestContext, wallets: &[Wallet]) -> Value {
     let is_own = req.wallet.as_ref().is_some_and(|own| wallets.contains(own));
     let is_only = req.has_card_session() && is_own;
     let may_be_card = wallets

@@ -13,7 +13,7 @@ use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use super::request::parse_answer;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::token::{Expiring, random_token};
+use crate::site::token::{Expiring, random_token};
 
 /// The form field with the keys that fitted the visitor's previous signature.
 pub(super) const CANDIDATES: &str = "candidates";
@@ -72,7 +72,7 @@ pub(crate) async fn create(
 }
 
 /// Uses up the posted challenge, and verifies the posted signature of it.
-pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
+pub(crate) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
     let answer = parse_answer(req.form_value("signature"));
     redeem(req, req.form_value("challenge"), &answer).await
 }
@@ -121,7 +121,7 @@ async fn take(req: &RequestContext, token: &str) -> Result<Challenge, Refusal> {
 }
 
 /// Refuses a passkey's signature that was made on another site.
-pub(super) fn check_origin(
+pub(crate) fn check_origin(
     req: &RequestContext,
     verified: &WalletSignature,
 ) -> Result<(), Refusal> {

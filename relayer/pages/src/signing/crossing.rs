@@ -10,7 +10,7 @@ use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Link;
 
-pub(super) enum Crossing {
+pub(crate) enum Crossing {
     /// Has the sentence that says so.
     OnItsWay(String),
     /// Links to this site's copy of the proposal.
@@ -21,7 +21,7 @@ pub(super) enum Crossing {
 
 impl Crossing {
     /// Returns `None` unless the request was for such a proposal.
-    pub(super) fn of(
+    pub(crate) fn of(
         req: &RequestContext,
         model: &Model,
         request: &SigningRequest,

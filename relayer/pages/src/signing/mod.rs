@@ -1,22 +1,21 @@
 //! Signing with a wallet: a request is prepared, explained to the member, signed and submitted to the relayer.
 
-mod advice;
+pub(crate) mod advice;
+pub(crate) mod author;
 pub(crate) mod bank_details;
 mod browser_key;
-mod buttons;
-mod card;
+pub(crate) mod buttons;
+pub(crate) mod card;
 pub(crate) mod challenge;
-mod crossing;
-mod prepare;
+pub(crate) mod crossing;
+pub(crate) mod member_list;
+pub(crate) mod prepare;
 mod proposing;
-mod receipt;
-mod request;
+pub(crate) mod request;
 mod require;
-mod screens;
-mod session;
-mod sign;
-mod summary;
-mod transaction;
+pub(crate) mod screens;
+pub(crate) mod session;
+pub(crate) mod transaction;
 mod wallet;
 
 pub(crate) use advice::{BackupButton, warn_if_unsynced};
@@ -24,12 +23,10 @@ pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, minutes, order};
 pub(crate) use proposing::{amend, propose, warn_unless_proposer};
-pub(crate) use receipt::{USED_RECOVERY_CODE, receipt};
 pub(crate) use require::{
     ask_for_wallet, ask_if_groups_are_hidden, ask_member_to_sign_in, keep_form_and_ask_for_wallet,
     require_sign_in,
 };
 pub(crate) use session::{create_session, sign_out, start_session};
-pub(crate) use sign::sign;
 pub(crate) use transaction::{transaction, transaction_from};
 pub(crate) use wallet::{NewPasskey, choose_wallet};

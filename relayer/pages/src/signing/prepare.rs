@@ -17,10 +17,10 @@ use crate::error::Refusal;
 use crate::invitations::waiting_notice;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
-use crate::token::random_token;
+use crate::site::token::random_token;
 
 /// How long a sign-in message is valid.
-pub(super) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
+pub(crate) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
 
 /// Prepares a ballot, and redirects to the page for signing it.
 pub(crate) async fn ballot(
@@ -117,7 +117,7 @@ pub(crate) async fn order(
     store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
 }
 
-pub(super) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {
+pub(crate) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {
     let settings = &req.site.settings;
     SignInService::new(&settings.origin, &settings.chain_id, SIGN_IN_LIFETIME)
 }

@@ -12,34 +12,34 @@ use folkmoot_wallets::{normalize_signature, normalize_text_signature};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::member_list::restore_list;
 use crate::error::Refusal;
-use crate::invitations::restore_list;
 use crate::request::{Answer, RequestContext, Submission};
-use crate::token::Expiring;
+use crate::site::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
-    pub(super) kind: SigningKind,
-    pub(super) group: String,
-    pub(super) message: Message,
+    pub(crate) kind: SigningKind,
+    pub(crate) group: String,
+    pub(crate) message: Message,
     /// How many of the seat's wallets must sign.
-    pub(super) needed: usize,
+    pub(crate) needed: usize,
     /// The wallets that may sign and haven't yet.
-    pub(super) wallets: Vec<Wallet>,
-    pub(super) signatures: Vec<WalletSignature>,
+    pub(crate) wallets: Vec<Wallet>,
+    pub(crate) signatures: Vec<WalletSignature>,
     /// The form that led to this request.
-    pub(super) submission: Submission,
+    pub(crate) submission: Submission,
     /// The [browser ID](crate::request::RequestContext::browser_id) of the request's creator. A sign-in is valid only in that browser.
-    pub(super) author: String,
+    pub(crate) author: String,
     /// Whether it has private data, so that only its signers may see it, after signing in.
     #[serde(default)]
     pub(super) is_private: bool,
     /// The ID of the receipt, once the message has been submitted.
-    pub(super) receipt: Option<String>,
+    pub(crate) receipt: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(super) enum SigningKind {
+pub(crate) enum SigningKind {
     Ballot {
         proposal: ProposalId,
         ballot: SignedBallot,
@@ -77,7 +77,7 @@ pub(super) enum SigningKind {
 
 impl SigningRequest {
     /// Gives the form back the values that aren't stored with the request, if the visitor may have them.
-    pub(super) async fn restore_form(&mut self, req: &RequestContext) {
+    pub(crate) async fn restore_form(&mut self, req: &RequestContext) {
         if let SigningKind::Order { order, .. } = &self.kind {
             restore_list(req, &self.group, &order.act, &mut self.submission).await;
         }
@@ -91,7 +91,7 @@ impl Expiring for SigningRequest {
 
 impl SigningKind {
     /// Redirects to the page for signing, or to the receipt.
-    pub(super) fn continue_at(&self, path: String) -> Answer {
+    pub(crate) fn continue_at(&self, path: String) -> Answer {
         match self {
             Self::Ballot { .. } => Answer::NextVotingStep(path),
             _ => Answer::redirect(path),
@@ -99,7 +99,7 @@ impl SigningKind {
     }
 
     /// Returns the ballot or order without its signatures, or `None` if the message stays on this site.
-    pub(super) fn unsigned(&self) -> Option<intake::Submission> {
+    pub(crate) fn unsigned(&self) -> Option<intake::Submission> {
         match self {
             Self::Ballot {
                 proposal, ballot, ..
@@ -116,7 +116,7 @@ impl SigningKind {
     }
 
     /// Returns the visitor's hidden texts that the ballot or order refers to.
-    pub(super) async fn texts(&self, req: &RequestContext) -> Result<Prepared, Refusal> {
+    pub(crate) async fn texts(&self, req: &RequestContext) -> Result<Prepared, Refusal> {
         let message = match self {
             Self::Ballot { ballot, .. } => json!(ballot.reason),
             Self::Order { order, .. } => json!(order.act),
@@ -143,7 +143,7 @@ impl SigningKind {
 
 impl SigningRequest {
     /// Refuses a visitor who may not see the request. Its link alone isn't enough, because a browser's history keeps that.
-    pub(super) fn check_reader(&self, req: &RequestContext) -> Result<(), Refusal> {
+    pub(crate) fn check_reader(&self, req: &RequestContext) -> Result<(), Refusal> {
         let is_private = match self.kind {
             SigningKind::BankDetails { .. }
             | SigningKind::GroupAccount { .. }
@@ -162,12 +162,12 @@ impl SigningRequest {
     }
 
     /// Returns the number of signatures that are still needed.
-    pub(super) fn missing(&self) -> usize {
+    pub(crate) fn missing(&self) -> usize {
         self.needed.saturating_sub(self.signatures.len())
     }
 
     /// Extracts the signature from a wallet's response, and checks that it is from a wallet that may sign.
-    pub(super) fn read(&self, answer: &str) -> Result<WalletSignature, Refusal> {
+    pub(crate) fn read(&self, answer: &str) -> Result<WalletSignature, Refusal> {
         let (answer, text) = (parse_answer(answer), &self.message.text);
         let mut refusal = Refusal::forbidden("signature-foreign");
         for wallet in &self.wallets {
@@ -188,7 +188,7 @@ impl SigningRequest {
         Err(refusal)
     }
 
-    pub(super) fn add(&mut self, signature: WalletSignature) {
+    pub(crate) fn add(&mut self, signature: WalletSignature) {
         if self.missing() > 0 && self.wallets.contains(&signature.wallet) {
             self.wallets.retain(|wallet| *wallet != signature.wallet);
             self.signatures.push(signature);
@@ -197,7 +197,7 @@ impl SigningRequest {
 }
 
 /// Parses a wallet's response, which is either a JSON object or an encoded signature.
-pub(super) fn parse_answer(answer: &str) -> Value {
+pub(crate) fn parse_answer(answer: &str) -> Value {
     serde_json::from_str(answer)
         .ok()
         .filter(Value::is_object)

@@ -3,67 +3,67 @@
 use askama::Template;
 
 use super::crossing::Crossing;
+use crate::describe::effects::Effects;
+use crate::describe::preview::Preview;
 use crate::request::RequestContext;
 use crate::ui::{
     Alert, Avatar, Buttons, Facts, Figure, Form, Icon, Link, Live, Page, Text, WalletButtons,
 };
-use crate::views::effects::Effects;
-use crate::views::preview::Preview;
 
 /// Shows what a member is about to sign, with the buttons that sign it.
 #[derive(Template)]
 #[template(path = "screens/sign.html")]
-pub(super) struct SignScreen<'v> {
-    pub(super) req: &'v RequestContext,
-    pub(super) summary: Summary<'v>,
+pub(crate) struct SignScreen<'v> {
+    pub(crate) req: &'v RequestContext,
+    pub(crate) summary: Summary<'v>,
     /// Says how many signatures are still needed, for a seat that takes several.
-    pub(super) missing: Option<String>,
+    pub(crate) missing: Option<String>,
     /// `None` once the request has all its signatures, and only has to be sent again.
-    pub(super) buttons: Option<WalletButtons>,
+    pub(crate) buttons: Option<WalletButtons>,
     /// The form that the buttons fill in, or the one that sends the signatures again.
-    pub(super) form: Option<Form<'v>>,
+    pub(crate) form: Option<Form<'v>>,
     /// Links that open this page in a wallet app.
-    pub(super) apps: Buttons,
-    pub(super) manual: Option<Manual<'v>>,
+    pub(crate) apps: Buttons,
+    pub(crate) manual: Option<Manual<'v>>,
     /// Reopens the form that led here.
-    pub(super) change: Option<Form<'v>>,
+    pub(crate) change: Option<Form<'v>>,
 }
 
 /// The ways to sign without the buttons. They show hashes and addresses, so they are folded away.
-pub(super) struct Manual<'v> {
+pub(crate) struct Manual<'v> {
     /// Starts a sign-in again with another wallet.
-    pub(super) restart: Option<Link>,
+    pub(crate) restart: Option<Link>,
     /// This page's address for another device, and its QR code.
-    pub(super) elsewhere: Option<(Text, Option<Figure>)>,
-    pub(super) instructions: String,
+    pub(crate) elsewhere: Option<(Text, Option<Figure>)>,
+    pub(crate) instructions: String,
     /// The exact text to sign.
-    pub(super) text: String,
-    pub(super) form: Form<'v>,
+    pub(crate) text: String,
+    pub(crate) form: Form<'v>,
 }
 
 /// What a signature would do, in a member's words.
 #[derive(Default)]
-pub(super) struct Summary<'v> {
-    pub(super) heading: String,
-    pub(super) group: Option<(Avatar, String)>,
+pub(crate) struct Summary<'v> {
+    pub(crate) heading: String,
+    pub(crate) group: Option<(Avatar, String)>,
     /// The proposal's title, or the action's name.
-    pub(super) subject: Option<String>,
+    pub(crate) subject: Option<String>,
     /// The chosen answer of a vote.
-    pub(super) choice: Option<String>,
+    pub(crate) choice: Option<String>,
     /// Help for this kind of action.
-    pub(super) about: Option<String>,
-    pub(super) facts: Facts,
-    pub(super) effects: Option<Effects<'v>>,
-    pub(super) preview: Option<Preview<'v>>,
+    pub(crate) about: Option<String>,
+    pub(crate) facts: Facts,
+    pub(crate) effects: Option<Effects<'v>>,
+    pub(crate) preview: Option<Preview<'v>>,
     /// What would go wrong if the proposal passed today.
-    pub(super) warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
     /// Small print under the buttons.
-    pub(super) note: String,
+    pub(crate) note: String,
 }
 
 /// How far a signed message has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum State {
+pub(crate) enum State {
     Received,
     Counted,
     Refused,
@@ -72,23 +72,23 @@ pub(super) enum State {
 /// The content of a receipt, all of which changes with its state.
 #[derive(Template)]
 #[template(path = "screens/receipt.html")]
-pub(super) struct ReceiptScreen<'v> {
-    pub(super) req: &'v RequestContext,
-    pub(super) state: State,
-    pub(super) is_vote: bool,
+pub(crate) struct ReceiptScreen<'v> {
+    pub(crate) req: &'v RequestContext,
+    pub(crate) state: State,
+    pub(crate) is_vote: bool,
     /// One sentence on what was signed.
-    pub(super) summary: Option<String>,
+    pub(crate) summary: Option<String>,
     /// The reason for a refusal.
-    pub(super) problem: Option<Alert>,
+    pub(crate) problem: Option<Alert>,
     /// Leads back to the form after a refusal.
-    pub(super) change: Option<Form<'v>>,
+    pub(crate) change: Option<Form<'v>>,
     /// The first is the primary button.
-    pub(super) links: Vec<Link>,
+    pub(crate) links: Vec<Link>,
     /// The URL of the signed receipt, if the site issues them.
-    pub(super) download: Option<String>,
+    pub(crate) download: Option<String>,
     /// Names the block that has the message.
-    pub(super) recorded: Option<String>,
-    pub(super) facts: Facts,
+    pub(crate) recorded: Option<String>,
+    pub(crate) facts: Facts,
 }
 
 #[derive(Template)]
@@ -96,7 +96,7 @@ pub(super) struct ReceiptScreen<'v> {
 struct LiveScreen(Live);
 
 impl Summary<'_> {
-    pub(super) fn in_group(req: &RequestContext, address: &str, heading: &str) -> Self {
+    pub(crate) fn in_group(req: &RequestContext, address: &str, heading: &str) -> Self {
         let group = req.model.group(address);
         Self {
             heading: req.t(heading),
@@ -129,12 +129,12 @@ impl ReceiptScreen<'_> {
     /// The polling interval while the message is pending.
     const POLL_SECONDS: u32 = 2;
 
-    pub(super) fn show_on(&self, page: &mut Page<'_>) {
+    pub(crate) fn show_on(&self, page: &mut Page<'_>) {
         self.show(page, self.state == State::Received);
     }
 
     /// Like [`Self::show_on`], for a proposal that this site has passed on to another.
-    pub(super) fn show_crossing(mut self, page: &mut Page<'_>, crossing: Crossing) {
+    pub(crate) fn show_crossing(mut self, page: &mut Page<'_>, crossing: Crossing) {
         let is_pending = matches!(crossing, Crossing::OnItsWay(_));
         match crossing {
             Crossing::OnItsWay(sentence) => self.summary = Some(sentence),

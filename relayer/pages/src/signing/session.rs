@@ -6,8 +6,8 @@ use folkmoot_api::wallet::Wallet;
 use crate::error::Refusal;
 use crate::invitations::SEED_COOKIE;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::sessions::{Device, Session};
-use crate::user_agent::UserAgent;
+use crate::site::sessions::{Device, Session};
+use crate::site::user_agent::UserAgent;
 
 /// The form field and the cookie that mark a passkey without a backup. Only the browser can tell.
 pub(super) const UNSYNCED: &str = "unsynced";
@@ -61,7 +61,7 @@ pub(crate) async fn sign_out(req: &RequestContext) -> Reply {
 }
 
 /// Redirects to the page from which the visitor came to sign in.
-pub(super) fn back(req: &RequestContext, cookies: Cookies) -> Answer {
+pub(crate) fn back(req: &RequestContext, cookies: Cookies) -> Answer {
     Answer::Redirect(req.query_param("back").to_owned(), cookies)
 }
 

@@ -7,7 +7,7 @@ use folkmoot_words::say;
 use super::components::PersonPicker;
 pub(crate) use super::control::{Control, Layout};
 use crate::request::{RequestContext, Submission, Values, value};
-use crate::token::random_token;
+use crate::site::token::random_token;
 
 /// The hidden field that identifies which of a page's forms was submitted.
 const FORM_ID: &str = "form";

@@ -287,7 +287,7 @@ impl Submission {
             .values
             .retain(|name, _| !name.starts_with(LIST_ANSWER));
         if req.form_value("form") == "invite" {
-            // The list is stored once, with its invitations. See [`crate::invitations::restore_list`].
+            // The list is stored once, with its invitations. See [`crate::signing::member_list::restore_list`].
             submission.values.remove(FIELD);
         } else if let Some(list) = submission.values.get_mut(FIELD) {
             *list = public_columns(list);

@@ -9,6 +9,7 @@ mod fields;
 mod form;
 mod form_screen;
 mod group_field;
+pub(crate) mod icalendar;
 mod layout;
 mod list_questions;
 mod members;

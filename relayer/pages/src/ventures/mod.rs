@@ -1,6 +1,7 @@
 //! The pages that form a joint venture or start oversight: the terms, a partner's invitation, and the plan's progress.
 
 mod components;
+pub(crate) mod federation;
 mod host;
 pub(crate) mod invitation;
 pub(crate) mod new;
@@ -8,6 +9,7 @@ pub(crate) mod other_site;
 pub(crate) mod oversight;
 mod overview;
 mod pairings;
+pub(crate) mod silent_partners;
 pub(crate) mod status;
 mod terms_form;
 

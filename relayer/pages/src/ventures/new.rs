@@ -14,7 +14,7 @@ use crate::error::Refusal;
 use crate::mail::{Handover, Letter};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
-use crate::token::random_token;
+use crate::site::token::random_token;
 use crate::ui::{IDEMPOTENCY_KEY, Icon, Page, ProposalCard, Timeline};
 
 #[derive(Template)]

@@ -11,7 +11,7 @@ use super::new::{choose_group, deliver};
 use super::terms_form::{Input, typed};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::token::random_token;
+use crate::site::token::random_token;
 use crate::ui::{IDEMPOTENCY_KEY, Page, Timeline};
 
 #[derive(Template)]

@@ -24,7 +24,7 @@ pub(crate) struct AccountCard<'a> {
     reference: String,
     warning: Option<String>,
     bank_account: Text,
-    pub(super) link: Option<Text>,
+    pub(crate) link: Option<Text>,
 }
 
 impl askama::filters::HtmlSafe for AccountCard<'_> {}
@@ -42,7 +42,7 @@ impl<'a> AccountCard<'a> {
         Ok(cards)
     }
 
-    pub(super) fn new(req: &'a RequestContext, group: &Group, view: &MemberAccount) -> Self {
+    pub(crate) fn new(req: &'a RequestContext, group: &Group, view: &MemberAccount) -> Self {
         let words = &req.words;
         let own = req
             .services()

@@ -7,10 +7,10 @@ use folkmoot_services::discussion::polls::{self, Poll};
 use folkmoot_words::say;
 
 use super::list::period;
-use crate::discussion::posts::require_author;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
+use crate::signing::author::require_author;
 use crate::ui::{Control, Form, FormScreen, Page};
 
 const FIELDS: [&str; 6] = ["date-1", "date-2", "date-3", "date-4", "date-5", "date-6"];

@@ -9,12 +9,12 @@ use folkmoot_services::discussion::polls::{self, Listed, MAX_CHOICES, MAX_DAYS};
 use folkmoot_services::remote::has_page;
 use folkmoot_words::{Words, say};
 
-use crate::discussion::names::Names;
-use crate::discussion::posts::require_author;
+use crate::describe::authors::Names;
 use crate::error::Refusal;
 use crate::paths;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
+use crate::signing::author::require_author;
 use crate::ui::{Chip, EmptyState, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
 const DEFAULT_DAYS: u32 = 7;

@@ -9,9 +9,9 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::polls::Poll;
 use folkmoot_words::{Words, say};
 
-use super::posts::require_author;
 use crate::error::Refusal;
 use crate::register::Privacy;
+use crate::signing::author::require_author;
 use crate::ui::{Form, Page};
 
 pub(crate) use dates::ask_for_date;

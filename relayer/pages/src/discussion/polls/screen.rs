@@ -8,11 +8,11 @@ use folkmoot_services::discussion::polls::{self, Poll};
 use folkmoot_words::say;
 
 use super::dates;
-use crate::discussion::names::Names;
-use crate::discussion::posts::require_author;
+use crate::describe::authors::Names;
 use crate::discussion::thread::Discussion;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::author::require_author;
 use crate::ui::{Bar, Chip, Form, Icon, Link, Page, Text, Tone};
 
 #[derive(Template)]

@@ -1,0 +1,10 @@
+//! The top of the web app: opens it, routes requests to the features, and connects it to the relayer.
+
+mod attachments;
+mod extract;
+mod gallery;
+mod partner_checks;
+mod respond;
+pub(crate) mod restores;
+mod routes;
+mod suspension;

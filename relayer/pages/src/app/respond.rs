@@ -1,0 +1,169 @@
+//! Turns a handler's result into an HTTP response, with its cookies and security headers.
+
+use axum::Extension;
+use axum::http::{HeaderName, StatusCode, header};
+use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
+use folkmoot_http::{ApiError, PROBLEM_JSON};
+use folkmoot_words::say;
+
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::answer::{Answer, NothingDeleted, Reply};
+use crate::request::compression::{accepts_gzip, gzip};
+use crate::request::context::{CSRF, RequestContext};
+use crate::signing::{ask_member_to_sign_in, keep_form_and_ask_for_wallet};
+use crate::ui::Page;
+
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; \
+                      connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+
+const HEADERS: [(&str, &str); 4] = [
+    (
+        "permissions-policy",
+        "publickey-credentials-get=(self), publickey-credentials-create=(self)",
+    ),
+    ("referrer-policy", "same-origin"),
+    ("x-content-type-options", "nosniff"),
+    ("vary", "accept-encoding, accept-language, cookie"),
+];
+
+impl RequestContext {
+    pub(crate) fn wants_problem_details(&self) -> bool {
+        self.headers
+            .get(header::ACCEPT)
+            .is_some_and(|kind| kind == PROBLEM_JSON)
+    }
+
+    /// Like [`Self::respond`], but keeps a form that was refused because its sender isn't signed in.
+    pub(super) async fn respond_keeping_form(&self, reply: Reply) -> Response {
+        let needs_member = reply.as_ref().is_err_and(Refusal::needs_member);
+        if !needs_member || !self.has_form_to_keep() {
+            return self.respond(reply);
+        }
+        let mut page = Page::named(self, "sign-in");
+        keep_form_and_ask_for_wallet(&mut page).await;
+        self.respond(page.html())
+    }
+
+    pub(crate) fn respond(&self, reply: Reply) -> Response {
+        let answer = reply.or_else(|refusal| {
+            let mut page = Page::new(self, say!(self.words, "page-problem"));
+            match refusal.is_members_only() {
+                true => ask_member_to_sign_in(&mut page, &refusal),
+                false => page.refusal(&refusal),
+            }
+            page.html()
+        });
+        let mut cookies =
+            Vec::from_iter((self.cookie(CSRF) != self.csrf).then(|| (CSRF, self.csrf.clone())));
+        let is_image = matches!(answer, Ok(Answer::Image(..)));
+        let policy = [(header::CONTENT_SECURITY_POLICY, policy(&answer))];
+        let response = match answer {
+            Ok(Answer::Image(kind, bytes)) => {
+                ([(header::CONTENT_TYPE, kind)], bytes).into_response()
+            }
+            Ok(Answer::Html(status, html) | Answer::HtmlWithWasm(status, html)) => {
+                (status, self.body("text/html; charset=utf-8", html.into())).into_response()
+            }
+            Ok(Answer::Problem(status, detail)) => ApiError::Page(status, detail).into_response(),
+            Ok(Answer::File(name, bytes)) => {
+                let kind = if name.ends_with(".csv") {
+                    "text/csv; charset=utf-8"
+                } else {
+                    "application/json"
+                };
+                (
+                    [(
+                        header::CONTENT_DISPOSITION,
+                        format!("attachment; filename=\"{name}\""),
+                    )],
+                    self.body(kind, bytes),
+                )
+                    .into_response()
+            }
+            Ok(Answer::Download(name, bytes)) => download(&name, bytes),
+            Ok(Answer::Redirect(path, more)) => {
+                cookies.extend(more);
+                Redirect::to(paths::local(&path)).into_response()
+            }
+            Ok(Answer::NextVotingStep(path)) => {
+                (Extension(NothingDeleted), Redirect::to(&path)).into_response()
+            }
+            Ok(Answer::Document(kind, text)) => self.body(kind, text.into()).into_response(),
+            Ok(Answer::Unchanged) => StatusCode::NO_CONTENT.into_response(),
+            Err(refusal) => refusal.status.into_response(),
+        };
+        // Private discussions must not reach a disk cache. Other pages may, so that Back restores a half-filled form.
+        let kept = if is_image {
+            "private, max-age=604800"
+        } else if self.cookie("session").is_empty() {
+            "private, no-cache"
+        } else {
+            "no-store"
+        };
+        self.add_renewed_cookies(&mut cookies);
+        let cookies = self.cookie_headers(&cookies);
+        (
+            policy,
+            HEADERS,
+            [(header::CACHE_CONTROL, kept)],
+            AppendHeaders(cookies),
+            response,
+        )
+            .into_response()
+    }
+
+    fn cookie_headers(&self, cookies: &[(&'static str, String)]) -> Vec<(HeaderName, String)> {
+        let is_for_card = match cookies.iter().any(|(name, _)| *name == "session") {
+            true => self.presents_card(),
+            false => self.has_card_session(),
+        };
+        let headers = cookies.iter().map(|(name, value)| {
+            (
+                header::SET_COOKIE,
+                self.site.cookie(name, value, is_for_card),
+            )
+        });
+        headers.collect()
+    }
+
+    fn body(&self, kind: &'static str, bytes: Vec<u8>) -> Response {
+        let kind = [(header::CONTENT_TYPE, kind)];
+        // A site that controls part of a page must not learn the rest from its compressed length (the BREACH attack).
+        let is_steered = self.uri.query().is_some()
+            && self
+                .headers
+                .get("sec-fetch-site")
+                .is_some_and(|site| site == "cross-site");
+        match accepts_gzip(&self.headers) && !is_steered {
+            true => (kind, [(header::CONTENT_ENCODING, "gzip")], gzip(&bytes)).into_response(),
+            false => (kind, bytes).into_response(),
+        }
+    }
+}
+
+fn policy(reply: &Reply) -> String {
+    match reply {
+        Ok(Answer::HtmlWithWasm(..)) => {
+            POLICY.replace("script-src", "script-src 'wasm-unsafe-eval'")
+        }
+        _ => POLICY.to_owned(),
+    }
+}
+
+/// Forces a download. No browser displays this media type, and with `nosniff` none runs it as a script or a style
+/// sheet.
+fn download(name: &str, bytes: Vec<u8>) -> Response {
+    let escaped = |byte: u8| match byte.is_ascii_alphanumeric() || b".-_".contains(&byte) {
+        true => char::from(byte).to_string(),
+        false => format!("%{byte:02X}"),
+    };
+    let name: String = name.bytes().map(escaped).collect();
+    let disposition = format!("attachment; filename*=UTF-8''{name}");
+    let headers = [
+        ("content-type", "application/octet-stream"),
+        ("content-disposition", &disposition),
+        ("cross-origin-resource-policy", "same-origin"),
+    ];
+    (headers, bytes).into_response()
+}

@@ -1,0 +1,4 @@
+//! A group's committees, and the forms that create, fund and end them.
+
+pub(crate) mod forms;
+pub(crate) mod section;

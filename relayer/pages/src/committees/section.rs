@@ -1,0 +1,122 @@
+//! The section of a group's overview with its committees, or with a committee's own budget.
+
+use askama::Template;
+use cosmwasm_std::Coin;
+use folkmoot_journal::Group;
+use folkmoot_services::committees::{self, can_be_topped_up, has_ended, parent_of};
+use folkmoot_words::say;
+
+use crate::request::RequestContext;
+use crate::ui::{Chip, Link, ProposalCard, Tone};
+
+/// The most committees that are listed. The export of the group's links has them all.
+const MAX_LISTED: usize = 20;
+
+#[derive(Template)]
+#[template(path = "components/committees.html")]
+pub(crate) struct Committees {
+    heading: String,
+    cards: Vec<ProposalCard>,
+    /// Says whose money a committee spends.
+    own_budget: Option<String>,
+    actions: Vec<Link>,
+}
+
+impl askama::filters::HtmlSafe for Committees {}
+
+impl Committees {
+    pub(crate) fn of(req: &RequestContext, group: &Group) -> Self {
+        let now = req.now();
+        let mut all = Vec::from_iter(committees::of(&req.chain, group));
+        all.sort_by_key(|committee| has_ended(committee, now));
+        let parent = parent_of(&req.chain, group);
+        let may_propose =
+            req.seat_in(group).is_some_and(|own| own.standing.is_core()) && !has_ended(group, now);
+        let kinds = [
+            ("committee", parent.is_none()),
+            (
+                "top-up",
+                group.joint_books().is_none()
+                    && all.iter().any(|committee| can_be_topped_up(committee, now)),
+            ),
+            ("end-committee", parent.is_some()),
+        ];
+        let offered = kinds
+            .into_iter()
+            .filter(|(_, applies)| may_propose && *applies);
+        Self {
+            heading: req.t(if parent.is_some() {
+                "committee-own"
+            } else {
+                "committees"
+            }),
+            cards: all
+                .into_iter()
+                .take(MAX_LISTED)
+                .map(|committee| card(req, committee))
+                .collect(),
+            own_budget: parent.zip(budget(req, group)).map(|(parent, budget)| {
+                say!(
+                    req.words,
+                    "committee-own-budget",
+                    budget = budget,
+                    group = req.group_label(parent)
+                )
+            }),
+            actions: offered
+                .map(|(kind, _)| req.propose_link(group, kind, &[]).into())
+                .collect(),
+        }
+    }
+}
+
+/// Says how much of a committee's budget is left. Once the rest has been returned, the budget is what was spent.
+fn budget(req: &RequestContext, committee: &Group) -> Option<String> {
+    let received = &committee.budget()?.received;
+    let left = Coin::new(
+        committee.common_fund(&received.denom),
+        received.denom.as_str(),
+    );
+    let is_settled = has_ended(committee, req.now()) && left.amount.is_zero();
+    let round_end = parent_of(&req.chain, committee)
+        .and_then(|parent| committees::round_end(parent, committee, req.now()));
+    let sums = say!(
+        req.words,
+        if is_settled {
+            "committee-spent"
+        } else {
+            "committee-left"
+        },
+        left = req.words.money(&left),
+        total = req.words.money(received)
+    );
+    Some(match round_end.filter(|_| !is_settled) {
+        Some(end) => say!(
+            req.words,
+            "committee-until-round-ends",
+            budget = sums,
+            day = req.words.full_date(end)
+        ),
+        None => sums,
+    })
+}
+
+fn card(req: &RequestContext, committee: &Group) -> ProposalCard {
+    let now = req.now();
+    let is_over = has_ended(committee, now);
+    let end = committee
+        .state
+        .about
+        .charter
+        .charter
+        .sunset
+        .filter(|_| !is_over);
+    let end = end.map(|at| say!(req.words, "until", at = req.words.day(at, now)));
+    let summary = budget(req, committee).unwrap_or_else(|| req.t("relation-founded"));
+    ProposalCard {
+        avatar: Some(req.group_avatar(committee)),
+        details: [summary].into_iter().chain(end).collect(),
+        chip: is_over.then(|| Chip::new(req.t("committee-ended"), Tone::Neutral)),
+        ..ProposalCard::new(req.group_link(committee.address()).into())
+    }
+}

@@ -1,0 +1,305 @@
+//! The receipt page, which shows the status of a submitted ballot or order.
+
+use folkmoot_api::ballot_box::Request;
+use folkmoot_api::books::is_booked;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::{Group, Model, Step};
+use folkmoot_protocol::intake::{Receipt, ReceiptState};
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use crate::error::Refusal;
+use crate::paths;
+use crate::recovery::progress;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::crossing::Crossing;
+use crate::signing::request::{SigningKind, SigningRequest};
+use crate::signing::screens::{ReceiptScreen, State};
+use crate::ui::{Alert, Facts, Link, Page, Text};
+
+/// Stands in for the token of a signing request, which an order signed with a recovery code doesn't have.
+pub(crate) const USED_RECOVERY_CODE: &str = "recovery-code";
+
+/// Returns the next page after the use of a recovery code. A member who has cancelled a recovery is already in.
+fn after_recovery_code(req: &RequestContext, group: Option<&Group>) -> String {
+    let own_page = group.and_then(|group| {
+        let seat = req.seat_in(group)?.seat;
+        let has_ended = group.state.seats.keys(seat)?.recovery.is_none();
+        has_ended.then(|| paths::seat(group.address(), seat))
+    });
+    own_page.unwrap_or_else(|| "/recover".to_owned())
+}
+
+/// Returns the request that led to a receipt, unless it has expired or the visitor may not see it.
+async fn signing_request(req: &RequestContext, token: &str) -> Option<SigningRequest> {
+    let mut request: SigningRequest = req.site.tokens.get(token, req.clock()).await.ok()??;
+    request.check_reader(req).ok()?;
+    request.restore_form(req).await;
+    Some(request)
+}
+
+pub(crate) async fn receipt(req: &RequestContext) -> Reply {
+    let (words, id) = (&req.words, req.segment("id"));
+    hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
+    let receipt = req.site.intake.service().receipt(id).await;
+    // Somebody who knows a proposal can compute a ballot's id for each choice.
+    if req.is_shut_out() && !receipt.as_ref().is_ok_and(|one| one.proposal.is_none()) {
+        return Err(Refusal::members_only());
+    }
+    let receipt = receipt?;
+    let chain = req.site.model_at(receipt.height.unwrap_or_default()).await;
+    let model = req.view_of(&chain);
+    let group = chain.group(&receipt.group);
+    let token = req.query_param("paper");
+    let request = signing_request(req, token).await;
+    let state = state_of(&receipt);
+    // A poll needs the live region, which the page for recovery doesn't have.
+    let is_poll = !req.query_param("shown").is_empty();
+    if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
+        return Ok(Answer::redirect(after_recovery_code(req, group)));
+    }
+    let mut page = Page::named(req, "receipt");
+    let screen = ReceiptScreen {
+        req,
+        state,
+        is_vote: receipt.proposal.is_some(),
+        summary: match request.as_ref().map(|request| &request.kind) {
+            Some(SigningKind::Order { name, order, .. }) => Some(match state {
+                State::Counted => outcome(req, group, &order.act, name),
+                _ => req.t(name),
+            }),
+            _ if state == State::Counted && token == USED_RECOVERY_CODE => {
+                group.and_then(|group| own_recovery(req, group))
+            }
+            _ => vote(req, &model, &receipt),
+        },
+        problem: (state == State::Refused).then(|| {
+            let reason = receipt.reason.as_deref().unwrap_or_default();
+            Alert::new(words, req.t("receipt-refused"), reason)
+        }),
+        change: (request.as_ref().filter(|_| state == State::Refused))
+            .map(|request| request.submission.edit_button(req, "change")),
+        links: match state {
+            State::Received => {
+                vec![req.nav_link(
+                    "look-again",
+                    paths::with(req.uri.path(), &[("paper", token)]),
+                )]
+            }
+            _ if token == USED_RECOVERY_CODE => {
+                vec![req.nav_link("wizard-continue", after_recovery_code(req, group))]
+            }
+            State::Counted | State::Refused => {
+                let next = request
+                    .as_ref()
+                    .and_then(|request| next_step(req, request, state));
+                next.map_or_else(|| links(req, &model, &receipt), |link| vec![link])
+            }
+        },
+        download: (receipt.proof.as_ref()).map(|_| format!("/api/v1/receipts/{id}")),
+        recorded: (state == State::Counted).then(|| recorded(req, &receipt)),
+        facts: facts(req, &receipt),
+    };
+    let carried = request.as_ref().filter(|_| state == State::Counted);
+    match carried.and_then(|request| Crossing::of(req, &model, request)) {
+        Some(crossing) => screen.show_crossing(&mut page, crossing),
+        None => screen.show_on(&mut page),
+    }
+    page.finish()
+}
+
+fn recorded(req: &RequestContext, receipt: &Receipt) -> String {
+    match (receipt.height, receipt.proposal) {
+        (None, _) => req.t("receipt-carried"),
+        (Some(height), None) => say!(req.words, "receipt-done-in", height = height),
+        (Some(height), Some(_)) => say!(req.words, "receipt-counted-in", height = height),
+    }
+}
+
+const fn state_of(receipt: &Receipt) -> State {
+    match receipt.state {
+        ReceiptState::Received => State::Received,
+        ReceiptState::Carried => State::Counted,
+        ReceiptState::Refused | ReceiptState::Other(_) => State::Refused,
+    }
+}
+
+/// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
+fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
+    match act {
+        ExecuteMsg::Propose { proposal } | ExecuteMsg::ProposeMotion { proposal, .. } => {
+            let title = req
+                .words
+                .quoted(&req.resolver().shown(&req.draft_title(proposal)));
+            say!(req.words, "receipt-proposed", title = title)
+        }
+        ExecuteMsg::BallotBox {
+            request: Request::Vote { .. } | Request::SecretVote { .. },
+            ..
+        } => req.t("ballot-in-box"),
+        ExecuteMsg::ApproveRecovery { seat, wallet } => {
+            let mut sentences = vec![req.t("receipt-approved-recovery")];
+            sentences.extend(
+                group.and_then(|group| progress::after_approval(req, group, *seat, wallet.key())),
+            );
+            sentences.join(" ")
+        }
+        ExecuteMsg::CompleteRecovery { .. } => req.t("receipt-recovered"),
+        ExecuteMsg::SetRecoveryPlan { .. } => req.t("receipt-recovery-plan"),
+        _ if name == "act-print-invitations" => req.t("print-ready"),
+        _ => req.t(name),
+    }
+}
+
+/// Tells a visitor who has used their recovery code when to come back.
+fn own_recovery(req: &RequestContext, group: &Group) -> Option<String> {
+    let (_, recovery) = group.recoveries_for(req.signed_in()?).pop()?;
+    Some(progress::for_new_key(req, group, recovery))
+}
+
+fn facts(req: &RequestContext, receipt: &Receipt) -> Facts {
+    let seat = seat_of(receipt).zip(req.model.group(&receipt.group));
+    let seat = seat.map(|(seat, group)| req.seat_link(group, seat));
+    let tx = (receipt.tx.as_deref()).filter(|_| receipt.state == ReceiptState::Carried);
+    req.facts([
+        ("group", req.group_link(&receipt.group)),
+        ("member", seat.unwrap_or_default()),
+        ("transaction", Text::code(tx.unwrap_or_default())),
+        ("receipt", Text::code(&receipt.receipt)),
+    ])
+}
+
+/// Leads to the next thing that needs the member, and to the proposal. A member who has just proposed something goes
+/// there first, because proposing isn't voting.
+fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
+    let path = proposal(model, receipt);
+    let inbox = req.wallet.iter().flat_map(|one| model.inbox(one.key()));
+    let mut subjects = inbox.map(|item| {
+        let mut subject = crate::notifications::inbox::subject(&req.words, &item);
+        subject.text = match item.proposal() {
+            Some(proposal) => req.proposal_title(item.group, proposal),
+            None => req.words.term("need", item.topic.as_str()),
+        };
+        subject
+    });
+    let next = subjects.find(|subject| Some(&subject.href) != path.as_ref());
+    let next = next.map(|subject| Link {
+        label: say!(req.words, "receipt-next", subject = subject.text),
+        href: subject.href,
+    });
+    let proposal = path.map(|path| req.nav_link("to-the-proposal", path));
+    let home = next
+        .is_none()
+        .then(|| req.nav_link("to-what-needs-me", "/"));
+    let links = match receipt.proposal {
+        Some(_) => [next, proposal, home],
+        None => [proposal, next, home],
+    };
+    links.into_iter().flatten().collect()
+}
+
+/// Leads on from an order that is one step of a longer task.
+fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Option<Link> {
+    let SigningKind::Order { name, order, .. } = &request.kind else {
+        return None;
+    };
+    let form = &request.submission.action;
+    if form.starts_with(paths::NEW_ADDRESS) {
+        return Some(req.nav_link("wizard-continue", form));
+    }
+    let page = match order.act.as_ref() {
+        ExecuteMsg::BallotBox {
+            request: Request::KeyStep { .. },
+            ..
+        } => "tellers".to_owned(),
+        ExecuteMsg::BallotBox { proposal, .. } => {
+            return Some(req.nav_link(
+                "to-the-proposal",
+                paths::proposal(&request.group, *proposal),
+            ));
+        }
+        ExecuteMsg::PostponeMotions { .. } | ExecuteMsg::CancelMotions { .. } => {
+            return Some(req.nav_link("to-the-meeting", form));
+        }
+        ExecuteMsg::JointEntry { .. } => return Some(req.nav_link("wizard-continue", form)),
+        ExecuteMsg::Invite(_) => "invitations".to_owned(),
+        ExecuteMsg::IssueInvitations { batch, .. }
+            if state == State::Counted && name == "act-print-invitations" =>
+        {
+            let sheet = paths::below(&request.group, &format!("invitations/{batch}/print"));
+            return Some(req.nav_link("receipt-print", sheet));
+        }
+        ExecuteMsg::CompleteRecovery { .. } if state == State::Counted => "backup".to_owned(),
+        ExecuteMsg::IssueInvitations { batch, .. } => format!("invitations/{batch}"),
+        ExecuteMsg::RecordEntry(_) | ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_) => {
+            "books".to_owned()
+        }
+        ExecuteMsg::RecordStake { .. }
+        | ExecuteMsg::ConfirmStake(_)
+        | ExecuteMsg::ContestStake { .. }
+        | ExecuteMsg::DiscardStake { .. } => "treasury".to_owned(),
+        ExecuteMsg::Pledge { amount } | ExecuteMsg::TakeStake { amount } if is_booked(amount) => {
+            "treasury".to_owned()
+        }
+        ExecuteMsg::SetRecoveryPlan { .. } => "backup".to_owned(),
+        ExecuteMsg::AddWallet { .. } => format!("seats/{}", order.seat),
+        _ => return None,
+    };
+    Some(req.nav_link("wizard-continue", paths::below(&request.group, &page)))
+}
+
+fn seat_of(receipt: &Receipt) -> Option<SeatId> {
+    u32::try_from(receipt.seat?).ok().map(SeatId)
+}
+
+/// Names the proposal that was voted on, and the vote if this is still the seat's latest ballot.
+fn vote(req: &RequestContext, model: &Model, receipt: &Receipt) -> Option<String> {
+    let (words, group, id) = (&req.words, model.group(&receipt.group)?, receipt.proposal?);
+    let proposal = group.proposal(id)?;
+    let title = say!(words, "quoted", text = req.proposal_title(group, proposal));
+    let counted = || {
+        let seat = seat_of(receipt)?;
+        let (_, last) = group.ballot_transaction(id, seat)?;
+        if receipt.state != ReceiptState::Carried || last != receipt.tx.as_ref()?.parse().ok()? {
+            return None;
+        }
+        let ballot = group.ballot(proposal, seat)?;
+        let choice = words.cast(&ballot.cast, proposal.view.ballot_options);
+        // The seat may have had another holder then. The receipt lists every wallet that signed.
+        let has_signed = |key: &&str| receipt.wallet.contains(*key);
+        let is_own = (req.seat_in(group))
+            .is_some_and(|own| own.seat == seat && own.holder.keys().iter().any(has_signed));
+        let key = if is_own {
+            "you-voted-on"
+        } else {
+            "member-voted-on"
+        };
+        Some(say!(words, key, choice = choice, title = title))
+    };
+    Some(counted().unwrap_or(title))
+}
+
+/// Returns the path of the proposal that was voted on, or of the only proposal that an order's transaction affected.
+fn proposal(model: &Model, receipt: &Receipt) -> Option<String> {
+    let group = model.group(&receipt.group)?;
+    if let Some(id) = receipt.proposal {
+        return Some(paths::proposal(group.address(), id));
+    }
+    let tx = receipt.tx.as_ref()?.parse().ok()?;
+    let is_it = |step: &Step| step.place.as_ref().is_some_and(|place| place.tx == tx);
+    let above = group
+        .state
+        .about
+        .uplinks
+        .iter()
+        .filter_map(|link| model.group(&link.group));
+    let mut touched = above.chain([group]).flat_map(|group| {
+        let recent = group.changed_from_height(receipt.height.unwrap_or_default());
+        recent.filter_map(move |one| {
+            let id = one.view.proposal;
+            let is_touched = group.timeline(id)?.steps.iter().any(is_it);
+            is_touched.then(|| paths::proposal(group.address(), id))
+        })
+    });
+    touched.next().filter(|_| touched.next().is_none())
+}

@@ -1,0 +1,192 @@
+//! Explains a signing request to the member who is asked to sign it.
+
+use folkmoot_api::msg::{ExecuteMsg, Hindrance, SignedOrder};
+use folkmoot_api::wallet::Wallet;
+use folkmoot_services::preflight::{Warning, warning_sentence};
+use folkmoot_words::{Words, say};
+
+use crate::describe::effects::Effects;
+use crate::describe::preview::Preview;
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::signing::request::{SigningKind, SigningRequest};
+use crate::signing::screens::Summary;
+use crate::site::sessions::SESSION_LIFETIME;
+use crate::ui::{Facts, Text};
+
+/// How many characters of a passkey's key are shown, to tell it from the member's others.
+const KEY_ENDING: usize = 6;
+
+pub(super) fn summarise<'v>(
+    req: &'v RequestContext,
+    request: &SigningRequest,
+) -> Result<Summary<'v>, Refusal> {
+    check_membership(req, request)?;
+    let words = &req.words;
+    Ok(match &request.kind {
+        SigningKind::SignIn { .. } => Summary {
+            heading: req.t("page-sign-in"),
+            note: say!(words, "sign-in-means", time = words.time(SESSION_LIFETIME)),
+            ..Summary::default()
+        },
+        SigningKind::Ballot {
+            proposal,
+            ballot,
+            content_hash,
+        } => {
+            let group = req.group_at(&request.group)?;
+            let proposal = (group.proposal(*proposal))
+                .filter(|one| one.view.content_hash == *content_hash)
+                .ok_or_else(|| Refusal::missing("other-version"))?;
+            let note = if proposal.view.revoting {
+                "vote-may-change"
+            } else {
+                "vote-is-final"
+            };
+            Summary {
+                subject: Some(req.proposal_title(group, proposal)),
+                choice: Some(words.choice(ballot.choice, proposal.view.ballot_options)),
+                facts: req.facts([("reason", Text::quote(&req.resolver().shown(&ballot.reason)))]),
+                effects: Some(Effects::of(req, group, proposal)),
+                note: req.t(&req.key_for(&request.group, note)),
+                ..Summary::in_group(req, &request.group, "sign-vote")
+            }
+        }
+        SigningKind::BankDetails { details, .. } => bank_details(req, request, details),
+        SigningKind::GroupAccount { details, .. } => Summary {
+            subject: Some(req.t("page-bank-account")),
+            note: req.t("group-account-signing"),
+            ..bank_details(req, request, details)
+        },
+        SigningKind::Minutes { text, .. } => Summary {
+            subject: Some(req.t("submit-sign-minutes")),
+            facts: minutes_facts(text),
+            note: req.t("minutes-final"),
+            ..Summary::in_group(req, &request.group, "sign-action")
+        },
+        SigningKind::Order {
+            order,
+            name,
+            summary,
+            warnings,
+        } => {
+            let (facts, preview) = describe_order(req, request, order, summary)?;
+            Summary {
+                subject: Some(req.t(name)),
+                about: crate::propose::about(req, &request.group, name.trim_start_matches("act-")),
+                facts,
+                preview,
+                warnings: explain(req, warnings),
+                note: req.t("signing-is-free"),
+                ..Summary::in_group(req, &request.group, "sign-action")
+            }
+        }
+    })
+}
+
+fn bank_details<'v>(
+    req: &'v RequestContext,
+    request: &SigningRequest,
+    details: &str,
+) -> Summary<'v> {
+    Summary {
+        subject: Some(req.t("page-bank-details")),
+        facts: req.facts([("bank-details", Text::quote(details))]),
+        note: req.t("bank-details-private"),
+        ..Summary::in_group(req, &request.group, "sign-action")
+    }
+}
+
+/// Leaves out the warnings about money that the preview already gives.
+fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
+    let is_in_preview = |warning: &Warning| {
+        warning.is_reported
+            && matches!(
+                warning.hindrance,
+                Some(Hindrance::TooLittle | Hindrance::Stake)
+            )
+    };
+    let others = warnings.iter().filter(|warning| !is_in_preview(warning));
+    others
+        .map(|warning| warning_sentence(req.services(), warning))
+        .collect()
+}
+
+fn minutes_facts(text: &str) -> Facts {
+    let sections = crate::meetings::minutes::sections(text).into_iter();
+    let facts = sections.map(|(heading, text)| {
+        (
+            heading.to_owned(),
+            Text::from(text.to_owned()).styled("statement"),
+        )
+    });
+    Facts(facts.collect())
+}
+
+/// Minutes, bank accounts and requests to the ballot box quote private texts, which a signer who has since left must not see.
+fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<(), Refusal> {
+    match &request.kind {
+        SigningKind::Minutes { .. } | SigningKind::GroupAccount { .. } => {
+            req.member_of(req.group_at(&request.group)?)?;
+        }
+        SigningKind::Order { order, .. }
+            if matches!(order.act.as_ref(), ExecuteMsg::BallotBox { .. }) =>
+        {
+            let group = req.group_at(&request.group)?;
+            if req.profile(group).privacy.hides_names() && request.author != req.browser_id() {
+                req.member_of(group)?;
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn describe_order<'v>(
+    req: &'v RequestContext,
+    request: &SigningRequest,
+    order: &SignedOrder,
+    fields: &[(String, String)],
+) -> Result<(Facts, Option<Preview<'v>>), Refusal> {
+    Ok(match order.act.as_ref() {
+        ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
+            let preview = Preview::new(req, req.group_at(&request.group)?, spec);
+            (Facts::default(), Some(preview))
+        }
+        ExecuteMsg::ProposeMotion { proposal, meeting } => {
+            let preview = Preview::new(req, req.group_at(&request.group)?, proposal);
+            let opens = req.words.full_moment(meeting.opens_at);
+            (
+                Facts(vec![(req.t("motion-voting-opens"), opens.into())]),
+                Some(preview),
+            )
+        }
+        ExecuteMsg::ProposeUpstream { group, proposal }
+        | ExecuteMsg::AmendUpstream {
+            group,
+            spec: proposal,
+            ..
+        } => (
+            req.facts([("proposed-in", req.group_link(group))]),
+            Some(Preview::new(req, req.group_at(group)?, proposal)),
+        ),
+        _ => {
+            // Anybody can prepare a request, and can cheaply make a key with a chosen ending.
+            let shortens = request.author == req.browser_id();
+            let fact = |(name, value): &(String, String)| field(&req.words, name, value, shortens);
+            (Facts(fields.iter().map(fact).collect()), None)
+        }
+    })
+}
+
+/// Returns a form field's label and value. A passkey's key may be shortened, but an address is always shown in full.
+fn field(words: &Words, name: &str, value: &str, shortens: bool) -> (String, Text) {
+    match folkmoot_wallets::wallet_of(value) {
+        Ok(Wallet::Passkey(key)) if name == "wallet" && shortens => {
+            let ending = key.get(key.len().saturating_sub(KEY_ENDING)..);
+            let shown = say!(words, "passkey-ending", ending = ending.unwrap_or_default());
+            (say!(words, "passkey-label"), shown.into())
+        }
+        _ => (words.term("field", name), value.to_owned().into()),
+    }
+}

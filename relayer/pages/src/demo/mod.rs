@@ -1,0 +1,95 @@
+//! One-click entry to a demo site, with a throwaway key in place of a passkey.
+//!
+//! The key is kept in a cookie, and the server signs with it. That is only acceptable where nothing is at stake, so both
+//! the route and the cookie need the playground, which only `folkmoot demo` opens.
+
+mod comments;
+pub(crate) mod member;
+pub(crate) mod playground;
+
+use folkmoot_api::wallet::Wallet;
+use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_protocol::intake::{Message, Submission};
+use folkmoot_rules::wallet_formats::eip191_digest;
+use tokio::sync::{mpsc, oneshot};
+
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::start_session;
+use crate::site::PlaygroundCommand;
+use crate::site::token::random_token;
+
+/// The cookie with the private key, in hexadecimal.
+const KEY_COOKIE: &str = "demo-key";
+/// The visitor's name in a story that has no members for visitors to take over.
+const GUEST: &str = "Maya Okafor";
+
+/// Signs the visitor in as a member who has a vote waiting.
+pub(crate) async fn enter(req: &RequestContext) -> Reply {
+    let playground = req.site.playground.get();
+    let playground = playground.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    // A visitor who sends the form twice stays the same member.
+    let has_entered = req.signed_in().is_some()
+        && (req.wallet.as_ref()).is_some_and(|wallet| key_of(req, wallet).is_some());
+    if req.form_value("form") != "demo" || has_entered {
+        return Ok(Answer::redirect("/"));
+    }
+    let secret = match req.site.demo_visits.get() {
+        Some(visits) => ask(visits, |reply_to| reply_to).await?,
+        None => {
+            let secret = random_token() + &random_token();
+            let wallet = Wallet::Ethereum(parse(&secret)?.address());
+            let seat = PlaygroundCommand::Seat(GUEST.to_owned(), wallet);
+            ask(playground, |reply_to| (seat, reply_to)).await?;
+            secret
+        }
+    };
+    let wallet = Wallet::Ethereum(parse(&secret)?.address());
+    let mut cookies = start_session(req, &wallet).await?;
+    cookies.push((KEY_COOKIE, secret));
+    Ok(Answer::Redirect("/".to_owned(), cookies))
+}
+
+/// Returns the visitor's throwaway key, if this is a demo site and the key belongs to `wallet`.
+pub(crate) fn key_of(req: &RequestContext, wallet: &Wallet) -> Option<EthereumSigner> {
+    req.site.playground.get()?;
+    let key = parse(req.cookie(KEY_COOKIE)).ok()?;
+    (key.address() == wallet.key()).then_some(key)
+}
+
+/// Signs a ballot or an order as a wallet would, submits it, and redirects to its receipt.
+pub(crate) async fn sign_and_submit(
+    req: &RequestContext,
+    key: &EthereumSigner,
+    group: &str,
+    unsigned: Submission,
+    message: &Message,
+) -> Reply {
+    let mut digest = [0; 32];
+    hex::decode_to_slice(&message.digest, &mut digest).map_err(Refusal::refused)?;
+    let answer = key.sign_digest(&eip191_digest(&message.text));
+    let answer = hex::encode(answer.map_err(Refusal::refused)?).into();
+    let wallet = Wallet::Ethereum(key.address());
+    let signature = folkmoot_wallets::normalize_signature(&wallet, &answer, &digest, &message.text);
+    let signed = unsigned.with_signatures(vec![signature.map_err(Refusal::refused)?]);
+    let receipt = req.site.intake.service().submit(group, signed).await?;
+    Ok(Answer::redirect(format!("/receipts/{receipt}")))
+}
+
+/// Sends a request to the story that runs the demo, and waits for its reply.
+pub(crate) async fn ask<R, T>(
+    story: &mpsc::Sender<R>,
+    request: impl FnOnce(oneshot::Sender<Result<T, String>>) -> R,
+) -> Result<T, Refusal> {
+    let (reply_to, reply) = oneshot::channel();
+    // If the receiver is gone, the reply channel is dropped too, and the next line reports that.
+    drop(story.send(request(reply_to)).await);
+    reply
+        .await
+        .map_err(Refusal::refused)?
+        .map_err(Refusal::refused)
+}
+
+fn parse(secret: &str) -> Result<EthereumSigner, Refusal> {
+    EthereumSigner::from_hex(&secret.into()).map_err(Refusal::refused)
+}

@@ -1,0 +1,168 @@
+//! Shows the differences between versions of a proposal or a charter.
+
+use askama::Template;
+use cosmwasm_std::HexBinary;
+use folkmoot_api::action::Action;
+use folkmoot_api::changes::apply_rules;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{ContentView, TextView};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::{Change, Words, changes, say};
+
+use crate::ui::Sentence;
+
+/// A longer text is compared as a single line, because the cost of a diff is quadratic in the number of lines.
+const MAX_COMPARED: usize = 300;
+
+/// The lines that differ, each with its CSS class.
+#[derive(Template)]
+#[template(path = "components/changes.html")]
+pub(crate) struct Changes(Vec<(&'static str, Sentence)>);
+
+impl askama::filters::HtmlSafe for Changes {}
+
+impl Changes {
+    fn new(words: &Words, changes: Vec<Change>) -> Self {
+        if changes.is_empty() {
+            return Self(vec![(
+                "muted",
+                Sentence::verbatim(say!(words, "no-change")),
+            )]);
+        }
+        // A proposal's title and text are quoted, and stay as their author wrote them.
+        let quotation_mark = words.quoted("").chars().next();
+        let sentence = |key: &str, line: String| {
+            let text = say!(words, key, line = line);
+            match line.chars().next() == quotation_mark {
+                true => Sentence::verbatim(text),
+                false => Sentence::folded(words, text),
+            }
+        };
+        let lines = changes.into_iter().map(|change| match change {
+            Change::Within(title) => ("lead", Sentence::verbatim(title)),
+            Change::Removed(line) => ("removed", sentence("line-removed", line)),
+            Change::Added(line) => ("added", sentence("line-added", line)),
+        });
+        Self(lines.collect())
+    }
+
+    /// Returns a heading, and the rules or bylaws that an action names, each before and after.
+    pub(crate) fn named(words: &Words, group: Option<&Group>, action: &Action) -> (String, Self) {
+        let mut lines = Vec::new();
+        let mut heading = "change-rules-summary";
+        if let Action::ChangeRules { version, changes } = action {
+            if let Some(before) = group.and_then(|group| group.state.about.charter_of(*version))
+                && let Ok(after) = apply_rules(before, changes)
+            {
+                lines = without_renumbering(words.charter_changes(before, &after));
+            }
+            if lines.is_empty() {
+                lines.extend(words.rule_changes(changes).into_iter().map(Change::Added));
+            }
+        } else if let Action::ChangeBylaws(changes) = action {
+            heading = "change-bylaws-summary";
+            for change in changes {
+                lines.push(Change::Removed(words.bylaw(&change.from)));
+                lines.push(Change::Added(words.bylaw(&change.to)));
+            }
+        }
+        (say!(words, heading), Self::new(words, lines))
+    }
+
+    /// Returns plain text. A heading loses its number, which would look like that of an agenda's item.
+    pub(super) fn into_lines(self) -> impl Iterator<Item = String> {
+        self.0
+            .into_iter()
+            .map(|(class, sentence)| match sentence.text.split_once(". ") {
+                Some((number, title)) if class == "lead" && number.parse::<u32>().is_ok() => {
+                    format!("({title})")
+                }
+                _ => sentence.text,
+            })
+    }
+
+    pub(crate) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {
+        Self::new(words, words.charter_changes(before, after))
+    }
+}
+
+/// Leaves out a procedure that only gets another number, because a new one is inserted before it.
+fn without_renumbering(changes: Vec<Change>) -> Vec<Change> {
+    let is_within = |change: &Change| matches!(change, Change::Within(_));
+    let sections = Vec::from_iter(changes.chunk_by(|_, next| !is_within(next)));
+    let is_renumbered = |section: &[Change]| {
+        sections
+            .iter()
+            .any(|other| is_moved(section, other) || is_moved(other, section))
+    };
+    let kept = sections.iter().filter(|section| !is_renumbered(section));
+    kept.flat_map(|section| section.iter().cloned()).collect()
+}
+
+/// Whether one section removes exactly the lines that another adds, under the same title apart from its number.
+fn is_moved(old: &[Change], new: &[Change]) -> bool {
+    fn name(title: &str) -> &str {
+        title.trim_start_matches(char::is_numeric)
+    }
+    old.len() == new.len()
+        && old.iter().zip(new).all(|pair| match pair {
+            (Change::Within(old), Change::Within(new)) => name(old) == name(new),
+            (Change::Removed(old), Change::Added(new)) => old == new,
+            _ => false,
+        })
+}
+
+/// What one amendment of a proposal changed.
+pub(crate) struct Version {
+    pub(crate) title: String,
+    /// False if the site lacks one of the two texts, so that only the titles are compared.
+    pub(crate) is_complete: bool,
+    pub(crate) changes: Changes,
+}
+
+/// Returns a proposal's amendments, newest first.
+pub(crate) fn versions(words: &Words, group: &Group, proposal: &Proposal) -> Vec<Version> {
+    let view = &proposal.view;
+    let seen = |hash: String| group.timeline(view.proposal)?.contents.get(&hash);
+    let earlier = proposal
+        .versions
+        .iter()
+        .map(|one| (one.version, &one.title, seen(one.content_hash.to_hex())));
+    let all: Vec<_> = earlier
+        .chain([(view.version, &view.title, Some(&proposal.content))])
+        .collect();
+    let versions = all.windows(2).rev().map(|pair| {
+        let ((_, old_title, old), (version, new_title, new)) = (pair[0], pair[1]);
+        let (old, new) = old.zip(new).unzip();
+        let changes = changes(&lines(words, old_title, old), &lines(words, new_title, new));
+        Version {
+            title: say!(words, "version-changed", version = version),
+            is_complete: old.is_some(),
+            changes: Changes::new(words, changes),
+        }
+    });
+    versions.collect()
+}
+
+fn lines(words: &Words, title: &str, content: Option<&ContentView>) -> Vec<String> {
+    let mut lines = vec![words.quoted(title)];
+    let Some(ContentView { text, actions }) = content else {
+        return lines;
+    };
+    let checksum = |hash: &HexBinary| say!(words, "text-checksum", hash = hash.to_hex());
+    match text {
+        TextView::None {} => {}
+        TextView::Stored { text } if text.lines().count() > MAX_COMPARED => {
+            lines.push(words.quoted(text))
+        }
+        TextView::Stored { text } => lines.extend(text.lines().map(|line| words.quoted(line))),
+        TextView::Carried { sha256 } => lines.push(checksum(sha256)),
+        TextView::Linked { uri, sha256 } => lines.extend([words.foreign(uri), checksum(sha256)]),
+    }
+    lines.extend(
+        actions
+            .iter()
+            .flat_map(|action| words.action_in_full(action)),
+    );
+    lines
+}

@@ -1,0 +1,492 @@
+//! What a proposal does if it passes, and what it costs.
+
+mod joint_rules;
+mod plain;
+mod planned;
+
+use askama::Template;
+use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
+use folkmoot_api::document::{DocumentKind, DocumentSpec};
+use folkmoot_api::invitation::BatchSpec;
+use folkmoot_commons::Motion;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+use folkmoot_services::group_names;
+use folkmoot_services::invitations::hands_over_register;
+use folkmoot_words::{Words, say};
+
+use super::description::Description;
+use super::diff::Changes;
+use super::new_members::{admission, founding_members};
+use super::spending::what_is_left;
+use super::{invited_names, receipts, review_state, status};
+use crate::request::RequestContext;
+use crate::ui::{Rules, Sentence, Text};
+use crate::{books, paths, recovery};
+
+#[derive(Template)]
+#[template(path = "components/effects.html")]
+pub(crate) struct Effects<'a> {
+    req: &'a RequestContext,
+    heading: Option<String>,
+    actions: Vec<Effect<'a>>,
+    notes: Vec<Text>,
+    /// The full text of the notes whose addresses are folded away.
+    exact_notes: Vec<String>,
+    /// Whether addresses are folded away. They are shown to a member who may sign for them.
+    folds_addresses: bool,
+}
+
+impl askama::filters::HtmlSafe for Effects<'_> {}
+
+/// One action of a proposal.
+#[derive(Default)]
+struct Effect<'a> {
+    summary: String,
+    /// The address of a payee who has no seat in the paying group.
+    address: Option<String>,
+    /// The full sentence, if the summary leaves out a key or a hash.
+    exact: Option<String>,
+    changes: Option<Changes>,
+    details: Vec<Text>,
+    receipt: Option<receipts::Photo>,
+    /// The founding members of a subgroup.
+    members: Vec<Sentence>,
+    /// The proposal that this action makes in a joint group.
+    proposes: Option<(Description, Effects<'a>)>,
+    rules: Option<Rules>,
+}
+
+impl<'a> Effects<'a> {
+    /// A mirror has the effects of its original.
+    pub(crate) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
+        let model = req.model_with_original(group, proposal);
+        let words = &req.words;
+        let original = model.original(group, proposal);
+        let Some(((home, original), (_, content))) = original.zip(model.content(group, proposal))
+        else {
+            let hash = proposal.view.content_hash.to_hex();
+            return Self {
+                actions: Vec::new(),
+                notes: vec![warning(say!(words, "original-unknown", hash = hash))],
+                ..Self::listing(req, group.address(), &[])
+            };
+        };
+        let has_left = req.model.group(home.address()).is_none();
+        let mut effects = match original.view.status.is_final() || has_left {
+            true => Self::listing(req, home.address(), &content.actions),
+            false => Self::proposed(req, home, &content.actions),
+        };
+        effects.heading = Some(req.t(match original.receipt {
+            _ if status::election(original).is_some() => "election-decides",
+            None => "if-it-passes",
+            Some(_) => "what-was-proposed",
+        }));
+        if proposal.mirrors().is_some() {
+            let name = words.foreign(home.name());
+            (effects.notes).push(say!(words, "done-in-joint-group", group = name).into());
+        }
+        if original.view.status == Status::Executed {
+            (effects.notes).extend(pending_recoveries(req, home, &content.actions));
+        }
+        effects
+    }
+
+    /// Describes actions that haven't been executed, with what they would leave in the group's funds.
+    pub(super) fn proposed(req: &'a RequestContext, group: &Group, actions: &[Action]) -> Self {
+        let words = req.words.within(group.address());
+        let departures = (actions.iter())
+            .filter_map(|action| group.state.seats.departure(action))
+            .map(|one| warning(words.departure(one.seat, &one.coins, one.address.as_deref())));
+        let in_joint_books = actions
+            .iter()
+            .flat_map(|action| books::consequences(req.services(), group, action));
+        let departures = departures.chain(in_joint_books.map(Text::from));
+        Self {
+            heading: Some(req.t(match actions {
+                [Action::Elect(_)] => "election-decides",
+                _ => "if-it-passes",
+            })),
+            notes: (departures.chain(what_is_left(req, group, actions)))
+                .chain(super::partners::notes(req, group, actions))
+                .chain(super::conflicts::warnings(req, group, actions))
+                .collect(),
+            ..Self::listing(req, group.address(), actions)
+        }
+    }
+
+    fn listing(req: &'a RequestContext, group: &str, actions: &[Action]) -> Self {
+        let statement = actions.is_empty().then(|| Effect {
+            summary: req.t("is-a-statement"),
+            ..Effect::default()
+        });
+        let actions = actions.iter().map(|one| Effect::new(req, group, one));
+        Self {
+            req,
+            heading: None,
+            actions: actions.chain(statement).collect(),
+            notes: Vec::new(),
+            exact_notes: Vec::new(),
+            folds_addresses: false,
+        }
+    }
+
+    pub(crate) fn fold_addresses(&mut self) {
+        self.folds_addresses = true;
+        for action in &mut self.actions {
+            action.fold_summary(self.req);
+        }
+        for note in &mut self.notes {
+            let short = Sentence::folded(&self.req.words, note.text.clone()).text;
+            if short != note.text {
+                self.exact_notes
+                    .push(std::mem::replace(&mut note.text, short));
+            }
+        }
+        let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
+        nested.for_each(|(_, effects)| effects.fold_addresses());
+    }
+}
+
+impl<'a> Effect<'a> {
+    fn new(req: &'a RequestContext, group: &str, action: &Action) -> Self {
+        let (model, words) = (&req.model, req.words.within(group));
+        let mut effect = Self::payment(req, group, action)
+            .or_else(|| Self::of_bylaws(req, group, action))
+            .unwrap_or_else(|| Self {
+                summary: words.action_summary(action),
+                ..Self::default()
+            });
+        match action {
+            Action::AmendCharter { version, charter } => {
+                let about = model.group(group).map(|group| &group.state.about);
+                let before = about.and_then(|about| about.charter_of(*version));
+                effect.changes = before.map(|old| Changes::of_charter(&req.words, old, charter));
+                effect.rules = Some(Rules::new(&req.words, charter));
+            }
+            Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
+                let (summary, changes) = Changes::named(&words, model.group(group), action);
+                effect.summary = summary;
+                effect.changes = Some(changes);
+            }
+            Action::ProposeUpstream { group, proposal } => {
+                let effects = Effects::listing(req, group, &proposal.actions);
+                effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
+            }
+            Action::AmendMotion { wording, .. } => {
+                let effects = Effects::listing(req, group, &wording.actions);
+                effect.proposes = Some((Description::quoted(req, &wording.text), effects));
+            }
+            Action::FoundSubgroup(subgroup) => {
+                effect.members = founding_members(req, &subgroup.seats);
+                if let Some(end) = subgroup.charter.sunset {
+                    let note = say!(words, "committee-ends", day = words.full_date(end));
+                    effect.details.push(note.into());
+                }
+                effect.rules = Some(Rules::new(&req.words, &subgroup.charter));
+            }
+            Action::AdoptDocument(document) => effect.describe_document(req, group, document),
+            Action::AdmitSeat { seat } => {
+                if let Some(summary) = admission(&words, seat) {
+                    effect.shorten(summary);
+                }
+            }
+            Action::BecomeHouse { .. } | Action::AppointHouse { .. } => {
+                if let Some((summary, details)) = review_state::describe(&words, action) {
+                    effect.shorten(summary);
+                    effect.details = details;
+                }
+            }
+            Action::DismissHouse { .. } | Action::WithdrawUpstream { .. } => {
+                if let Some((summary, details)) = super::other_sites::effect(req, group, action) {
+                    (effect.summary, effect.details) = (summary, details);
+                }
+            }
+            Action::Join { group: joint, .. } => {
+                effect.details.extend(joint_rules::link(req, group, joint))
+            }
+            Action::Veto {
+                group, proposal, ..
+            } => {
+                let link = |group| Some(req.proposal_link(group, group.proposal(*proposal)?));
+                effect.details.extend(model.group(group).and_then(link));
+            }
+            _ => effect.describe_members(req, &words, group, action),
+        }
+        effect.name_groups(req, group);
+        if effect.proposes.is_some() {
+            effect.fold_summary(req);
+        }
+        effect
+    }
+
+    /// Names the members that an action is about.
+    fn describe_members(
+        &mut self,
+        req: &RequestContext,
+        words: &Words,
+        group: &str,
+        action: &Action,
+    ) {
+        let name_of = |seat| {
+            req.model
+                .group(group)
+                .map_or_else(|| words.seat(seat), |group| req.member_name(group, seat))
+        };
+        match action {
+            Action::Invite(spec) => self.describe_batch(req, group, spec, &name_of(spec.inviter)),
+            Action::AcceptStake(stake) => {
+                let key = match stake.pledge.is_zero() {
+                    true => "do-accept-stake",
+                    false => "do-accept-pledged-stake",
+                };
+                let pledge = words.money(&Coin::new(stake.pledge, &stake.amount.denom));
+                let coins = words.money(&stake.amount);
+                self.summary = say!(
+                    words,
+                    key,
+                    seat = name_of(stake.seat),
+                    coins = coins,
+                    pledge = pledge
+                );
+            }
+            Action::RecoverSeat { seat, .. } => {
+                self.shorten(say!(words, "recover-summary", name = name_of(*seat)))
+            }
+            Action::SettleRecovery { seat, wallet } => self.shorten(
+                recovery::settlement::describe(words, &name_of(*seat), wallet.as_ref()),
+            ),
+            Action::RemoveSeat { seat } => {
+                self.shorten(say!(words, "remove-summary", name = name_of(*seat)))
+            }
+            Action::Appoint {
+                seat,
+                role: Some(role),
+                apprentice: false,
+            } => {
+                self.shorten(say!(
+                    words,
+                    "appoint-summary",
+                    name = name_of(*seat),
+                    role = words.quoted_name(role)
+                ));
+            }
+            _ => {}
+        }
+    }
+
+    fn describe_document(&mut self, req: &RequestContext, group: &str, document: &DocumentSpec) {
+        let words = &req.words;
+        let answers = document.answers.iter();
+        self.details = answers.map(|one| words.answer(one).into()).collect();
+        let origin = &req.site.settings.origin;
+        let uri = &super::other_sites::document_uri(req, group, &document.uri);
+        let upload = paths::document(group, &document.sha256.to_hex());
+        if uri.ends_with(&upload) {
+            let link = req.link("download-document", upload);
+            self.details.extend(req.model.group(group).map(|_| link));
+        } else if uri.starts_with(&format!("{origin}/commons/")) {
+            self.details.push(req.link("read-full-text", uri));
+        } else if *uri != paths::documents(origin, group) {
+            self.details.push(Text::uri(uri));
+        }
+        let (kind, title) = (
+            words.document(&document.kind),
+            words.quoted(&document.title),
+        );
+        self.shorten(match document.kind {
+            DocumentKind::Other(ref name) if name.starts_with(Motion::PREFIX) => {
+                req.t("adopt-terms")
+            }
+            DocumentKind::Other(ref name) if *name == document.title => {
+                say!(words, "adopt-document", title = title)
+            }
+            _ => say!(words, "adopt-document-as", title = title, kind = kind),
+        });
+    }
+
+    fn describe_batch(
+        &mut self,
+        req: &RequestContext,
+        group: &str,
+        spec: &BatchSpec,
+        inviter: &str,
+    ) {
+        let words = &req.words;
+        self.summary = say!(
+            words,
+            "invite-summary",
+            count = spec.count,
+            inviter = inviter
+        );
+        let standing = if spec.voting {
+            "invitees-vote"
+        } else {
+            "invitees-do-not-vote"
+        };
+        self.details.push(req.t(standing).into());
+        if (req.any_group(group)).is_some_and(|group| hands_over_register(group, spec, req.now())) {
+            let note = say!(words, "invite-hands-over-register", inviter = inviter);
+            self.details.push(note.into());
+        }
+        self.details
+            .extend(invited_names::summary(req, group, spec));
+    }
+
+    /// Describes bylaws, an appointment of tellers or an election.
+    fn of_bylaws(req: &RequestContext, group: &str, action: &Action) -> Option<Self> {
+        let (words, group, mut effect) = (&req.words, req.any_group(group)?, Self::default());
+        effect.summary = match action {
+            Action::AdoptBylaws(bylaws) => {
+                effect.details = words.bylaws(bylaws).into_iter().map(Text::from).collect();
+                effect.exact = Some(say!(
+                    words,
+                    "bylaws-box",
+                    address = words.foreign(&bylaws.ballot_box)
+                ));
+                req.t("bylaws-summary")
+            }
+            Action::AppointTellers(tellers) => {
+                let (names, count) = (
+                    status::names(req, group, &tellers.seats),
+                    u32::from(tellers.threshold),
+                );
+                say!(words, "tellers-proposed", names = names, count = count)
+            }
+            Action::Elect(election) => {
+                let (names, role) = (
+                    status::names(req, group, &election.outgoing),
+                    words.quoted_name(&election.role),
+                );
+                let method = format!(
+                    "{}: {}",
+                    req.t("field-voting-method"),
+                    words.voting_method(election.method)
+                );
+                let outgoing = (!election.outgoing.is_empty())
+                    .then(|| say!(words, "election-outgoing", names = names));
+                effect.details = outgoing
+                    .into_iter()
+                    .chain([method])
+                    .map(Text::from)
+                    .collect();
+                say!(
+                    words,
+                    "election-summary",
+                    count = election.places,
+                    role = role
+                )
+            }
+            _ => return None,
+        };
+        Some(effect)
+    }
+
+    /// Folds the addresses of this site's groups away. A group that could be mistaken for another gets a line that
+    /// identifies it.
+    fn name_groups(&mut self, req: &RequestContext, own: &str) {
+        let payee = self
+            .address
+            .as_deref()
+            .and_then(|address| req.chain.group(address));
+        let named = self
+            .summary
+            .split(['(', ')'])
+            .filter_map(|part| req.chain.group(part));
+        for group in Vec::from_iter(named.chain(payee)) {
+            let short = self.summary.replace(&format!(" ({})", group.address()), "");
+            let exact = std::mem::replace(&mut self.summary, short);
+            self.exact.get_or_insert(exact);
+            if group_names::needs_identity(&req.chain, own, group) {
+                self.details
+                    .push(group_names::full_label(&req.words, group).into());
+            }
+        }
+        if payee.is_some() {
+            self.exact = self.address.take();
+        }
+    }
+
+    fn fold_summary(&mut self, req: &RequestContext) {
+        let short = Sentence::folded(&req.words, self.summary.clone()).text;
+        if self.exact.is_none() && short != self.summary {
+            self.shorten(short);
+        }
+    }
+
+    fn shorten(&mut self, summary: String) {
+        self.exact = Some(std::mem::replace(&mut self.summary, summary));
+    }
+
+    /// Describes a payment. Anybody can give a group any name, so only a payee that has a seat in
+    /// the paying group is shown without its address.
+    fn payment(req: &RequestContext, group: &str, action: &Action) -> Option<Self> {
+        let Action::Spend { to, amount, cycle } = action else {
+            return None;
+        };
+        let words = &req.words;
+        let group = req.any_group(group)?;
+        let coins = words.list(amount.iter().map(|coin| words.money(coin)));
+        if let Some(payment) =
+            books::Payment::find(req.services(), group, to).filter(|_| amount.iter().all(is_booked))
+        {
+            let name = payment.payee.name(req.services(), group);
+            // A former partner still reads what it voted on, but can't open the joint group's files.
+            let payer = group.address();
+            let can_open = req.model.group(payer).is_some();
+            let file = payment.receipt_file().filter(|_| can_open);
+            let link = (file.as_ref()).map(|file| receipts::receipt_link(req, payer, file));
+            return Some(Self {
+                summary: say!(words, "pay-member", coins = coins, name = name),
+                receipt: file.and_then(|file| receipts::Photo::of(req, payer, &file)),
+                details: Vec::from_iter(link),
+                ..Self::default()
+            });
+        }
+        let seat = group.state.seats.of(to);
+        let (key, name) = match (seat, req.chain.group(to)) {
+            (Some(seat), _) => ("pay-member", req.member_name(group, seat.seat)),
+            (None, Some(payee)) => ("pay-group", words.quoted(payee.name())),
+            (None, None) => ("pay-outside", String::new()),
+        };
+        let payment = say!(words, key, coins = coins, name = name);
+        Some(Self {
+            summary: match cycle {
+                Some(cycle) => say!(words, "pay-from-round", payment = payment, cycle = cycle),
+                None => payment,
+            },
+            address: seat.is_none().then(|| words.foreign(to)),
+            ..Self::default()
+        })
+    }
+}
+
+fn warning(text: String) -> Text {
+    Text::from(text).styled("warning")
+}
+
+/// A recovery proposal counts as executed when its notice period begins. Warns while the new wallet is still waiting
+/// for the seat.
+fn pending_recoveries(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
+    let notes = actions.iter().filter_map(|action| {
+        let (Action::RecoverSeat { seat, wallet }
+        | Action::SettleRecovery {
+            seat,
+            wallet: Some(wallet),
+        }) = action
+        else {
+            return None;
+        };
+        let recovery = group.state.seats.keys(*seat)?.recovery.as_ref()?;
+        (recovery.wallet.key().eq_ignore_ascii_case(wallet.key())).then(|| {
+            [
+                warning(req.t("recovery-not-in-effect")),
+                recovery::progress::started(req, recovery).into(),
+                req.seat_link(group, *seat),
+            ]
+        })
+    });
+    notes.flatten().collect()
+}

@@ -1,0 +1,19 @@
+//! How proposals, their effects and partner groups are shown, on the pages of every feature.
+
+pub(crate) mod authors;
+pub(crate) mod cards;
+mod conflicts;
+pub(crate) mod description;
+pub(crate) mod diff;
+pub(crate) mod effects;
+pub(crate) mod invited_names;
+mod new_members;
+pub(crate) mod other_sites;
+pub(crate) mod own_votes;
+pub(crate) mod partners;
+pub(crate) mod preview;
+pub(crate) mod receipts;
+pub(crate) mod review_state;
+pub(crate) mod spending;
+pub(crate) mod status;
+pub(crate) mod unpaid;

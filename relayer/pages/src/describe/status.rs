@@ -1,0 +1,207 @@
+//! Describes a vote's progress where the group's own status and tally would mislead.
+//!
+//! The group calls a proposal open during its notice and its count, has no tally of a secret ballot until the count, and
+//! records the ballots in an election as Yes or No.
+
+use folkmoot_api::ballot_box::VoteStage;
+use folkmoot_api::charter::LaterStage;
+use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
+use folkmoot_rules::{Choice, ReviewMode, Rule, SeatId, Status};
+pub(crate) use folkmoot_services::groups::progress::{
+    election, has_tally, is_secret, result, stage, turnout,
+};
+pub(crate) use folkmoot_services::groups::wording::{
+    abstains, abstains_after, abstention, kind, may_propose, opens_at, outcome, own_vote,
+};
+use folkmoot_services::remote::held_by;
+use folkmoot_words::{Words, say};
+
+use crate::request::RequestContext;
+use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
+
+pub(crate) fn is_voting(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Open
+        && !proposal.is_in_notice()
+        && proposal.until() == Some(proposal.closes_at())
+}
+
+/// Returns the result bars. Without a tally there is only the turnout, and during the notice period nothing.
+pub(crate) fn meters(words: &Words, proposal: &Proposal) -> Vec<Meter> {
+    if has_tally(proposal) {
+        return Meter::all(words, proposal);
+    }
+    if proposal.is_in_notice() {
+        return Vec::new();
+    }
+    let (voted, all) = (
+        turnout(proposal),
+        u128::from(proposal.view.electorate.seats),
+    );
+    let question = proposal.box_vote().and_then(|vote| vote.question.as_ref());
+    let needed = match (question, &proposal.view.rule) {
+        (Some(question), _) => Some(question.min_ballots.into()),
+        (None, Rule::Threshold(rule)) => Some(share_of(all, rule.quorum)),
+        (None, _) => None,
+    };
+    let bar = Bar::new(&[("abstain", voted)], all);
+    let (needs, bar) = match needed {
+        Some(needed) => (
+            Meter::minimum(words, voted, needed),
+            bar.with_mark(needed, all),
+        ),
+        None => (String::new(), bar),
+    };
+    let label = say!(words, "meter-turnout-members", part = voted, all = all);
+    vec![Meter { label, needs, bar }]
+}
+
+/// Returns the fewest of `all` that make up a share, and at least 1.
+pub(crate) fn share_of(all: u128, share: folkmoot_rules::Ratio) -> u128 {
+    (all * u128::from(share.numerator()))
+        .div_ceil(share.denominator().into())
+        .max(1)
+}
+
+/// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.
+pub(crate) fn has_lapsed_unreviewed(proposal: &Proposal) -> bool {
+    let mut stages = proposal.view.stages.iter();
+    let current = stages.rfind(|stage| stage.begun.is_some());
+    proposal.view.status == Status::Lapsed
+        && current.is_some_and(|current| matches!(&current.stage, LaterStage::Refer(review) if review.mode == ReviewMode::Optimistic))
+}
+
+/// Returns the message that replaces the name of the group's status.
+fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
+    Some(match stage(proposal) {
+        Some(VoteStage::Notice) if election(proposal).is_some() => {
+            ("status-nominating", Tone::Info)
+        }
+        _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
+        _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
+        _ if may_propose(proposal)
+            && matches!(proposal.view.status, Status::Passed | Status::Executed) =>
+        {
+            ("outcome-may-propose", Tone::Neutral)
+        }
+        _ if abstains(proposal) => ("status-abstained", Tone::Neutral),
+        Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
+        Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),
+        Some(VoteStage::TooFewBallots) => ("status-no_quorum", Tone::Neutral),
+        _ => return None,
+    })
+}
+
+/// Like [`Proposal::until`], but `None` while a decision waits for another site, however long that takes.
+pub(crate) fn deadline(proposal: &Proposal) -> Option<u64> {
+    proposal.until().filter(|_| held_by(proposal).is_none())
+}
+
+/// Names the oversight group on another site that a decision waits for.
+pub(crate) fn waiting_for(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+    let group = req.group_link(held_by(proposal)?).text;
+    Some(say!(req.words, "remote-waiting-for", group = group))
+}
+
+pub(crate) fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+    if let Some(text) = waiting_for(req, proposal) {
+        return Chip::new(text, Tone::Warn);
+    }
+    if let Some(vote) = own_vote(proposal) {
+        return Chip::new(req.words.term("own-vote", vote), Tone::Neutral);
+    }
+    match status_key(proposal) {
+        Some((key, tone)) => Chip::new(req.t(key), tone),
+        None => req.status_chip(proposal.view.status),
+    }
+}
+
+/// Returns the status for a table. Exports keep the contract's name for it.
+pub(crate) fn cell(req: &RequestContext, proposal: &Proposal) -> Text {
+    let mut cell = req.status(proposal.view.status);
+    if let Some((key, _)) = status_key(proposal) {
+        cell.text = req.t(key);
+    } else if let Some(vote) = own_vote(proposal) {
+        cell.text = req.words.term("own-vote", vote);
+    }
+    cell
+}
+
+pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chip> {
+    let icon = if is_secret(proposal) {
+        Icon::Lock
+    } else {
+        Icon::Members
+    };
+    Some(Chip::new(kind(&req.words, proposal)?, Tone::Info).with_icon(icon))
+}
+
+/// Names a step in a proposal's history.
+pub(crate) fn step(req: &RequestContext, proposal: &Proposal, kind: &str) -> String {
+    if let ("consensus_reached" | "proposal_rejected", Some(vote)) = (kind, own_vote(proposal)) {
+        return req.words.term("own-vote", vote);
+    }
+    match kind {
+        "consensus_reached" if may_propose(proposal) => req.t("outcome-may-propose"),
+        "consensus_reached" if election(proposal).is_some() => req.t("step-election-counted"),
+        "proposal_rejected" if stage(proposal) == Some(VoteStage::NotCounted) => {
+            req.t("outcome-not-counted")
+        }
+        "proposal_rejected" if abstains(proposal) => req.t("outcome-abstained"),
+        _ => req.words.term("step", kind),
+    }
+}
+
+pub(crate) fn names(req: &RequestContext, group: &Group, seats: &[SeatId]) -> String {
+    req.words
+        .list(seats.iter().map(|seat| req.member_name(group, *seat)))
+}
+
+/// Says what anybody can see of a ballot in the box.
+pub(crate) fn ballot(req: &RequestContext, group: &Group, ballot: &BoxBallotSummary) -> String {
+    let vote = match ballot.candidates.as_deref() {
+        None => req.t("vote-kind-secret"),
+        Some([]) => req.t("ballot-blank"),
+        Some(seats) => names(req, group, seats),
+    };
+    if ballot.cast_by == ballot.seat {
+        return vote;
+    }
+    say!(
+        req.words,
+        "ballot-by-proxy",
+        vote = vote,
+        name = req.member_name(group, ballot.cast_by)
+    )
+}
+
+/// Says who has no vote because the proposal is about them.
+pub(crate) fn recusal(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+    let name = req.member_name(group, proposal.formalities()?.recused?);
+    Some(say!(req.words, "member-is-recused", name = name))
+}
+
+/// Returns the CSS class and the count of each choice, if there is a tally.
+pub(crate) fn choice_counts(
+    req: &RequestContext,
+    proposal: &Proposal,
+) -> Vec<(&'static str, String)> {
+    if !has_tally(proposal) {
+        return Vec::new();
+    }
+    let view = &proposal.view;
+    let (words, seats) = (&req.words, &view.tally.seats);
+    let entry = |choice: &Choice| {
+        let (class, count) = match choice {
+            Choice::Yes => ("yes", seats.yes),
+            Choice::No => ("no", seats.no),
+            Choice::Abstain => ("abstain", seats.abstain),
+            Choice::StandAside => ("abstain", seats.stand_aside),
+            Choice::Block => ("no", seats.block),
+        };
+        (
+            class,
+            format!("{}: {count}", words.choice(*choice, view.ballot_options)),
+        )
+    };
+    view.ballot_options.choices().iter().map(entry).collect()
+}

@@ -1,0 +1,226 @@
+//! Reads the fields of the wizard for a group of people.
+
+use folkmoot_api::books;
+use folkmoot_api::charter::{CharterSpec, Covers};
+use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
+use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
+use folkmoot_api::wallet::Holder;
+use folkmoot_input::members::has_email;
+use folkmoot_presets::{Adjustment, Setting, deciding};
+use folkmoot_rules::{Preset, Ratio};
+use folkmoot_services::founding::{NewGroup, Person};
+use folkmoot_words::{Language, Words, say};
+use iso_currency::Currency;
+
+use crate::mail::public_address;
+use crate::register::{Privacy, Profile};
+use crate::rules::charter::{JOINT_PRESETS, preset};
+use crate::rules::joint_rule::JointRule;
+use crate::ui::{Control, Form, People};
+
+/// The currencies that the wizard offers first.
+const COMMON_CURRENCIES: [&str; 3] = ["EUR", "USD", "GBP"];
+
+/// Returns every ISO 4217 currency. Metals and other codes without a smallest unit aren't money that books can count.
+fn all_currencies() -> impl Iterator<Item = Currency> {
+    let all = (1..1_000).filter_map(Currency::from_numeric);
+    all.filter(|currency| currency.exponent().is_some())
+}
+
+/// Returns the code and the label of each currency that a bank account can have. The standard has names only in English.
+pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
+    let mut all = Vec::from_iter(
+        all_currencies().filter(|currency| !currency.is_fund() && !currency.is_special()),
+    );
+    // Venezuela uses both of its codes.
+    all.retain(|currency| currency.is_superseded().is_none() || *currency == Currency::VES);
+    all.sort_by_key(|currency| {
+        let place = COMMON_CURRENCIES
+            .iter()
+            .position(|code| *code == currency.code());
+        (place.unwrap_or(COMMON_CURRENCIES.len()), currency.code())
+    });
+    let labelled = all.into_iter().map(|currency| match words.language {
+        Language::English => (
+            currency.code(),
+            format!("{} · {}", currency.code(), currency.name()),
+        ),
+        Language::Spanish => (currency.code(), currency.code().to_owned()),
+    });
+    labelled.collect()
+}
+
+/// Reads the fields of every step. All the members of a partner in a joint venture need a wallet. With
+/// `skips_summary`, notices about its list of members count as errors until they are confirmed.
+///
+/// A request without a privacy or a currency creates a public group without books, as programs expect. Likewise,
+/// a request without a rule for joint decisions keeps the preset's.
+pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
+    let name = form.line("name", MAX_NAME);
+    let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
+    let codes = all_currencies().map(|currency| currency.code());
+    let currency = form.optional(|form| form.name_among("currency", codes));
+    let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
+    let denom = currency.as_deref().map(books::denom);
+    let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
+    let charter = charter(
+        form,
+        preset,
+        denom.as_ref().unwrap_or(&form.req.site.settings.denom),
+    );
+    let people = form.optional(|form| match (is_partner, skips_summary) {
+        (false, _) => form.people(),
+        (true, true) => form.confirmed_members().map(People::from),
+        (true, false) => form.members().map(People::from),
+    });
+    let People {
+        seats,
+        mut invitees,
+        ..
+    } = people.unwrap_or_default();
+    let founder_email = form.optional(|form| founder_email(form, &mut invitees));
+    let privacy = privacy.unwrap_or_default();
+    let seats = with_founder(
+        form,
+        seats,
+        !invitees.is_empty() || privacy == Privacy::Members,
+    );
+    Some(NewGroup {
+        has_bylaws: !is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some(),
+        group: InstantiateMsg {
+            name: name?,
+            charter: charter?,
+            seats: seats?,
+            founded: false,
+        },
+        invitees,
+        founder_email,
+        profile: Profile {
+            privacy,
+            currency: currency.unwrap_or_default(),
+            purpose: purpose.unwrap_or_default(),
+            ..Profile::default()
+        },
+    })
+}
+
+/// Reads the founder's address, and removes the founder's own row from the people to invite. The name must match too,
+/// because a household may share an address.
+fn founder_email(form: &mut Form<'_>, invitees: &mut Vec<Person>) -> Option<String> {
+    let req = form.req;
+    let email = form
+        .field("own-email", Control::Line(Vec::new()), |text| {
+            public_address(text).ok_or_else(|| req.t("fault-mail"))
+        })?
+        .to_string();
+    let name = form.text("own-name").to_lowercase();
+    invitees.retain(|person| {
+        person.name.to_lowercase() != name || !person.email.eq_ignore_ascii_case(&email)
+    });
+    Some(email)
+}
+
+/// Puts the founder first, if they gave a name and aren't in the list. They must be a member to invite people, or to read a
+/// private group.
+fn with_founder(
+    form: &mut Form<'_>,
+    mut seats: Vec<SeatSpec>,
+    is_needed: bool,
+) -> Option<Vec<SeatSpec>> {
+    let (words, wallet) = (&form.req.words, form.req.wallet.as_ref()?);
+    let own_name = form.optional(|form| form.line("own-name", MAX_NAME));
+    if seats.iter().any(|seat| is_placeholder(&seat.name)) {
+        form.add_error("members", say!(words, "fault-placeholder-name"));
+    }
+    let is_listed = (seats.iter()).any(|seat| seat.holder.keys().contains(&wallet.key()));
+    match own_name {
+        Some(name) if is_placeholder(&name) => {
+            form.add_error("own-name", say!(words, "fault-placeholder-name"));
+        }
+        Some(name) if has_email(&name) => {
+            form.add_error("own-name", say!(words, "fault-email-in-name"));
+        }
+        Some(name) if !is_listed => seats.insert(
+            0,
+            SeatSpec {
+                name,
+                holder: Holder::person(vec![wallet.clone()]),
+                standing: Standing::Core,
+                weight: None,
+            },
+        ),
+        None if form.text("members").is_empty() => {
+            form.add_error("own-name", say!(words, "fault-no-members"));
+        }
+        None if is_needed && !is_listed => {
+            form.add_error("own-name", say!(words, "fault-founder-needed"))
+        }
+        _ => {}
+    }
+    Some(seats)
+}
+
+/// Whether a name is just "Your name", in any language.
+fn is_placeholder(name: &str) -> bool {
+    Language::ALL.into_iter().any(|language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        name.eq_ignore_ascii_case(&say!(words, "field-own-name"))
+    })
+}
+
+fn charter(
+    form: &mut Form<'_>,
+    preset: Option<folkmoot_presets::Preset>,
+    denom: &str,
+) -> Option<CharterSpec> {
+    let words = &form.req.words;
+    form.optional(|form| {
+        let rule = form
+            .term("rule", &Preset::ALL, Preset::as_str)
+            .map(Preset::rule);
+        let quorum = form
+            .number("quorum", 1..=100)
+            .and_then(|percent| Ratio::new(percent, 100).ok());
+        let period = form.days("period");
+        let bar = form.field("budget", Control::Number, |text| {
+            words.parse_coin(text, denom)
+        });
+        let heir = form.group_by_name("heir", None);
+        let joint_rule = form.term("joint-rule", &JointRule::ALL, JointRule::as_str);
+        let setting = Setting {
+            budget_above: bar.into_iter().collect(),
+            ..Setting::default()
+        };
+        let mut charter = preset?.charter(&setting);
+        if !setting.budget_above.is_empty()
+            && !charter
+                .procedures
+                .iter()
+                .any(|one| matches!(one.covers, Covers::SpendsAbove(_)))
+        {
+            form.add_error("budget", say!(words, "fault-no-budget"));
+        }
+        for procedure in &mut charter.procedures {
+            let is_everyday = matches!(procedure.covers, Covers::Everything {});
+            Adjustment {
+                rule: rule.filter(|_| is_everyday),
+                quorum,
+                period,
+            }
+            .apply(deciding(procedure)?);
+        }
+        if let Some(joint_rule) = joint_rule {
+            joint_rule.apply(&mut charter);
+        }
+        Adjustment {
+            quorum,
+            ..Adjustment::default()
+        }
+        .apply(&mut charter.upstream.round);
+        charter.heir = heir;
+        Some(charter)
+    })
+}

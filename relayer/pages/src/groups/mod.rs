@@ -1,0 +1,5 @@
+//! The list of groups, and the pages that sum up one group.
+
+pub(crate) mod health;
+pub(crate) mod list;
+pub(crate) mod overview;

@@ -1,0 +1,113 @@
+//! The two steps of a site's one-time setup link: its address and mail, then its first founder.
+
+use std::sync::Arc;
+
+use folkmoot_services::hosting;
+use folkmoot_words::say;
+
+use crate::error::Refusal;
+use crate::mail;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::require_sign_in;
+use crate::site::host::Host;
+use crate::ui::{Buttons, Control, Form, FormScreen, Notice, Page};
+
+fn host(req: &RequestContext) -> Result<&Arc<dyn Host>, Refusal> {
+    let host = req.site.host.get();
+    let host = host.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    match host.is_setup_token(req.segment("token")) {
+        true => Ok(host),
+        false => Err(Refusal::missing("setup-link")),
+    }
+}
+
+pub(crate) async fn address(req: &RequestContext) -> Reply {
+    let (host, words) = (host(req)?, &req.words);
+    let mut page = Page::named(req, "setup");
+    let mut form = Form::new(req, "setup");
+    let saved_url = host.public_url();
+    let suggests_address = saved_url.is_none() && !form.is_sent();
+    let suggested = saved_url.or_else(|| host.read_address(&browser_address(req)?));
+    form.preset(
+        "public-url",
+        suggested.as_ref().unwrap_or(&req.site.settings.origin),
+    );
+    let url = form.field("public-url", Control::Line(Vec::new()), |typed| {
+        let url = host.read_address(typed);
+        url.ok_or_else(|| say!(words, "fault-public-url"))
+    });
+    let mail = mail::settings::read(&mut form).await;
+    let closing = (!host.is_chain_closed())
+        .then(|| ((), "close".to_owned(), req.t("submit-close-chain"), false));
+    let closes_chain = !form.checkboxes("chain", closing).is_empty();
+    if let Some(url) = form.submitted(url) {
+        let saved = host
+            .configure(&url, mail)
+            .and_then(|()| match closes_chain {
+                true => host.close_chain(),
+                false => Ok(()),
+            });
+        match saved {
+            Ok(()) => {
+                // Show a link instead of redirecting, because the address may need a proxy that isn't set up yet.
+                let next = format!("{url}/setup/{}/founder", req.segment("token"));
+                page.success(say!(words, "setup-saved", url = url));
+                let next = Buttons::new([req.link("setup-continue", next)]);
+                page.notice(Notice::Prompt(req.t("setup-unreachable"), next, None));
+                return page.finish();
+            }
+            Err(reason) => page.refusal(&Refusal::refused(reason)),
+        }
+    }
+    let mut screen = FormScreen::new(form).intro([req.t("setup-address")]);
+    screen.script = suggests_address.then_some("own-address.js");
+    screen.show_on(&mut page);
+    page.finish()
+}
+
+/// Returns the address that the browser opened, as a proxy reports it. Returns `None` for this machine's own addresses.
+fn browser_address(req: &RequestContext) -> Option<String> {
+    let first = |name: &str| {
+        let values = req.headers.get(name)?.to_str().ok()?;
+        values.split(',').next().map(str::trim)
+    };
+    let authority = first("x-forwarded-host").or_else(|| first("host"))?;
+    let name = authority.split(':').next()?;
+    // A passkey can't belong to an IP address.
+    if name == "localhost" || name.starts_with('[') || name.parse::<std::net::Ipv4Addr>().is_ok() {
+        return None;
+    }
+    // Passkeys need HTTPS everywhere but on localhost.
+    let scheme = first("x-forwarded-proto").unwrap_or("https");
+    Some(format!("{scheme}://{authority}"))
+}
+
+pub(crate) async fn founder(req: &RequestContext) -> Reply {
+    let (host, token) = (host(req)?, req.segment("token"));
+    if host.public_url().is_none() {
+        return Ok(Answer::redirect(format!("/setup/{token}")));
+    }
+    let mut page = Page::named(req, "setup");
+    let Some(wallet) = require_sign_in(&mut page).await else {
+        page.lead = Some(req.t("setup-founder"));
+        return page.finish();
+    };
+    let form = Form::new(req, "finish-setup");
+    if form.is_sent() {
+        let finished = finish(req, host.as_ref(), wallet).await;
+        page.attempt(finished.map(|()| Answer::redirect("/found/group")));
+    }
+    (FormScreen::new(form).intro([req.t("setup-signed-in")])).show_on(&mut page);
+    page.finish()
+}
+
+/// Only the first setup of a site names its host. A later link may have been passed on to a founder.
+async fn finish(req: &RequestContext, host: &dyn Host, wallet: &str) -> Result<(), Refusal> {
+    let is_first = host.founders().is_empty();
+    host.finish_setup(req.segment("token"), wallet)
+        .map_err(Refusal::refused)?;
+    if is_first {
+        hosting::name_first_host(req.services()).await?;
+    }
+    Ok(())
+}

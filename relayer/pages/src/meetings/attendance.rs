@@ -1,0 +1,167 @@
+//! The card that shows who is at a meeting, with the forms that record it.
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_services::discussion::Author;
+use folkmoot_services::meetings::routes::AttendanceChange;
+use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
+use folkmoot_words::say;
+
+use super::signers::form_value;
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::ui::{Bar, Chip, Form, Page, Tone};
+
+/// The most attendees that the card names. The minutes name all.
+const MAX_NAMED: usize = 100;
+
+#[derive(Template)]
+#[template(path = "components/attendance.html")]
+pub(super) struct Attendance<'a> {
+    req: &'a RequestContext,
+    heading: String,
+    quorum: Option<Chip>,
+    bar: Option<Bar>,
+    names: String,
+    is_joint: bool,
+    check_in: Option<Form<'a>>,
+    roll: Option<Form<'a>>,
+}
+
+impl askama::filters::HtmlSafe for Attendance<'_> {}
+
+impl<'a> Attendance<'a> {
+    /// Handles the posted forms. Returns `None` while there is nothing to show or record.
+    pub(super) async fn handle(
+        page: &mut Page<'a>,
+        group: &Group,
+        meeting: &Meeting,
+        record: &MeetingRecord,
+    ) -> Result<Option<Self>, Refusal> {
+        let req = page.req;
+        let check_in = check_in(page, group, meeting, record).await;
+        let roll = roll(page, group, meeting, record).await?;
+        let count = record.present.len();
+        if count == 0 && check_in.is_none() && roll.is_none() {
+            return Ok(None);
+        }
+        let named =
+            meetings::attendee_names(req.services(), group, meeting, record, MAX_NAMED).await?;
+        let more = (count > MAX_NAMED).then(|| "…".to_owned());
+        let names = Vec::from_iter(named.into_iter().map(|(_, name)| name).chain(more));
+        let is_among_own =
+            !meeting.is_shared && group.state.seats.held_by_groups().next().is_none();
+        // The number of members changes afterwards.
+        let all = (is_among_own && !meeting.has_ended(req.services()))
+            .then(|| group.state.seats.held_count());
+        let quorum = meetings::has_quorum(group, meeting, record).map(|is_met| match is_met {
+            true => Chip::new(req.t("attendance-quorum-met"), Tone::Good),
+            false => Chip::new(req.t("attendance-quorum-missed"), Tone::Warn),
+        });
+        Ok(Some(Self {
+            req,
+            heading: match all {
+                Some(all) => say!(req.words, "attendance-here", count = count, all = all),
+                None => say!(req.words, "attendance-count", count = count),
+            },
+            quorum: quorum.filter(|_| all.is_some()),
+            bar: all.map(|all| Bar::new(&[("yes", count as u128)], all as u128)),
+            names: names.join(", "),
+            is_joint: !is_among_own,
+            check_in,
+            roll,
+        }))
+    }
+}
+
+async fn check_in<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let form = Form::new(req, "check-in");
+    let visitor = page.permitted(
+        &form,
+        meetings::arriving(req.services(), group, meeting, record),
+    )?;
+    if form.submitted(Some(())).is_some() {
+        let saved = meetings::check_in(req.services(), group, meeting.id).await;
+        page.redirect_after(saved.map(|()| req.uri.path()));
+    }
+    Some(form).filter(|_| !record.present.contains(&visitor))
+}
+
+async fn roll<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<Option<Form<'a>>, Refusal> {
+    let req = page.req;
+    let cx = req.services();
+    let mut form = Form::new(req, "attendance");
+    let keeper = meetings::require_roll_keeper(cx, group, meeting, record);
+    let Some(keeper) = page.permitted(&form, keeper) else {
+        return Ok(None);
+    };
+    let own = req.group_at(keeper.home.address())?;
+    let home = Author::of(&keeper).home;
+    let is_present = |seat| {
+        record.present.contains(&Author {
+            home: home.clone(),
+            seat,
+        })
+    };
+    let present = form.any_seats("present", own, |seat| {
+        !seat.holder.is_group() && !is_present(seat.seat)
+    });
+    let absent = form.any_seats("absent", own, |seat| is_present(seat.seat));
+    let guests = meetings::known_guests(cx, group, meeting, record).await?;
+    let mut changes = guest_changes(&mut form, record, &guests);
+    changes.insert(
+        home,
+        AttendanceChange {
+            present,
+            absent,
+            home: None,
+        },
+    );
+    if let Some(changes) = form.submitted(Some(changes)) {
+        let mut saved = Ok(());
+        for (home, mut change) in changes {
+            change.home = Some(home);
+            let result = meetings::take_attendance(cx, group, meeting.id, change).await;
+            saved = saved.and(result);
+        }
+        page.redirect_after(saved.map(|()| req.uri.path()));
+    }
+    Ok(Some(form))
+}
+
+/// Adds the fields for the members of other groups, and returns the changes by group.
+fn guest_changes(
+    form: &mut Form<'_>,
+    record: &MeetingRecord,
+    guests: &[(Author, String)],
+) -> BTreeMap<String, AttendanceChange> {
+    let mut changes = BTreeMap::<String, AttendanceChange>::new();
+    for (field, is_listed) in [("guests-present", false), ("guests-absent", true)] {
+        let options = guests
+            .iter()
+            .filter(|(guest, _)| record.present.contains(guest) == is_listed)
+            .take(MAX_NAMED)
+            .map(|(guest, name)| (guest, form_value(guest), name.clone(), false));
+        for guest in form.checkboxes(field, options) {
+            let change = changes.entry(guest.home.clone()).or_default();
+            match is_listed {
+                true => change.absent.push(guest.seat),
+                false => change.present.push(guest.seat),
+            }
+        }
+    }
+    changes
+}

@@ -1,0 +1,159 @@
+//! The list of a group's meetings, and the form for calling one.
+
+use askama::Template;
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+use folkmoot_services::discussion::attendee;
+use folkmoot_services::meetings::routes::NewMeeting;
+use folkmoot_services::meetings::{self, MAX_AGENDA, Meeting, USUAL_MINUTES};
+use folkmoot_services::oversight::overseers;
+use folkmoot_services::permissions::Operation;
+use folkmoot_words::say;
+
+use super::fields;
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Form, Page, Pager, Text};
+
+/// The most meetings with oversight groups that the oversight page lists.
+const MAX_SHARED: usize = 20;
+
+/// Which of a group's meetings a list has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    All,
+    /// Those of a team with its oversight groups.
+    Shared,
+}
+
+/// A group's meetings, latest first, and the form for scheduling one.
+#[derive(Template)]
+#[template(path = "screens/meetings.html")]
+pub(crate) struct Meetings<'a> {
+    req: &'a RequestContext,
+    id: String,
+    heading: String,
+    /// The title, time and link of each meeting.
+    rows: Vec<[Text; 3]>,
+    pager: Pager,
+    form: Form<'a>,
+}
+
+impl askama::filters::HtmlSafe for Meetings<'_> {}
+
+pub(crate) async fn section<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+) -> Result<Meetings<'a>, Refusal> {
+    let req = page.req;
+    let all = meetings::list(req.services(), group).await?;
+    let row = |meeting: &Meeting| row(req, group, meeting);
+    page.export("meetings", ["title", "when", "link"], all.iter().rev(), row);
+    let (shown, pager) = page.paginate("meetings", all.iter().rev().collect());
+    let rows = shown.into_iter().map(row).collect();
+    let form = call_form(page, group, Scope::All).await;
+    Ok(Meetings {
+        req,
+        id: "meetings".to_owned(),
+        heading: req.t("table-meetings"),
+        rows,
+        pager,
+        form,
+    })
+}
+
+/// Returns a team's latest meetings with its oversight groups, if the visitor may attend them. `other` is the group that
+/// the visitor's group meets.
+pub(crate) async fn shared_section<'a>(
+    page: &mut Page<'a>,
+    team: &Group,
+    other: String,
+) -> Result<Option<Meetings<'a>>, Refusal> {
+    let req = page.req;
+    if attendee(req.services(), team, Operation::CallMeeting).is_err() {
+        return Ok(None);
+    }
+    let mut all = meetings::list(req.services(), team).await?;
+    all.retain(|meeting| meeting.is_shared);
+    let rows = all
+        .iter()
+        .rev()
+        .take(MAX_SHARED)
+        .map(|meeting| row(req, team, meeting))
+        .collect();
+    let form = call_form(page, team, Scope::Shared).await;
+    Ok(Some(Meetings {
+        req,
+        id: format!("meetings-{}", team.address()),
+        heading: say!(req.words, "oversight-meetings", group = other),
+        rows,
+        pager: Pager::default(),
+        form,
+    }))
+}
+
+fn row(req: &RequestContext, group: &Group, meeting: &Meeting) -> [Text; 3] {
+    let path = paths::meeting(group.address(), meeting.id);
+    let mut title = Text::link(req.words.foreign(&meeting.title), path);
+    if meeting.is_cancelled {
+        title = title.noted(req.t("meeting-is-cancelled"));
+    }
+    [title, req.when(meeting.at), Text::uri(&meeting.link)]
+}
+
+async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form<'a> {
+    let req = page.req;
+    let mut form = match scope {
+        Scope::All => Form::new(req, "meeting"),
+        Scope::Shared => Form::about(req, "meeting", group.address()),
+    };
+    let title = form.line("title", MAX_TITLE);
+    let already_held = !form.raw("already-held-yes").is_empty();
+    let at = fields::start(&mut form, already_held, None);
+    form.name_zone();
+    form.checkboxes(
+        "already-held",
+        [((), "yes".to_owned(), req.t("meeting-already-held"), false)],
+    );
+    let venue = fields::venue(&mut form);
+    let topics = form.optional(|form| {
+        form.rows("agenda-topics", 0..=MAX_AGENDA, |line, _| {
+            Ok(line.to_owned())
+        })
+    });
+    form.preset("meeting-minutes", USUAL_MINUTES);
+    let length = fields::length(&mut form);
+    let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
+    if let Some((title, at)) = form.submitted(title.zip(at)) {
+        let meeting = NewMeeting {
+            title,
+            at,
+            link: venue.link,
+            with_oversight,
+            place: venue.place,
+            minutes: length.minutes,
+            voting_after_minutes: length.voting_after_minutes,
+            topics: topics.unwrap_or_default(),
+            already_held,
+        };
+        let called = meetings::call(req.services(), group, meeting).await;
+        page.redirect_after(called.map(|_| req.local_url()));
+    }
+    page.check(&form);
+    form
+}
+
+/// Adds a checkbox if the group has oversight.
+fn invites_overseers(form: &mut Form<'_>, team: &Group) -> bool {
+    let req = form.req;
+    let groups = overseers(&req.chain, team);
+    if groups.is_empty() {
+        return false;
+    }
+    let names = req
+        .words
+        .list(groups.into_iter().map(|group| req.group_label(group)));
+    let chosen = form.checkboxes("also-invite", [((), "oversight".to_owned(), names, false)]);
+    !chosen.is_empty()
+}

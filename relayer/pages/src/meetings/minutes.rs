@@ -1,0 +1,233 @@
+//! Words a meeting's minutes from the record of its votes, and links to those that await a signature.
+
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::meetings::{self, MinutesContent, Signature};
+use folkmoot_words::{Language, Words, say};
+
+use super::wording;
+use super::wording::effect_of_amendment;
+use crate::describe::status;
+use crate::elections::Count;
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+
+/// Minutes give only the number of voters if there are more.
+const MAX_NAMED_VOTERS: usize = 200;
+
+/// Returns the minutes as plain text in the visitor's language. A heading follows each empty line.
+pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
+    let words = &req.words;
+    let meeting = content.meeting;
+    let mut head = vec![
+        say!(
+            words,
+            "minutes-title",
+            title = words.foreign(&meeting.title)
+        ),
+        words.foreign(group.name()),
+        words.full_moment(meeting.at),
+    ];
+    head.extend(wording::venue(req, meeting));
+    head.push(format!("{}: {}", req.t("field-chair"), content.chair));
+    head.push(format!(
+        "{}: {}",
+        req.t("field-secretary"),
+        content.secretary
+    ));
+    let mut parts = vec![head.join("\n"), attendance(req, content)];
+    for (number, entry) in (1_usize..).zip(&content.agenda) {
+        let mut lines = vec![format!(
+            "{number}. {}",
+            wording::title_of(req, group, entry)
+        )];
+        if let Some(proposal) = entry.proposal() {
+            lines[0] = format!("{} (#{})", lines[0], proposal.view.proposal);
+            lines.extend(item(req, group, proposal));
+            lines.push(voters(req, group, content, number, proposal));
+            lines.extend(present_without_vote(req, content, proposal));
+        }
+        if !entry.notes.is_empty() {
+            lines.push(say!(
+                words,
+                "minutes-item-notes",
+                text = words.aside(&entry.notes)
+            ));
+        }
+        parts.push(lines.join("\n"));
+        if let Some(motion) = entry.proposal() {
+            for (place, amendment) in (1_usize..).zip(meetings::amendments_to(group, motion)) {
+                parts.push(format!(
+                    "{number}.{place} {}",
+                    amendment_item(req, group, motion, amendment).join("\n")
+                ));
+            }
+        }
+    }
+    parts.extend(
+        content
+            .notes
+            .map(|notes| format!("{}\n{notes}", req.t("minutes-notes-heading"))),
+    );
+    parts.join("\n\n") + "\n"
+}
+
+/// Splits stored minutes into headings and their texts. The closing notes stay whole, so they can't imitate an item.
+pub(crate) fn sections(text: &str) -> Vec<(&str, &str)> {
+    let notes_headings = Language::ALL.map(|language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        format!("\n\n{}\n", say!(words, "minutes-notes-heading"))
+    });
+    let notes_start = notes_headings
+        .iter()
+        .filter_map(|heading| text.find(heading.as_str()))
+        .min();
+    let (record, notes) = text.split_at(notes_start.unwrap_or(text.len()));
+    let parts = record.split("\n\n").chain([notes]).map(str::trim);
+    parts
+        .filter(|part| !part.is_empty())
+        .map(|part| part.split_once('\n').unwrap_or((part, "")))
+        .collect()
+}
+
+fn attendance(req: &RequestContext, content: &MinutesContent<'_>) -> String {
+    let names = Vec::from_iter(content.present.iter().map(|(_, name)| name.as_str()));
+    let present = match names.len() {
+        0 => req.t("minutes-no-attendance"),
+        count => say!(
+            req.words,
+            "minutes-present",
+            count = count,
+            names = names.join(", ")
+        ),
+    };
+    let mut lines = vec![req.t("meeting-attendance"), present];
+    if content.meeting.is_entered_afterwards() {
+        lines.push(req.t("meeting-entered-afterwards"));
+    }
+    lines.join("\n")
+}
+
+/// Says who could vote on the item with this number. Members of other groups may not read the list of members.
+fn voters(
+    req: &RequestContext,
+    group: &Group,
+    content: &MinutesContent<'_>,
+    number: usize,
+    proposal: &Proposal,
+) -> String {
+    let words = &req.words;
+    let seats = Vec::from_iter(proposal.electorate.iter());
+    let count = proposal.view.electorate.seats;
+    if content.meeting.is_shared || !(1..=MAX_NAMED_VOTERS).contains(&seats.len()) {
+        return say!(words, "minutes-voters-count", count = count);
+    }
+    let has_same_voters = |other: &Proposal| other.electorate.iter().eq(seats.iter().copied());
+    let mut earlier = (1..number).zip(&content.agenda);
+    if let Some((item, _)) =
+        earlier.find(|(_, entry)| entry.proposal().is_some_and(has_same_voters))
+    {
+        return say!(words, "minutes-voters-same", count = count, item = item);
+    }
+    let names = Vec::from_iter(seats.iter().map(|seat| req.member_name(group, *seat)));
+    say!(
+        words,
+        "minutes-voters",
+        count = count,
+        names = names.join(", ")
+    )
+}
+
+/// A partner's members vote in their own group, so this names only the group's own.
+fn present_without_vote(
+    req: &RequestContext,
+    content: &MinutesContent<'_>,
+    proposal: &Proposal,
+) -> Option<String> {
+    let present = content.present.iter();
+    let others = present
+        .filter(|(person, _)| person.is_direct() && !proposal.electorate.contains(person.seat));
+    let names = Vec::from_iter(others.map(|(_, name)| name.as_str()));
+    (!names.is_empty()).then(|| say!(req.words, "minutes-without-vote", names = names.join(", ")))
+}
+
+fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
+    let words = &req.words;
+    let proposer = wording::proposer(req, group, proposal);
+    let mut lines =
+        Vec::from_iter(proposer.map(|name| say!(words, "minutes-proposer", name = name)));
+    let is_amended = proposal
+        .motion()
+        .is_some_and(|motion| motion.adopted.is_some());
+    if let Some(first) = proposal.versions.first().filter(|_| is_amended) {
+        lines.push(say!(
+            words,
+            "minutes-as-amended",
+            title = words.quoted(&first.title)
+        ));
+    }
+    lines.extend(wording::of_proposal(req, group, proposal));
+    lines.extend(result(req, group, proposal));
+    lines
+}
+
+fn amendment_item(
+    req: &RequestContext,
+    group: &Group,
+    motion: &Proposal,
+    amendment: &Proposal,
+) -> Vec<String> {
+    let mut lines = wording::of_amendment(req, group, amendment);
+    lines.extend(result(req, group, amendment));
+    lines.extend(effect_of_amendment(req, motion, amendment));
+    lines
+}
+
+fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
+    let words = &req.words;
+    let view = &proposal.view;
+    let mut lines = Vec::new();
+    lines.extend(status::kind(&req.words, proposal));
+    lines.extend(status::recusal(req, group, proposal));
+    if let Some(receipt) = &proposal.receipt {
+        let outcome = status::outcome(words, group, proposal)
+            .unwrap_or_else(|| words.term("outcome", receipt.outcome.as_str()));
+        lines.push(format!(
+            "{outcome}, {}",
+            words.full_moment(receipt.decided_at)
+        ));
+        lines.push(say!(
+            words,
+            "count-voted",
+            part = status::turnout(proposal),
+            all = view.electorate.seats
+        ));
+        let counts = status::choice_counts(req, proposal).into_iter();
+        let counts = Vec::from_iter(counts.map(|(_, count)| count));
+        lines.extend((!counts.is_empty()).then(|| counts.join(", ")));
+        lines.extend(
+            Count::of(req, group, proposal)
+                .into_iter()
+                .flat_map(Count::lines),
+        );
+    }
+    lines.push(format!(
+        "{}: {}",
+        req.t("col-status"),
+        status::cell(req, proposal).text
+    ));
+    lines
+}
+
+/// Stores signatures that the sign page has verified, unless the minutes have changed meanwhile.
+pub(crate) async fn add_signature(
+    req: &RequestContext,
+    home: &str,
+    meeting: i64,
+    signature: Signature,
+) -> Reply {
+    let group = meetings::add_signature(req.services(), home, meeting, signature).await?;
+    Ok(Answer::redirect(paths::meeting(group.address(), meeting)))
+}

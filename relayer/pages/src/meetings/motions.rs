@@ -1,0 +1,226 @@
+//! What a motion adds to the screens for proposals: its meeting, its amendments, and the forms for both.
+
+use askama::Template;
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_api::meetings::{MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingRules};
+use folkmoot_api::msg::TextView;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{Seconds, Status};
+use folkmoot_services::meetings::routes::NewAmendment;
+use folkmoot_services::meetings::{self, MAX_MINUTES, MAX_NOTES};
+use folkmoot_words::{Passage, say};
+
+use super::alternatives::{self, Alternative};
+use super::wording;
+use crate::describe::effects::Effects;
+use crate::error::Refusal;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Control, Form, FormScreen, Link, Page};
+use crate::{paths, signing};
+
+/// The longest notice that rules for meetings can require.
+const MAX_NOTICE_DAYS: u64 = 90;
+
+/// Adds the choice of a meeting to a proposal form, if any meeting takes motions. [`signing::order`] applies it.
+pub(crate) async fn add_meeting_field(form: &mut Form<'_>, group: &Group) {
+    let req = form.req;
+    if req.signed_in().is_none() || req.amended(group).is_some() {
+        return;
+    }
+    let open = meetings::open_to_motions(req.services(), group)
+        .await
+        .unwrap_or_default();
+    if open.is_empty() {
+        return;
+    }
+    let options = open.iter().map(|meeting| {
+        let label = format!(
+            "{}, {}",
+            req.words.foreign(&meeting.title),
+            req.words.full_moment(meeting.at)
+        );
+        ((), meeting.id.to_string(), label)
+    });
+    form.optional(|form| form.choice(paths::MEETING, options));
+}
+
+/// The form that lets voting close with meetings, or ends that.
+pub(crate) fn rules_form(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let day = Seconds::days(1).0;
+    let current = group.meeting_rules();
+    form.preset(
+        "meeting-notice",
+        current.map_or(14, |rules| rules.notice.0.div_ceil(day)),
+    );
+    form.preset(
+        "meeting-voting",
+        current.map_or(60, |rules| rules.voting.0.div_ceil(60)),
+    );
+    let days = form.number("meeting-notice", MIN_NOTICE_OF_MOVE / day..=MAX_NOTICE_DAYS);
+    let minutes = form.number("meeting-voting", MIN_VOTING / 60..=MAX_MINUTES.into());
+    let option = current.map(|_| ((), "off".to_owned(), form.req.t("meeting-rules-off"), false));
+    if !form.checkboxes("meeting-rules", option).is_empty() {
+        return Some(Action::SetMeetingRules(None));
+    }
+    let rules = MeetingRules::new(Seconds(days? * day), Seconds(minutes? * 60));
+    Some(Action::SetMeetingRules(Some(rules)))
+}
+
+/// The part of a proposal's screen that only motions and amendments have.
+#[derive(Template)]
+#[template(path = "components/motion.html")]
+pub(crate) struct MotionPanel<'a> {
+    req: &'a RequestContext,
+    /// The meeting of a motion, or the motion of an amendment.
+    parent: Option<Link>,
+    sentences: Vec<String>,
+    alternatives: Vec<Alternative>,
+    buttons: Vec<Link>,
+}
+
+impl askama::filters::HtmlSafe for MotionPanel<'_> {}
+
+impl<'a> MotionPanel<'a> {
+    pub(crate) async fn of(
+        req: &'a RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+    ) -> Option<Self> {
+        let times = wording::voting_times(req, proposal)?;
+        let mut panel = Self {
+            req,
+            parent: None,
+            sentences: Vec::from_iter(proposal.is_undecided().then_some(times)),
+            alternatives: Vec::new(),
+            buttons: Vec::new(),
+        };
+        let Some(motion) = proposal.motion() else {
+            let motion = group.proposal(proposal.amends()?.0)?;
+            panel.parent = Some(Link {
+                label: say!(
+                    req.words,
+                    "amendment-of",
+                    title = req.proposal_title(group, motion)
+                ),
+                href: paths::proposal(group.address(), motion.view.proposal),
+            });
+            panel
+                .sentences
+                .extend(wording::effect_of_amendment(req, motion, proposal));
+            panel.alternatives = alternatives::of(req, group, motion);
+            return Some(panel);
+        };
+        let meeting = meetings::meeting_of(req.services(), group, motion).await;
+        panel.parent = meeting.map(|meeting| Link {
+            label: say!(
+                req.words,
+                "motion-for",
+                title = req.words.foreign(&meeting.title)
+            ),
+            href: paths::meeting(group.address(), meeting.id),
+        });
+        panel
+            .sentences
+            .extend(status_key(proposal).map(|key| req.t(key)));
+        panel.alternatives = alternatives::of(req, group, proposal);
+        let is_voter = req
+            .seat_in(group)
+            .is_some_and(|own| proposal.electorate.contains(own.seat));
+        if is_voter && meetings::require_amendable(req.services(), group, proposal).is_ok() {
+            let path = paths::proposal(group.address(), proposal.view.proposal);
+            panel
+                .buttons
+                .push(req.nav_link("suggest-amendment", format!("{path}/amend")));
+        }
+        if req.seat_in(group).is_some() && meetings::can_rescind(proposal) {
+            let id = proposal.view.proposal.to_string();
+            let title = say!(req.words, "motion-rescind-title", proposal = id.as_str());
+            let fields = [("proposal", id.as_str()), ("title", title.as_str())];
+            let href = paths::propose(group.address(), "rescind", &fields);
+            panel.buttons.push(req.nav_link("motion-rescind", href));
+        }
+        Some(panel)
+    }
+}
+
+/// Returns the message that says who can vote on a motion, or why nobody will.
+fn status_key(proposal: &Proposal) -> Option<&'static str> {
+    Some(match proposal.view.status {
+        _ if proposal.motion()?.is_cancelled => "motion-cancelled",
+        Status::Rescinded => "motion-rescinded",
+        _ if !proposal.is_undecided() => return None,
+        _ if proposal.view.electorate_kind.is_office() => "motion-voters-office",
+        _ => "motion-voters",
+    })
+}
+
+/// Shows and handles the form for suggesting an amendment.
+pub(crate) async fn amend(req: &RequestContext) -> Reply {
+    let (group, motion) = req.proposal()?;
+    let mut page = Page::new(req, req.t("suggest-amendment"));
+    if req.seat_in(group).is_none() {
+        signing::keep_form_and_ask_for_wallet(&mut page).await;
+        return page.finish();
+    }
+    let mut form = Form::new(req, "review");
+    // A form that is sent too late is shown again, so that its text isn't lost.
+    if !form.is_sent() {
+        meetings::require_amendable(req.services(), group, motion).map_err(Refusal::from)?;
+    }
+    let new = read_amendment(&mut form, group, motion);
+    if let Some(new) = form.submitted(Some(new)) {
+        page.attempt(
+            match meetings::amendment(req.services(), group, motion, new) {
+                Ok(spec) => signing::propose(req, group, spec).await,
+                Err(error) => Err(error.into()),
+            },
+        );
+    }
+    let mut intro = vec![req.t("amendment-about")];
+    if !meetings::amendments_to(group, motion).is_empty() {
+        intro.push(req.t("amendment-has-rivals"));
+    }
+    FormScreen::new(form).intro(intro).show_on(&mut page);
+    page.finish()
+}
+
+fn read_amendment(form: &mut Form<'_>, group: &Group, motion: &Proposal) -> NewAmendment {
+    let req = form.req;
+    let actions = &motion.content.actions;
+    form.preset("title", &motion.view.title);
+    let title = form.line("title", MAX_TITLE);
+    let amount = meetings::lowerable_amount(actions).and_then(|old| {
+        let amount = form.optional(|form| {
+            form.field("lower-amount", Control::Number, |typed| {
+                req.words.parse_coin(typed, &old.denom)
+            })
+        });
+        form.in_unit(say!(
+            req.words,
+            "amendment-instead-of",
+            amount = req.words.money(&old)
+        ));
+        amount
+    });
+    let parts = meetings::parts_of(actions);
+    let options = (1_usize..).zip(&parts).map(|(number, part)| {
+        let label =
+            Effects::plain_lines(req, group.address(), std::slice::from_ref(part)).join(" ");
+        (number, number.to_string(), label, false)
+    });
+    let leave_out = form.checkboxes("leave-out", options.filter(|_| parts.len() > 1));
+    if let TextView::Stored { text } = &motion.content.text {
+        form.preset("text", text);
+    }
+    let text = form.optional(|form| form.lines("text", MAX_NOTES));
+    let reason = form.optional(|form| form.lines("amendment-reason", MAX_NOTES));
+    let is_linked = matches!(motion.content.text, TextView::Linked { .. });
+    NewAmendment {
+        title,
+        text: text.or_else(|| (!is_linked).then(String::new)),
+        amount,
+        leave_out,
+        reason,
+    }
+}

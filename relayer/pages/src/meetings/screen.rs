@@ -1,0 +1,295 @@
+//! Assembles a meeting's screen, and handles the forms for its minutes.
+
+use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_services::discussion::{Author, SHARED_MEETINGS, sharing_groups};
+use folkmoot_services::meetings::routes::NewMinutes;
+use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office};
+use folkmoot_services::remote::spans_sites;
+use folkmoot_words::say;
+
+use super::agenda::{Agenda, AgendaForms};
+use super::attendance::Attendance;
+use super::signers::SignerFields;
+use super::{changes, minutes};
+use crate::describe::authors::Names;
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::author::require_author_in;
+use crate::ui::{Avatar, Chip, Form, Link, Live, Page, Text, Tone};
+use crate::{paths, signing};
+
+/// How often the agenda is refreshed until the meeting ends. A change in the group also refreshes it.
+const POLL_SECONDS: u32 = 30;
+
+#[derive(Template)]
+#[template(path = "screens/meeting.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    title: String,
+    state: Option<Chip>,
+    /// The time and the place.
+    when: String,
+    link: Text,
+    remarks: Vec<String>,
+    /// False for a cancelled meeting, and for one whose minutes are kept on another site.
+    takes_minutes: bool,
+    has_notice: bool,
+    has_open_votes: bool,
+    agenda: Live,
+    motions: Option<Motions>,
+    attendance: Option<Attendance<'a>>,
+    /// Each section's heading and text.
+    minutes: Option<Vec<(&'a str, &'a str)>>,
+    /// Each signer's avatar, name, office and progress.
+    signers: Vec<(Avatar, String, String, Chip)>,
+    agenda_forms: Option<AgendaForms<'a>>,
+    change_form: Option<Form<'a>>,
+    cancel_form: Option<Form<'a>>,
+    minutes_form: Option<Form<'a>>,
+    sign_form: Option<Form<'a>>,
+}
+
+/// Invites a member to propose a motion.
+struct Motions {
+    propose: Link,
+    /// Says how long the vote on a new motion would last.
+    about: String,
+    /// Leads to the rule that lets voting close with a meeting, if the group lacks it.
+    rules: Option<Link>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let id = req.id()?;
+    let mut page = Page::new(req, req.t("table-meetings"));
+    let Some(visitor) = require_author_in(&mut page, group, SHARED_MEETINGS).await? else {
+        return page.finish();
+    };
+    let cx = req.services();
+    if req.query_param("format") == "json" {
+        let file = meetings::minutes_file(cx, group, id).await?;
+        return Ok(Answer::File(
+            format!("minutes-{id}.json"),
+            format!("{file:#}").into(),
+        ));
+    }
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    page.title = req.words.foreign(&meeting.title);
+    let entries = record.agenda(group, &meeting);
+    let has_open_votes = entries
+        .iter()
+        .filter_map(|entry| entry.proposal())
+        .any(|one| one.is_undecided());
+    let agenda = Agenda::of(req, group, &entries).await?;
+    let agenda = page.live_region(has_open_votes.then_some(POLL_SECONDS), &agenda);
+    if !req.query_param("shown").is_empty() {
+        page.screen(&agenda);
+        return page.finish();
+    }
+    let names = Names::new(req, group, meetings::signer_names(cx, &record).await?);
+    let signers = record.minutes.iter().flat_map(|minutes| &minutes.signers);
+    let signers = signers.map(|(office, member)| signer(req, &names, &record, *office, member));
+    let signers = signers.collect();
+    let place = Some(req.words.foreign(&meeting.place)).filter(|place| !place.is_empty());
+    let screen = Screen {
+        req,
+        title: page.title.clone(),
+        state: state(req, &meeting),
+        when: Vec::from_iter([req.when(meeting.at).text].into_iter().chain(place)).join(" · "),
+        link: Text::uri(&meeting.link),
+        remarks: remarks(req, group, &meeting),
+        takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
+        has_notice: !meeting.is_entered_afterwards(),
+        has_open_votes,
+        agenda,
+        motions: motions(req, group, &meeting),
+        attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,
+        minutes: record
+            .minutes
+            .as_ref()
+            .map(|written| minutes::sections(&written.text)),
+        signers,
+        agenda_forms: Box::pin(AgendaForms::handle(&mut page, group, &meeting, &record)).await,
+        change_form: Box::pin(changes::change(&mut page, group, &meeting, &record)).await,
+        cancel_form: Box::pin(changes::cancel(&mut page, group, &meeting, &record)).await,
+        minutes_form: edit_minutes(&mut page, group, &meeting, &record).await?,
+        sign_form: sign(&mut page, group, &meeting, &record, &visitor).await,
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+fn state(req: &RequestContext, meeting: &Meeting) -> Option<Chip> {
+    let cx = req.services();
+    let (key, tone) = match meeting.has_begun(cx) {
+        _ if meeting.is_cancelled => ("meeting-is-cancelled", Tone::Bad),
+        true if !meeting.has_ended(cx) => ("meeting-in-progress", Tone::Good),
+        _ => return None,
+    };
+    Some(Chip::new(req.t(key), tone))
+}
+
+fn remarks(req: &RequestContext, group: &Group, meeting: &Meeting) -> Vec<String> {
+    let words = &req.words;
+    let moved = meeting
+        .moved_from()
+        .map(|first| say!(words, "meeting-moved-from", at = words.full_moment(first)));
+    let remarks = [
+        meeting
+            .cancellation_reason()
+            .map(|reason| words.foreign(reason)),
+        moved,
+        meeting
+            .is_entered_afterwards()
+            .then(|| req.t("meeting-entered-afterwards")),
+        meeting.is_shared.then(|| meeting_groups(req, group)),
+        across_sites(req, group, meeting),
+    ];
+    remarks.into_iter().flatten().collect()
+}
+
+/// Says which site keeps the attendance and the minutes, if members of several sites are invited.
+fn across_sites(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<String> {
+    if meeting.is_elsewhere {
+        return Some(req.t("problem-meeting-elsewhere"));
+    }
+    let overseers = sharing_groups(&req.chain, group, SHARED_MEETINGS);
+    let has_remote_guests =
+        meeting.is_shared && overseers.iter().any(|guest| guest.remote().is_some());
+    (has_remote_guests || spans_sites(&req.chain, group)).then(|| req.t("remote-meeting-here"))
+}
+
+fn motions(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<Motions> {
+    req.seat_in(group)?;
+    meeting
+        .require_open_to_motions(req.services(), group)
+        .ok()?;
+    let menu = paths::below(group.address(), "propose");
+    let rules = group.meeting_rules();
+    let about = match rules {
+        Some(rules) if rules.are_met_by(&meeting.spec(), req.now()) => {
+            req.t("motions-close-with-meeting")
+        }
+        Some(rules) => say!(
+            req.words,
+            "motions-miss-rules",
+            notice = req.words.time(rules.notice),
+            voting = req.words.time(rules.voting)
+        ),
+        None => req.t("motions-stay-open"),
+    };
+    Some(Motions {
+        propose: req.nav_link(
+            "motion-propose",
+            paths::with(&menu, &[(paths::MEETING, &meeting.id.to_string())]),
+        ),
+        about,
+        rules: rules
+            .is_none()
+            .then(|| req.nav_link("propose-meeting-rules", format!("{menu}/meeting-rules"))),
+    })
+}
+
+fn meeting_groups(req: &RequestContext, team: &Group) -> String {
+    let overseers = sharing_groups(&req.chain, team, SHARED_MEETINGS);
+    let names = [team]
+        .into_iter()
+        .chain(overseers)
+        .map(|group| req.group_label(group));
+    say!(
+        req.words,
+        "oversight-meeting-of",
+        groups = req.words.list(names)
+    )
+}
+
+fn signer(
+    req: &RequestContext,
+    names: &Names<'_>,
+    record: &MeetingRecord,
+    office: Office,
+    member: &Author,
+) -> (Avatar, String, String, Chip) {
+    let group = names.group;
+    let chip = match record.signature(group, member) {
+        None => Chip::new(req.t("minutes-unsigned"), Tone::Warn),
+        Some(signature) if signature.imported => {
+            Chip::new(req.t("minutes-imported"), Tone::Neutral)
+        }
+        Some(_) => Chip::new(req.t("minutes-signed"), Tone::Good),
+    };
+    let role = office.as_str();
+    let mut label = req.words.term("field", role);
+    if member.is_direct() && !group.holders_of(role, req.now()).contains(&member.seat) {
+        label = say!(req.words, "minutes-not-officer", office = label);
+    }
+    (names.avatar(member), names.full(member), label, chip)
+}
+
+async fn edit_minutes<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<Option<Form<'a>>, Refusal> {
+    let req = page.req;
+    let mut form = Form::new(req, "minutes");
+    let permission = meetings::require_minutes_editor(req.services(), group, meeting, record);
+    if page.permitted(&form, permission).is_none() {
+        return Ok(None);
+    }
+    if let Some(old) = &record.minutes {
+        form.preset("minutes-notes", &old.notes);
+    }
+    let fields = SignerFields::load(req, group, meeting, record).await?;
+    let chair = fields.add(&mut form, Office::Chair);
+    let secretary = fields.add(&mut form, Office::Secretary);
+    if chair.is_some() && chair == secretary {
+        form.add_error("secretary", req.t("fault-same-signer"));
+    }
+    let notes = form.optional(|form| form.lines("minutes-notes", MAX_NOTES));
+    let revision = form
+        .hidden_field("revision", record.revision())
+        .parse()
+        .ok();
+    if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
+        let new = NewMinutes {
+            chair: chair.into(),
+            secretary: secretary.into(),
+            notes,
+            revision,
+        };
+        let saved = meetings::draw_up_minutes(req.services(), group, meeting.id, new, |content| {
+            minutes::write(req, group, content)
+        });
+        page.redirect_after(saved.await.map(|()| req.uri.path()));
+    }
+    page.check(&form);
+    Ok(Some(form))
+}
+
+async fn sign<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+    visitor: &Author,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let form = Form::new(req, "sign-minutes");
+    let is_awaited = record.awaits(group, visitor);
+    let request = meetings::to_sign(req.services(), group, meeting, record);
+    if let Err(reason) = &request
+        && is_awaited
+        && !form.is_sent()
+    {
+        page.warning(Refusal::from(reason.clone()).sentence(&req.words));
+    }
+    let request = page.permitted(&form, request).filter(|_| is_awaited)?;
+    if let Some(request) = form.submitted(Some(request)) {
+        let home = request.member.home;
+        page.attempt(signing::minutes(req, home, meeting.id, request.text, request.message).await);
+    }
+    Some(form)
+}

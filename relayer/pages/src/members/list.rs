@@ -1,0 +1,154 @@
+//! The list of a group's members.
+
+use askama::Template;
+use folkmoot_api::msg::{LinkState, SeatView};
+use folkmoot_journal::Group;
+use folkmoot_services::member_names;
+use folkmoot_services::permissions::Operation;
+use folkmoot_words::say;
+
+use super::seats::standing;
+use crate::paths;
+use crate::query::Query;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+
+#[derive(Template)]
+#[template(path = "screens/members.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    path: String,
+    keeps_register: bool,
+    only_reads: bool,
+    admits_groups: bool,
+    heading: String,
+    members: Vec<ProposalCard>,
+    pager: Pager,
+    empty: EmptyState,
+    former: Vec<ProposalCard>,
+    former_pager: Pager,
+}
+
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, mut page) = (req.group()?, Page::named(req, "seats"));
+    let (seats, sought) = (&group.state.seats, Query::new(req.query_param("search")));
+    export(&mut page, group);
+    let (count, (current, pager), former) = if sought.is_empty() {
+        let count = seats.held_count();
+        (
+            count,
+            page.paginate_counted("seats", count, seats.held()),
+            former(group),
+        )
+    } else {
+        let found = member_names::search(group, &sought);
+        let (current, former): (Vec<_>, Vec<_>) = found.partition(|seat| seat.left_at.is_none());
+        (current.len(), page.paginate("seats", current), former)
+    };
+    let heading = say!(req.words, "count-members", count = count);
+    let (former, former_pager) = page.paginate("former", former);
+    let cards = |seats: Vec<&SeatView>| {
+        seats
+            .into_iter()
+            .map(|seat| card(req, group, seat))
+            .collect()
+    };
+    page.screen(&Screen {
+        req,
+        path: paths::group(group.address()),
+        only_reads: req.only_reads(group) || group.remote().is_some(),
+        admits_groups: crate::propose::can_admit_groups(group),
+        keeps_register: req.services().may(group, Operation::DownloadRegister),
+        heading,
+        members: cards(current),
+        pager,
+        empty: EmptyState {
+            icon: Icon::Members,
+            text: req.t("search-nothing"),
+            action: None,
+        },
+        former: cards(former),
+        former_pager,
+    });
+    page.finish()
+}
+
+/// Returns the former members in order of their numbers.
+fn former(group: &Group) -> Vec<&SeatView> {
+    let mut former = Vec::from_iter(group.state.seats.ended_since(0));
+    former.sort_by_key(|seat| seat.seat);
+    former
+}
+
+fn card(req: &RequestContext, group: &Group, seat: &SeatView) -> ProposalCard {
+    let (words, about, label) = (
+        &req.words,
+        &group.state.about,
+        req.member_name(group, seat.seat),
+    );
+    let roles = about
+        .roles
+        .iter()
+        .filter(|role| role.holders.iter().any(|holder| holder.seat == seat.seat));
+    let mut roles: Vec<_> = roles
+        .map(|role| words.preset_label(&role.role.name))
+        .collect();
+    roles.extend(
+        about
+            .representatives
+            .contains(&seat.seat)
+            .then(|| req.t("has-representation")),
+    );
+    let details = [
+        Some(match seat.left_at {
+            Some(at) => say!(words, "member-left", day = words.day(at, req.now())),
+            None => say!(
+                words,
+                "member-joined",
+                day = words.day(seat.since, req.now())
+            ),
+        }),
+        (!seat.standing.is_core()).then(|| words.term("standing", seat.standing.as_str())),
+        (seat.weight > 1).then(|| say!(words, "count-votes", count = seat.weight)),
+    ];
+    ProposalCard {
+        avatar: Some(if seat.holder.is_group() {
+            Avatar::group(&seat.name)
+        } else {
+            Avatar::person(&seat.name)
+        }),
+        title: Link {
+            label,
+            href: paths::seat(group.address(), seat.seat),
+        },
+        details: details.into_iter().flatten().collect(),
+        bar: None,
+        chip: match seat.link {
+            Some(LinkState::Offered) if seat.left_at.is_none() => {
+                Some(Chip::new(req.t("invited"), Tone::Warn))
+            }
+            _ => (!roles.is_empty()).then(|| Chip::new(roles.join(", "), Tone::Info)),
+        },
+        action: None,
+    }
+}
+
+fn export(page: &mut Page<'_>, group: &Group) {
+    let (req, seats) = (page.req, &group.state.seats);
+    let columns = ["member", "standing", "weight", "since", "wallet"];
+    page.export("seats", columns, seats.held(), |seat| {
+        [
+            req.seat_link(group, seat.seat),
+            standing(req, group, seat),
+            Text::of(seat.weight),
+            req.instant(seat.since),
+            Text::code(seat.holder.keys().join(" ")),
+        ]
+    });
+    let former = former(group)
+        .into_iter()
+        .filter_map(|seat| Some((seat.seat, seat.left_at?)));
+    page.export("former", ["member", "until"], former, |(seat, at)| {
+        [req.seat_link(group, seat), req.instant(at)]
+    });
+}

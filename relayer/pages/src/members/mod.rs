@@ -1,0 +1,7 @@
+//! A group's members, their roles and their delegates.
+
+pub(crate) mod delegations;
+pub(crate) mod holdings;
+pub(crate) mod list;
+pub(crate) mod roles;
+pub(crate) mod seats;

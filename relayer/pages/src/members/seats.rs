@@ -1,0 +1,394 @@
+//! A member's page.
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use folkmoot_api::charter::Delegating;
+use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryPlan, RecoveryState, SeatView};
+use folkmoot_api::wallet::{Holder, Wallet};
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::holdings::holdings;
+use crate::describe::cards::title_link;
+use crate::error::Refusal;
+use crate::paths;
+use crate::recovery::{progress, short_code};
+use crate::request::{Reply, RequestContext};
+use crate::ui::{
+    Avatar, Buttons, Chip, EmptyState, Facts, Icon, Page, Pager, ProposalCard, Text, Tone,
+};
+
+#[derive(Template)]
+#[template(path = "screens/member.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    avatar: Avatar,
+    name: String,
+    summary: String,
+    pending: Vec<Pending>,
+    votes: Vec<ProposalCard>,
+    pager: Pager,
+    no_votes: EmptyState,
+    /// The page of a member that is a group.
+    group: Option<Text>,
+    holdings: Vec<(Text, Option<String>)>,
+    actions_heading: String,
+    actions: Buttons,
+    recovery_plan: Option<String>,
+    technical: Facts,
+}
+
+/// A change to the member's keys that is under way, and what can be done about it.
+#[derive(Default)]
+struct Pending {
+    warnings: Vec<String>,
+    actions: Buttons,
+    /// Says how a recovery or an offer ends.
+    help: Option<String>,
+    /// The key that is being added or removed, which is folded away.
+    key: Option<String>,
+}
+
+impl Pending {
+    fn about(self, wallet: &Wallet) -> Self {
+        let key = Some(wallet.key().to_owned());
+        Self { key, ..self }
+    }
+
+    fn new(warning: String, action: Option<Text>) -> Self {
+        Self {
+            warnings: vec![warning],
+            actions: Buttons::new(action),
+            ..Self::default()
+        }
+    }
+}
+
+pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> Text {
+    let represents = group
+        .state
+        .about
+        .representatives
+        .contains(&seat.seat)
+        .then(|| say!(req.words, "has-representation"));
+    Text::from(req.words.term("standing", seat.standing.as_str()))
+        .noted(represents.unwrap_or_default())
+}
+
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
+    let seat = group.state.seats.get(req.id()?);
+    let seat = seat.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let (name, keys) = (
+        req.member_name(group, seat.seat),
+        group.state.seats.keys(seat.seat),
+    );
+    let mut page = Page::new(req, name.clone());
+    let is_own = req.seat_in(group).is_some_and(|own| own.seat == seat.seat);
+    let holdings = holdings(req, group, seat);
+    page.export("holds", ["what", "until"], &holdings, |(what, until)| {
+        [
+            what.clone(),
+            until.map(|at| req.when(at)).unwrap_or_default(),
+        ]
+    });
+    let until = |at| say!(words, "until", at = words.day(at, req.now()));
+    let (votes, pager) = votes(&mut page, group, seat);
+    let (avatar, below) = match &seat.holder {
+        Holder::Group { address, .. } => (Avatar::group(&seat.name), Some(address)),
+        _ => (Avatar::person(&seat.name), None),
+    };
+    let summary = [
+        membership(req, seat),
+        say!(
+            words,
+            "member-joined",
+            day = words.day(seat.since, req.now())
+        ),
+    ];
+    let mut pending = wallet_changes(req, group, seat, is_own);
+    pending.extend((keys.into_iter()).flat_map(|keys| key_changes(req, group, keys, is_own)));
+    page.screen(&Screen {
+        req,
+        avatar: avatar.large(),
+        name,
+        summary: summary.join(" · "),
+        pending,
+        votes,
+        pager,
+        no_votes: EmptyState {
+            icon: Icon::Vote,
+            text: req.t("member-no-votes"),
+            action: None,
+        },
+        group: below
+            .map(|address| req.group_link(address))
+            .filter(|link| !link.href.is_empty()),
+        // The first is the seat itself.
+        holdings: Vec::from_iter(
+            (holdings.into_iter().skip(1)).map(|(what, at)| (what, at.map(until))),
+        ),
+        actions_heading: req.t(if is_own {
+            "member-manage"
+        } else {
+            "member-help"
+        }),
+        actions: actions(req, group, seat, is_own),
+        recovery_plan: (keys.filter(|keys| !keys.plan.is_empty()))
+            .map(|keys| words.recovery_plan(&keys.plan)),
+        technical: req.facts([("wallet", words.holder(&seat.holder).into())]),
+    });
+    page.finish()
+}
+
+fn membership(req: &RequestContext, seat: &SeatView) -> String {
+    match seat.left_at {
+        Some(_) => req.t("member-former"),
+        None if seat.standing.is_core() => say!(req.words, "member-voting", count = seat.weight),
+        None => req.words.term("standing", seat.standing.as_str()),
+    }
+}
+
+fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -> Buttons {
+    let may_act = is_own && !group.is_frozen(seat.seat, req.now());
+    let may_delegate = group.state.about.charter.charter.delegation != Delegating::Nowhere;
+    let actions = [
+        ("delegate", may_delegate),
+        ("add-wallet", true),
+        ("drop-wallet", seat.holder.keys().len() > 1),
+        ("pay-out", req.uses_coins(group)),
+        ("leave", true),
+    ];
+    let actions =
+        (actions.into_iter()).filter_map(|(kind, applies)| (may_act && applies).then_some(kind));
+    let actions = actions.map(|kind| req.action_link(group, kind, &[]));
+    let own_pages = [
+        ("backup", true),
+        ("bank-details", req.books_denom(group).is_some()),
+    ]
+    .into_iter();
+    let own_pages = own_pages.filter(|(_, applies)| may_act && *applies);
+    let own_pages = own_pages.map(|(name, _)| {
+        Text::link(
+            req.words.term("page", name),
+            paths::below(group.address(), name),
+        )
+    });
+    let is_person = seat.left_at.is_none() && matches!(seat.holder, Holder::Keys { .. });
+    let restore = restore_link(req, group, seat.seat).filter(|_| is_person);
+    Buttons::new(own_pages.chain(actions).chain(restore))
+}
+
+/// Returns the link with which another member helps this one back in.
+fn restore_link(req: &RequestContext, group: &Group, seat: SeatId) -> Option<Text> {
+    let path = format!("{}/restore", paths::seat(group.address(), seat));
+    (req.seat_in(group)?.seat != seat).then(|| req.link("restore-access", path))
+}
+
+/// Lists the wallets that are being added or removed.
+fn wallet_changes(
+    req: &RequestContext,
+    group: &Group,
+    seat: &SeatView,
+    is_own: bool,
+) -> Vec<Pending> {
+    let (words, number) = (&req.words, seat.seat.to_string());
+    let offered = seat.offered.iter().map(|wallet| {
+        let fields = [("seat", number.as_str()), ("wallet", wallet.key())];
+        let confirm = req.action_link(group, "confirm-wallet", &fields);
+        let cancel =
+            is_own.then(|| req.action_link(group, "drop-wallet", &[("wallet", wallet.key())]));
+        let mut changes = group
+            .state
+            .seats
+            .keys(seat.seat)
+            .into_iter()
+            .flat_map(|keys| &keys.pending);
+        let offer = changes
+            .find(|one| matches!(one, PendingChange::Offer { wallet: new, .. } if new == wallet));
+        Pending {
+            warnings: vec![req.t("wallet-is-offered")],
+            actions: Buttons::new([confirm].into_iter().chain(cancel)),
+            help: offer.map(|one| {
+                say!(
+                    words,
+                    "wallet-offer-ends",
+                    at = words.moment(one.until(), req.now())
+                )
+            }),
+            key: None,
+        }
+        .about(wallet)
+    });
+    let dropped = seat.dropping.iter().map(|dropping| {
+        let (key, at) = (dropping.wallet.key(), req.until(dropping.from));
+        Pending::new(
+            say!(words, "wallet-is-dropped", at = at),
+            Some(req.action_link(group, "keep-wallet", &[("wallet", key)])),
+        )
+        .about(&dropping.wallet)
+    });
+    offered.chain(dropped).collect()
+}
+
+/// Lists a recovery, its approvals and other delayed changes. The member gets a button to stop each.
+fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
+    let words = req.words.within(group.address());
+    let changes = keys.pending.iter().filter_map(|change| {
+        let (warning, stop) = match change {
+            // `wallet_changes` lists offers, because groups of earlier releases have them too.
+            PendingChange::Offer { .. } => return None,
+            PendingChange::Suspended { .. } => {
+                return Some(Pending::new(words.pending_change(change), None));
+            }
+            PendingChange::Plan { plan, from } => {
+                let (at, plan) = (
+                    words.moment(*from, req.now()),
+                    new_plan(req, group, &keys.plan, plan),
+                );
+                (
+                    say!(words, "recovery-plan-from", at = at, plan = plan),
+                    "keep-recovery-plan",
+                )
+            }
+            PendingChange::PayOut { address, from } => {
+                let (to, at) = (words.foreign(address), words.full_moment(*from));
+                (
+                    say!(words, "pending-pay-out", to = to, at = at),
+                    "keep-pay-out",
+                )
+            }
+        };
+        Some(Pending::new(
+            warning,
+            is_own.then(|| req.action_link(group, stop, &[])),
+        ))
+    });
+    let recoveries = (keys.recovery.iter()).map(|one| recovery(req, group, keys, one, is_own));
+    recoveries
+        .chain(approvals(req, group, keys, is_own))
+        .chain(changes)
+        .collect()
+}
+
+/// Names a plan's guardians, and says whether its recovery code changes.
+fn new_plan(req: &RequestContext, group: &Group, old: &RecoveryPlan, new: &RecoveryPlan) -> String {
+    let guardians = match new.guardians.as_slice() {
+        [] => req.t("plan-none"),
+        seats => req
+            .words
+            .list(seats.iter().map(|seat| req.member_name(group, *seat))),
+    };
+    let code = req.t(match &new.code {
+        None => "plan-none",
+        code if *code == old.code => "recovery-code-unchanged",
+        Some(_) => "recovery-code-new",
+    });
+    say!(req.words, "plan-is", guardians = guardians, code = code)
+}
+
+/// Says who has approved each new key, and how many approvals it needs.
+fn approvals(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
+    let mut by_key = BTreeMap::new();
+    for one in keys.approvals.iter().filter(|one| one.until > req.now()) {
+        let (_, names) = by_key
+            .entry(one.wallet.key())
+            .or_insert((&one.wallet, Vec::new()));
+        names.push(req.member_name(group, one.seat));
+    }
+    let all = by_key.into_values().map(|(wallet, names)| {
+        let who = say!(
+            req.words,
+            "recovery-approved-by",
+            names = req.words.list(names)
+        );
+        let mut pending = Pending::new(who, restore_link(req, group, keys.seat));
+        pending.warnings.extend(own_code(req, wallet, is_own));
+        pending
+            .warnings
+            .extend(progress::approvals(req, group, keys.seat, wallet.key()));
+        pending
+    });
+    all.collect()
+}
+
+/// Shows the short code only to the member. Anybody else could approve it without having heard it from them.
+fn own_code(req: &RequestContext, wallet: &Wallet, is_own: bool) -> Option<String> {
+    is_own.then(|| say!(req.words, "recovery-short-code", code = short_code(wallet)))
+}
+
+/// Says whether a recovery freezes the seat, and how it is settled or completed.
+fn recovery(
+    req: &RequestContext,
+    group: &Group,
+    KeysView { seat, plan, .. }: &KeysView,
+    recovery: &Recovery,
+    is_own: bool,
+) -> Pending {
+    let is_frozen = group.is_frozen(*seat, req.now());
+    let is_open = is_own && recovery.state != RecoveryState::Upheld;
+    // Calling a recovery off needs a contest by the very wallet that the code names.
+    let has_several_wallets = group
+        .state
+        .seats
+        .get(*seat)
+        .is_some_and(|member| member.holder.keys().len() > 1);
+    let may_call_off = is_open && recovery.contested_by_seat && !plan.is_empty();
+    let may_contest = is_open && !recovery.contested_by_seat || may_call_off && has_several_wallets;
+    let call_off = may_call_off.then(|| req.link("call-off-recovery", crate::recovery::lost::PATH));
+    let contest = may_contest.then(|| req.action_link(group, "contest-recovery", &[]));
+    let settle = (recovery.is_contested() && is_frozen)
+        .then(|| req.propose_link(group, "settle-recovery", &[]));
+    let mut pending = Pending {
+        key: None,
+        warnings: vec![progress::started(req, recovery)],
+        actions: Buttons::new(call_off.into_iter().chain(contest).chain(settle)),
+        help: None,
+    };
+    (pending.warnings).extend(own_code(req, &recovery.wallet, is_own));
+    (pending.warnings).extend(is_frozen.then(|| req.t("seat-frozen")));
+    if !recovery.is_contested() {
+        pending.help = Some(req.t("recovery-completed-by"));
+    } else if may_call_off {
+        pending.help = Some(req.t("recovery-how-to-call-off"));
+    } else if is_frozen {
+        pending.help = Some(req.t("recovery-how-to-settle"));
+    }
+    pending
+}
+
+/// Returns one page of the member's votes, newest first.
+fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCard>, Pager) {
+    let (req, words, proposals) = (page.req, &page.req.words, group.proposals().rev());
+    let ballots = proposals.filter_map(|one| Some((one, group.ballot(one, seat.seat)?)));
+    let ballots = Vec::from_iter(ballots.take(page.rows_needed("ballots")));
+    let columns = ["proposal", "vote", "reason"];
+    page.export("ballots", columns, &ballots, |(proposal, ballot)| {
+        [
+            req.proposal_link(group, proposal),
+            words
+                .cast(&ballot.cast, proposal.view.ballot_options)
+                .into(),
+            Text::quote(&ballot.reason),
+        ]
+    });
+    let (shown, pager) = page.paginate_lazily("ballots", ballots);
+    let cards = shown.into_iter().map(|(proposal, ballot)| {
+        let (view, reason) = (
+            &proposal.view,
+            Some(&ballot.reason).filter(|it| !it.is_empty()),
+        );
+        let details = [words.day(ballot.at, req.now())].into_iter();
+        ProposalCard {
+            details: details.chain(reason.map(|it| words.quoted(it))).collect(),
+            chip: Some(Chip::new(
+                req.vote_label(&ballot.cast, view.ballot_options),
+                Tone::Neutral,
+            )),
+            ..ProposalCard::new(title_link(req, group, proposal))
+        }
+    });
+    (cards.collect(), pager)
+}

@@ -1,0 +1,203 @@
+//! The money screen of a joint group with books: its totals, the outstanding work, and each partner's share.
+
+use askama::Template;
+use cosmwasm_std::{Coin, Uint128, Uint256};
+use folkmoot_api::joint_books::VentureStage;
+use folkmoot_journal::Group;
+use folkmoot_services::books::{self, JointSummary, Status};
+use folkmoot_words::say;
+
+use super::ledger::Ledger;
+use crate::books::{Work, parts};
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Avatar, Bar, Buttons, Page, Pager, ProposalCard, Table};
+
+#[derive(Template)]
+#[template(path = "screens/joint_money.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// The path of the group's pages.
+    base: String,
+    /// Whether the visitor belongs to a partner of a running group.
+    may_act: bool,
+    is_running: bool,
+    /// Closed books still take income.
+    may_record: bool,
+    /// The label, amount and note of each total.
+    tiles: Vec<(String, String, String)>,
+    /// `None` for an outsider.
+    work: Option<Work<'a>>,
+    pending: Vec<ProposalCard>,
+    pending_pager: Pager,
+    ledger: Ledger<'a>,
+    bar: Bar,
+    partners: Vec<Partner>,
+    accounts: Option<Table>,
+    exits: Buttons,
+    /// The balances of any coins that the group holds besides.
+    coins: Vec<String>,
+}
+
+struct Partner {
+    avatar: Avatar,
+    name: String,
+    paid_in: String,
+    refund: String,
+}
+
+/// `pending` has the proposals that would pay something.
+pub(super) async fn show(
+    mut page: Page<'_>,
+    joint: JointSummary,
+    pending: Vec<ProposalCard>,
+) -> Reply {
+    let req = page.req;
+    let group = req.group()?;
+    let denom = req.usual_denom(group);
+    let own = req.membership_in(group).ok();
+    let is_running = matches!(joint.stage, VentureStage::Running {});
+    match joint.stage {
+        VentureStage::Running {} => {}
+        VentureStage::Forming { .. } => page.warning(req.t("books-forming")),
+        VentureStage::CalledOff {} => page.warning(req.t("books-called-off")),
+        _ => page.warning(req.t("books-closed")),
+    }
+    crate::describe::other_sites::add_notices(&mut page, group);
+    let status = match books::status(req.services(), group).await {
+        Err(error) if error == folkmoot_services::Error::members_only() => None,
+        status => Some(status?),
+    };
+    if let Some(status) = &status {
+        match crate::books::actions::handle(req, group, status).await {
+            Ok(Some(answer)) => return Ok(answer),
+            Ok(None) => {}
+            Err(refusal) => page.refusal(&refusal),
+        }
+    }
+    let work = status
+        .as_ref()
+        .map(|status| Work::new(&mut page, group, status));
+    let partner = own
+        .as_ref()
+        .filter(|own| !own.is_direct())
+        .map(|own| own.partner());
+    let balances = super::treasury::sums(group)
+        .into_iter()
+        .map(|sum| sum.balance);
+    let coins = balances.filter(|coin| coin.denom != denom && !coin.amount.is_zero());
+    let (pending, pending_pager) = page.paginate("pending", pending);
+    let screen = Screen {
+        req,
+        base: paths::group(group.address()),
+        may_act: is_running && own.is_some(),
+        is_running,
+        may_record: status.as_ref().is_some_and(|status| status.may_record),
+        tiles: tiles(req, group, &joint, status.as_ref()),
+        work,
+        pending,
+        pending_pager,
+        ledger: Ledger::new(&mut page, group),
+        bar: bar(&joint),
+        partners: partners(req, &joint, &denom),
+        accounts: (!joint.periods.is_empty())
+            .then(|| parts::table(&mut page, &joint.periods, &denom)),
+        exits: exits(req, group, partner),
+        coins: coins.map(|coin| req.words.money(&coin)).collect(),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+/// `partner` is the group through which the visitor takes part.
+fn exits(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Buttons {
+    let leave = partner.map(|partner| {
+        let form = paths::below(partner.address(), "books/leave");
+        req.link(
+            "page-books-leave",
+            paths::with(&form, &[("venture", joint.address())]),
+        )
+    });
+    let close = req.link(
+        "page-books-close",
+        paths::below(joint.address(), "books/close"),
+    );
+    Buttons::new(leave.into_iter().chain([close]))
+}
+
+fn tiles(
+    req: &RequestContext,
+    group: &Group,
+    joint: &JointSummary,
+    status: Option<&Status>,
+) -> Vec<(String, String, String)> {
+    let words = &req.words;
+    let money = |amount: Uint256| words.money(&Coin::new(amount, req.usual_denom(group)));
+    let shares = joint.partners.iter().map(|partner| partner.paid_in);
+    let payers = shares.clone().filter(|amount| !amount.is_zero()).count();
+    let holder = words.foreign(&joint.account_holder.name);
+    let mut tiles = vec![
+        (
+            req.t("money-available"),
+            money(joint.available.saturating_sub(joint.reserved)),
+            say!(words, "books-in-account", group = holder),
+        ),
+        (
+            req.t("books-paid-in"),
+            money(shares.sum()),
+            say!(
+                words,
+                "books-paid-in-by",
+                count = payers,
+                all = joint.partners.len()
+            ),
+        ),
+    ];
+    if let Some(status) = status {
+        let executed: Uint256 = status
+            .to_pay
+            .iter()
+            .map(|payment| payment.money.amount)
+            .sum();
+        let passed = status.balance.saturating_sub(joint.available);
+        let note = say!(words, "books-unpaid-count", count = status.to_pay.len());
+        tiles.push((
+            req.t("books-unpaid"),
+            money(executed.saturating_add(passed)),
+            note,
+        ));
+    }
+    tiles
+}
+
+fn bar(joint: &JointSummary) -> Bar {
+    let amounts = joint.partners.iter().map(|partner| {
+        Uint128::try_from(partner.paid_in)
+            .unwrap_or_default()
+            .u128()
+    });
+    let colours = ["yes", "abstain"].into_iter().cycle();
+    let parts = Vec::from_iter(colours.zip(amounts.clone()));
+    Bar::new(&parts, amounts.fold(0, u128::saturating_add))
+}
+
+fn partners(req: &RequestContext, joint: &JointSummary, denom: &str) -> Vec<Partner> {
+    let words = &req.words;
+    let money = |amount: Uint256| words.money(&Coin::new(amount, denom));
+    let rows = joint.partners.iter().map(|partner| Partner {
+        avatar: Avatar::group(&partner.group.name),
+        name: words.foreign(&partner.group.name),
+        paid_in: say!(
+            words,
+            if partner.unpaid.is_zero() {
+                "books-put-in"
+            } else {
+                "parts-put-in-and-owes"
+            },
+            amount = money(partner.paid_in),
+            unpaid = money(partner.unpaid)
+        ),
+        refund: money(partner.refund),
+    });
+    rows.collect()
+}

@@ -1,0 +1,237 @@
+//! A group's past payments: the searchable ledger, its export and the chart of the balance.
+
+use std::collections::HashMap;
+
+use askama::Template;
+use cosmwasm_std::Coin;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_services::ledger_cache::BalanceHistory;
+use folkmoot_words::say;
+
+use crate::books::{self, Line};
+use crate::paths;
+use crate::query::Query;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, EmptyState, Icon, Page, Pager, StepChart, Text};
+
+#[derive(Template)]
+#[template(path = "screens/money_ledger.html")]
+pub(super) struct Ledger<'a> {
+    req: &'a RequestContext,
+    /// Explains how to send coins. `None` for a group that keeps books.
+    how_to_give: Option<String>,
+    warnings: Vec<String>,
+    is_searchable: bool,
+    entries: Vec<Entry>,
+    pager: Pager,
+    empty: EmptyState,
+}
+
+impl askama::filters::HtmlSafe for Ledger<'_> {}
+
+struct Entry {
+    avatar: Avatar,
+    /// The payer or payee.
+    name: String,
+    reason: Text,
+    day: String,
+    is_incoming: bool,
+    amount: String,
+    /// The balance afterwards, if it is known.
+    balance: Option<String>,
+    /// The other side's address, the block and the transaction.
+    proof: String,
+}
+
+impl<'a> Ledger<'a> {
+    pub(crate) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
+        let (req, words, history) = (page.req, &page.req.words, &group.history);
+        export(page, group);
+        let sought = Query::new(req.query_param("search"));
+        // A search may read the whole history, so names are looked up once, and amounts are formatted only for digits.
+        let (mut parties, has_digit) = (
+            HashMap::new(),
+            req.query_param("search").contains(char::is_numeric),
+        );
+        let has = |text: &str| sought.matches(&[text]);
+        let mut matches = |line: &Line<'_>| {
+            let one = line.movement.as_ref();
+            let is_party = || has(&party(req, group, &one.other).1) || has(&one.other);
+            let proposal = one.proposal.and_then(|id| group.proposal(id));
+            [&line.party, &line.description]
+                .into_iter()
+                .flatten()
+                .any(|text| has(text))
+                || *parties.entry(one.other.clone()).or_insert_with(is_party)
+                || proposal.map_or_else(|| has(&cause(req, one).text), |it| has(&it.view.title))
+                || has_digit && (has(&words.coin(&one.coin)) || has(&words.money(&one.coin)))
+        };
+        let found = books::latest_lines(req.services(), group)
+            .filter(|one| sought.is_empty() || matches(one));
+        let (shown, pager) = page.paginate_lazily("movements", found);
+        let warnings = [
+            (history.missing_to).map(|height| say!(words, "history-missing", height = height)),
+            history
+                .has_unexplained()
+                .then(|| req.t("history-unexplained")),
+        ];
+        let is_searchable = !history.movements.is_empty();
+        Self {
+            req,
+            how_to_give: (req.books_denom(group).is_none())
+                .then(|| say!(words, "how-to-give", address = group.address())),
+            warnings: warnings.into_iter().flatten().collect(),
+            is_searchable,
+            entries: shown
+                .iter()
+                .map(|one| Entry::new(req, group, one))
+                .collect(),
+            pager,
+            empty: EmptyState {
+                icon: Icon::Money,
+                text: req.t(if is_searchable {
+                    "share-no-match"
+                } else {
+                    "money-no-payments"
+                }),
+                action: None,
+            },
+        }
+    }
+}
+
+impl Entry {
+    fn new(req: &RequestContext, group: &Group, line: &Line<'_>) -> Self {
+        let (words, one) = (&req.words, line.movement.as_ref());
+        let (avatar, name) = match &line.party {
+            Some(name) => match req.chain.group(&one.other) {
+                Some(other) => (Avatar::group(other.name()), name.clone()),
+                None => (Avatar::person(name), name.clone()),
+            },
+            None => party(req, group, &one.other),
+        };
+        let reason = match one.proposal.and_then(|id| group.proposal(id)) {
+            Some(it) => Text::link(
+                req.proposal_title(group, it),
+                paths::proposal(group.address(), it.view.proposal),
+            ),
+            None => description(req, line),
+        };
+        let sign = if one.is_incoming { '+' } else { '−' };
+        let balance = (one.balance).map(|amount| words.money(&Coin::new(amount, &one.coin.denom)));
+        let proof = [
+            Some(words.foreign(&one.other)).filter(|address| !address.is_empty()),
+            Some(say!(words, "block", height = one.height)),
+            one.tx.as_ref().map(ToString::to_string),
+        ];
+        Self {
+            avatar,
+            name,
+            reason,
+            day: words.day(one.at, req.now()),
+            is_incoming: one.is_incoming,
+            amount: format!("{sign}{}", words.money(&one.coin)),
+            balance: balance.map(|amount| say!(words, "money-balance-after", amount = amount)),
+            proof: Vec::from_iter(proof.into_iter().flatten()).join(" · "),
+        }
+    }
+}
+
+/// Names the owner of an address, as far as the group or the site knows it.
+pub(crate) fn party(req: &RequestContext, group: &Group, address: &str) -> (Avatar, String) {
+    let (link, is_group) = (
+        req.address_link(group, address),
+        req.model.group(address).is_some(),
+    );
+    if let Some(seat) = group.state.seats.last_of(address).filter(|_| !is_group) {
+        let (avatar, link) = req.person(group, seat.seat);
+        return (avatar, link.label);
+    }
+    // A link to a known owner has the address as its note.
+    let name = match (address, link.note.as_str()) {
+        ("", _) => req.t("money-unknown"),
+        (_, "") => req.t("money-outside"),
+        _ => link.text,
+    };
+    (Avatar::group(&name), name)
+}
+
+fn description(req: &RequestContext, line: &Line<'_>) -> Text {
+    let written = line
+        .description
+        .as_ref()
+        .map(|text| req.words.foreign(text).into());
+    written.unwrap_or_else(|| cause(req, &line.movement))
+}
+
+fn cause(req: &RequestContext, one: &Movement) -> Text {
+    let is_known = req.words.knows(&format!("cause-{}", one.cause));
+    let cause = if is_known { &one.cause } else { "transfer" };
+    req.words.term("cause", cause).into()
+}
+
+fn export(page: &mut Page<'_>, group: &Group) {
+    let req = page.req;
+    let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
+    let lines = books::latest_lines(req.services(), group);
+    page.export("movements", columns, lines, |line| {
+        let one = line.movement.as_ref();
+        let proposal = one.proposal.and_then(|id| group.proposal(id));
+        let amount = |is_it: bool| {
+            if is_it {
+                req.amount(&one.coin)
+            } else {
+                Text::default()
+            }
+        };
+        let balance = (one.balance).map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)));
+        [
+            req.instant(one.at),
+            (line.party.clone()).map_or_else(|| req.address_link(group, &one.other), Text::from),
+            proposal.map_or_else(
+                || description(req, &line),
+                |it| req.proposal_link(group, it),
+            ),
+            amount(one.is_incoming),
+            amount(!one.is_incoming),
+            balance.unwrap_or_default(),
+            req.words.denomination(&one.coin.denom).into(),
+        ]
+    });
+}
+
+/// Charts the balance over time. Returns `None` if the history has gaps, or the balance has never changed.
+pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<StepChart> {
+    let (words, history, now) = (&req.words, &group.history, req.now());
+    let balances = req.site.ledgers.balances.get(group, balances);
+    let BalanceHistory { levels, highest } = balances.get(denom)?;
+    if history.missing_to.is_some() || levels.len() < 2 {
+        return None;
+    }
+    let (since, highest) = (levels.first()?.0, *highest);
+    let money = |amount| words.money(&Coin::new(amount, denom));
+    let is_one_day = words.day(since, now) == words.day(now, now);
+    let time = |at| match is_one_day {
+        true => words.moment(at, now),
+        false => words.day(at, now),
+    };
+    let description = say!(
+        words,
+        "balance-chart",
+        since = time(since),
+        highest = money(highest)
+    );
+    StepChart::new(description, levels, highest, now, money, time)
+}
+
+fn balances(movements: &[Movement]) -> HashMap<String, BalanceHistory> {
+    let mut all = HashMap::<String, BalanceHistory>::new();
+    for movement in movements {
+        if let Some(balance) = movement.balance {
+            let history = all.entry(movement.coin.denom.clone()).or_default();
+            history.levels.push((movement.at, balance));
+            history.highest = history.highest.max(balance);
+        }
+    }
+    all
+}

@@ -1,0 +1,349 @@
+//! The oversight page, for both a house and the groups that it reviews.
+
+use askama::Template;
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::LaterStage;
+use folkmoot_api::msg::ConcernView;
+use folkmoot_journal::{Group, Notice, Proposal};
+use folkmoot_rules::{ReviewMode, Status};
+use folkmoot_services::oversight::{overseen_by, overseers};
+use folkmoot_services::preflight::may_propose;
+use folkmoot_words::say;
+
+use crate::describe::effects::Effects;
+use crate::describe::{cards, review_state, status};
+use crate::error::Refusal;
+use crate::meetings::list::{Meetings, shared_section};
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+
+#[derive(Template)]
+#[template(path = "screens/oversight.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// The other groups, each with whether reviews have started.
+    groups: Vec<ProposalCard>,
+    money: Vec<Link>,
+    meetings: Vec<Meetings<'a>>,
+    open: Vec<OpenReview<'a>>,
+    /// Shown if the group reviews others, and has nothing to review now.
+    nothing_open: Option<EmptyState>,
+    past: Vec<ProposalCard>,
+    pager: Pager,
+    /// The group's own decisions that are under review, if it has an oversight group.
+    referred: Option<Vec<ProposalCard>>,
+    nothing_referred: EmptyState,
+}
+
+struct OpenReview<'a> {
+    avatar: Avatar,
+    title: Text,
+    group: String,
+    effects: Option<Effects<'a>>,
+    review: Review,
+}
+
+/// The review of one decision: its deadline, vetoes and concerns, with the actions that the visitor can take.
+#[derive(Template)]
+#[template(path = "components/review.html")]
+pub(crate) struct Review {
+    deadline: Chip,
+    notes: Vec<String>,
+    /// The oversight group's own votes on the decision.
+    votes: Vec<ProposalCard>,
+    concerns: Vec<Concern>,
+    actions: Vec<Text>,
+}
+
+impl askama::filters::HtmlSafe for Review {}
+
+struct Concern {
+    avatar: Avatar,
+    author: Link,
+    when: String,
+    state: Chip,
+    text: Text,
+    /// The answer, with its label.
+    answer: Option<(String, Text)>,
+    actions: Vec<Text>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "house");
+    let meetings = meetings(&mut page, group).await?;
+    crate::describe::other_sites::add_notices(&mut page, group);
+    let links = review_state::links(req, group);
+    let reviews_others = !group.state.about.reviewed.is_empty();
+    let is_reviewed = !group.state.about.houses.is_empty();
+    let mut notices: Vec<&Notice> = group.state.notices.iter().collect();
+    notices.sort_by_key(|one| match one.is_open() {
+        true => (false, one.view.ends.at),
+        false => (true, u64::MAX - one.view.ends.at),
+    });
+    if reviews_others {
+        export(&mut page, &notices);
+    }
+    let (open, past): (Vec<_>, Vec<_>) = notices.into_iter().partition(|one| one.is_open());
+    let open = open.into_iter().map(|one| OpenReview {
+        avatar: Avatar::group(&req.group_link(&one.view.group).text),
+        title: title(req, one),
+        group: req.group_link(&one.view.group).text,
+        effects: reviewed(req, one).map(|(group, proposal)| {
+            let mut effects = Effects::of(req, group, proposal);
+            effects.fold_addresses();
+            effects
+        }),
+        review: Review::new(req, group, one),
+    });
+    let open: Vec<_> = open.collect();
+    let (past, pager) = page.paginate("notices", past);
+    let empty = |key| EmptyState {
+        icon: Icon::Eye,
+        text: req.t(key),
+        action: None,
+    };
+    let screen = Screen {
+        req,
+        groups: links.iter().map(|link| link.card(req, group)).collect(),
+        money: links.iter().filter_map(|link| link.money(req)).collect(),
+        meetings,
+        nothing_open: (open.is_empty() && (reviews_others || !is_reviewed))
+            .then(|| empty("oversight-nothing-open")),
+        open,
+        past: past
+            .into_iter()
+            .map(|one| past_card(req, group, one))
+            .collect(),
+        pager,
+        referred: is_reviewed.then(|| referred(&mut page, group)),
+        nothing_referred: empty("none-referred"),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+/// Returns the meetings with the group's oversight groups, and those with each team that it oversees.
+async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings<'a>>, Refusal> {
+    let req = page.req;
+    let mut sections = Vec::new();
+    let own_overseers = overseers(&req.model, group);
+    if !own_overseers.is_empty() {
+        let names = Vec::from_iter(
+            own_overseers
+                .into_iter()
+                .map(|overseer| req.group_label(overseer)),
+        );
+        sections.extend(shared_section(page, group, req.words.list(names)).await?);
+    }
+    for team in overseen_by(&req.model, group) {
+        sections.extend(shared_section(page, team, req.group_label(team)).await?);
+    }
+    Ok(sections)
+}
+
+fn reviewed<'r>(req: &'r RequestContext, notice: &Notice) -> Option<(&'r Group, &'r Proposal)> {
+    let group = req.model.group(&notice.view.group)?;
+    let proposal = group.proposal(notice.view.proposal)?;
+    // After a restore, a group on another site can have other content under the same number.
+    let is_same =
+        group.remote().is_none() || proposal.view.content_hash == notice.view.content_hash;
+    is_same.then_some((group, proposal))
+}
+
+fn title(req: &RequestContext, notice: &Notice) -> Text {
+    reviewed(req, notice).map_or_else(
+        || req.words.foreign(&notice.view.title).into(),
+        |(group, it)| req.proposal_link(group, it),
+    )
+}
+
+fn export(page: &mut Page<'_>, notices: &[&Notice]) {
+    let (req, columns) = (
+        page.req,
+        ["proposal", "group", "status", "concerns", "until"],
+    );
+    page.export("notices", columns, notices, |one| {
+        let status = reviewed(req, one).map(|(_, proposal)| req.status(proposal.view.status));
+        [
+            title(req, one),
+            req.group_link(&one.view.group),
+            status.unwrap_or_default(),
+            Text::of(one.view.concerns),
+            req.when(one.view.ends.at),
+        ]
+    });
+}
+
+fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
+    let (words, view, found) = (&req.words, &notice.view, reviewed(req, notice));
+    let name = req.group_link(&view.group).text;
+    ProposalCard {
+        avatar: Some(Avatar::group(&name)),
+        title: Link {
+            label: req.notice_title(view),
+            href: found.map_or_else(
+                || paths::below(house.address(), "house"),
+                |_| paths::proposal(&view.group, view.proposal),
+            ),
+        },
+        details: vec![
+            name,
+            say!(words, "oversight-concerns", count = view.concerns),
+        ],
+        bar: None,
+        chip: found.map(|(_, proposal)| req.status_chip(proposal.view.status)),
+        action: None,
+    }
+}
+
+/// Lists the group's decisions that an oversight group is reviewing.
+fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
+    let req = page.req;
+    let referred = group.unfinished().filter_map(|one| {
+        let current = one.view.stages.iter().rfind(|it| it.begun.is_some())?;
+        match (one.view.status, &current.stage) {
+            (Status::Referred { until }, LaterStage::Refer(refer)) => {
+                Some((one, &refer.house, status::deadline(one).map(|_| until)))
+            }
+            _ => None,
+        }
+    });
+    let (referred, columns) = (Vec::from_iter(referred), ["proposal", "house", "until"]);
+    page.export("referred", columns, &referred, |(one, house, until)| {
+        [
+            req.proposal_link(group, one),
+            req.group_link(house),
+            until.map(|at| req.when(at)).unwrap_or_default(),
+        ]
+    });
+    let cards = referred.into_iter().map(|(one, house, until)| {
+        let name = req.group_link(house).text;
+        let avatar = Some(Avatar::group(&name));
+        let time = until.map(|at| req.instant(at).text);
+        let end = time.map(|time| say!(req.words, "oversight-until", time = time));
+        let details = [name].into_iter().chain(end).collect();
+        ProposalCard {
+            avatar,
+            ..cards::with_details(req, group, one, details)
+        }
+    });
+    cards.collect()
+}
+
+impl Review {
+    pub(crate) fn new(req: &RequestContext, house: &Group, notice: &Notice) -> Self {
+        let (words, view) = (&req.words, &notice.view);
+        let is_overdue = notice.is_open() && view.ends.at <= req.now();
+        let mirror = view.mirror.and_then(|id| house.proposal(id));
+        let mirror =
+            mirror.map(|it| cards::with_details(req, house, it, vec![req.t("col-ratification")]));
+        let vetoes = house.vetoes(&view.group, view.proposal).filter_map(|veto| {
+            let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
+                return None;
+            };
+            let details = vec![req.t("col-veto"), words.term("ground", ground.as_str())];
+            Some(cards::with_details(req, house, veto, details))
+        });
+        let waits_for_silence =
+            notice.is_open() && view.mode == ReviewMode::Optimistic && !is_overdue;
+        let notes = [
+            waits_for_silence.then(|| {
+                say!(
+                    words,
+                    "oversight-goes-ahead",
+                    group = req.group_label(house)
+                )
+            }),
+            is_overdue.then(|| req.t("waits-for-blocks")),
+            view.extended.then(|| req.t("window-extended")),
+        ];
+        let mut actions = Vec::new();
+        if notice.is_open() && view.mode == ReviewMode::Optimistic && req.seat_in(house).is_some() {
+            let (key, title) = (
+                notice_key(notice),
+                say!(words, "veto-title", proposal = view.proposal),
+            );
+            actions.push(req.action_link(house, "concern", &[("notice", &key)]));
+            actions.push(req.propose_link(house, "veto", &[("notice", &key), ("title", &title)]));
+        }
+        let decision = paths::proposal(&view.group, view.proposal);
+        if reviewed(req, notice).is_some() && req.uri.path() != decision {
+            actions.push(req.link("oversight-discuss", format!("{decision}#posts")));
+        }
+        actions.retain(|link| !link.text.is_empty());
+        let time = req.instant(view.ends.at).text;
+        Self {
+            deadline: match notice.is_open() {
+                true => Chip::new(say!(words, "oversight-until", time = time), Tone::Warn)
+                    .with_icon(Icon::Clock),
+                false => Chip::new(req.t("oversight-ended"), Tone::Neutral),
+            },
+            notes: notes.into_iter().flatten().collect(),
+            votes: mirror.into_iter().chain(vetoes).collect(),
+            concerns: (notice.concerns.iter())
+                .map(|one| Concern::new(req, house, notice, one))
+                .collect(),
+            actions,
+        }
+    }
+}
+
+impl Concern {
+    fn new(req: &RequestContext, house: &Group, notice: &Notice, concern: &ConcernView) -> Self {
+        let is_pending = !concern.withdrawn && notice.is_open();
+        let is_own = req
+            .seat_in(house)
+            .is_some_and(|own| own.seat == concern.seat);
+        let withdraw = is_own.then(|| {
+            req.action_link(
+                house,
+                "withdraw-concern",
+                &[("notice", &notice_key(notice))],
+            )
+        });
+        let key = concern_key(house, notice, concern);
+        let answer = (req.model.group(&notice.view.group))
+            .filter(|_| concern.answer.is_none() && !concern.withdrawn)
+            .filter(|group| {
+                req.proposer_in(group)
+                    .is_ok_and(|member| may_propose(&member, req.now()))
+            })
+            .map(|group| req.propose_link(group, "answer", &[("concern", &key)]));
+        let actions = withdraw.into_iter().chain(answer);
+        let (state, tone) = match (concern.withdrawn, &concern.answer) {
+            (true, _) => ("objection-withdrawn", Tone::Neutral),
+            (false, Some(_)) => ("oversight-answered", Tone::Good),
+            (false, None) => ("oversight-unanswered", Tone::Warn),
+        };
+        let (avatar, author) = req.person(house, concern.seat);
+        Self {
+            avatar,
+            author,
+            when: req.instant(concern.at).text,
+            state: Chip::new(req.t(state), tone),
+            text: Text::quote(&concern.text),
+            answer: (concern.answer.as_deref())
+                .map(|text| (req.t("col-answer"), Text::quote(text))),
+            actions: actions
+                .filter(|link| is_pending && !link.text.is_empty())
+                .collect(),
+        }
+    }
+}
+
+/// Returns the form value that identifies a notice.
+pub(crate) fn notice_key(Notice { view, .. }: &Notice) -> String {
+    format!("{}-{}", view.group, view.proposal)
+}
+
+/// Returns the form value that identifies a concern.
+pub(crate) fn concern_key(house: &Group, notice: &Notice, concern: &ConcernView) -> String {
+    format!(
+        "{}-{}-{}",
+        house.address(),
+        notice.view.proposal,
+        concern.seat
+    )
+}

@@ -1,0 +1,109 @@
+//! The steps that a proposal has taken, and those that are still to come.
+
+use folkmoot_api::ballot_box::VoteStage;
+use folkmoot_api::charter::LaterStage;
+use folkmoot_api::msg::Origin;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+use folkmoot_services::oversight::is_linked;
+use folkmoot_services::remote::held_by;
+use folkmoot_words::say;
+
+use crate::describe::{other_sites, own_votes, status};
+use crate::request::RequestContext;
+use crate::ui::{Progress, Timeline};
+
+pub(super) fn of(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    is_unpaid: bool,
+) -> Timeline {
+    let (words, view) = (&req.words, &proposal.view);
+    let when = |at| words.moment(at, req.now());
+    let past = group
+        .timeline(view.proposal)
+        .into_iter()
+        .flat_map(|one| &one.steps);
+    let is_election = status::election(proposal).is_some();
+    let label = |kind| match kind {
+        "proposal_executed" if is_unpaid => req.t("payment-booked"),
+        _ => status::step(req, proposal, kind),
+    };
+    let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
+    let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();
+    // The message that finds the link ended is recorded like the one that sent the decision.
+    if status::has_lapsed_unreviewed(proposal)
+        && let [.., (_, sent, _), (_, last, _)] = steps.as_mut_slice()
+        && sent == last
+    {
+        *last = req.t("step-unreviewed");
+    }
+    steps.extend(is_unpaid.then(|| (Progress::Now, req.t("payment-transfer"), String::new())));
+    if view.status.is_final() && view.status != Status::Passed {
+        return Timeline(steps);
+    }
+    let mut later = |label: String, detail: String| steps.push((Progress::Later, label, detail));
+    for stage in view.stages.iter().filter(|stage| stage.begun.is_none()) {
+        match &stage.stage {
+            LaterStage::Delay { duration } => later(req.t("later-delay"), words.time(*duration)),
+            LaterStage::Refer(refer) if !is_linked(group, &refer.house) => {}
+            LaterStage::Refer(refer) => {
+                later(req.t("later-review"), req.group_link(&refer.house).text)
+            }
+        }
+    }
+    match &view.origin {
+        Origin::Mirror { .. } | Origin::Review { .. } if view.roll_up.is_none() => {
+            later(req.t("later-roll-up"), req.t("later-after-vote"));
+        }
+        _ if proposal.content.actions.is_empty() => {}
+        _ if is_election => later(req.t("later-take-office"), req.t("later-after-count")),
+        _ => later(req.t("later-execution"), req.t("later-automatic")),
+    }
+    Timeline(steps)
+}
+
+/// Returns the end of the current stage. Before a vote is over, its remaining periods follow.
+fn deadlines(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+) -> Vec<(Progress, String, String)> {
+    let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
+    let when = |at| words.moment(at, req.now());
+    let has_closed = view.status == Status::Open && proposal.until() != Some(proposal.closes_at());
+    let awaits_count = status::is_secret(proposal)
+        && matches!(
+            stage,
+            Some(VoteStage::Notice | VoteStage::Voting | VoteStage::Counting)
+        );
+    let until = match status::is_voting(proposal) {
+        true => Some(own_votes::deadline(req, group, proposal)),
+        false => status::deadline(proposal),
+    };
+    let all = [
+        status::opens_at(proposal).map(|at| (req.t("next-notice"), when(at))),
+        until
+            .filter(|_| !has_closed)
+            .map(|at| (words.term("next", view.status.as_str()), when(at)))
+            .or_else(|| {
+                let overseer = req.chain.group(held_by(proposal)?);
+                let site = overseer.and_then(|overseer| other_sites::whereabouts(req, overseer));
+                let detail = [req.t("remote-waits-for-answer"), site.unwrap_or_default()];
+                Some((status::waiting_for(req, proposal)?, detail.join(" ")))
+            }),
+        awaits_count.then(|| {
+            (
+                req.t("later-count"),
+                say!(words, "later-by", at = when(view.deadline)),
+            )
+        }),
+    ];
+    let all = all
+        .into_iter()
+        .flatten()
+        .zip([Progress::Now, Progress::Later, Progress::Later]);
+    all.map(|((label, detail), progress)| (progress, label, detail))
+        .collect()
+}

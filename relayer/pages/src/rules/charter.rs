@@ -1,0 +1,240 @@
+//! Forms that amend a charter or create a subgroup.
+
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::charter::{Allowance, CharterSpec, Covers, Filling, Procedure, Role, Stage};
+use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
+use folkmoot_api::msg::{LinkState, SubgroupSpec};
+use folkmoot_journal::Group;
+use folkmoot_presets::{House, Preset, Setting};
+use folkmoot_protocol::changes::charter_action;
+use folkmoot_rules::{ReviewMode, Seconds};
+use folkmoot_services::oversight::{action_kinds, add_stage, rules_to_amend};
+use folkmoot_words::say;
+
+use super::joint_rule::JointRule;
+use crate::ui::Form;
+
+/// The presets for groups whose members are groups.
+pub(crate) const JOINT_PRESETS: [&str; 4] = [
+    "equal-partnership",
+    "proportional-joint-venture",
+    "joint-venture-double-majority",
+    "federation",
+];
+
+/// How long a nomination waits for objections.
+const ACCLAMATION: Seconds = Seconds::days(7);
+
+/// Builds an action that applies `change` to the current charter.
+pub(crate) fn amended(
+    group: &Group,
+    change: impl FnOnce(&mut CharterSpec) -> Option<()>,
+) -> Option<Action> {
+    let about = &group.state.about;
+    let mut next = rules_to_amend(group);
+    change(&mut next)?;
+    Some(charter_action(&about.group, &about.charter, next))
+}
+
+pub(crate) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let words = &form.req.words;
+    form.preset("places", 1);
+    let name = form.line("name", MAX_NAME);
+    form.mark_public("public-field");
+    let places = form.number("places", 1..=MAX_PLACES.into());
+    let ways = [
+        (Filling::Decision, "decision"),
+        (
+            Filling::Acclamation {
+                window: ACCLAMATION,
+            },
+            "acclamation",
+        ),
+        (Filling::Rotation, "rotation"),
+    ];
+    let filling = form.choice(
+        "filling",
+        ways.map(|(way, word)| {
+            (
+                way,
+                word.to_owned(),
+                say!(
+                    words,
+                    format!("filling-{word}"),
+                    time = words.time(ACCLAMATION)
+                ),
+            )
+        }),
+    );
+    let term = form.days("term");
+    let duties = form
+        .optional(|form| form.lines("duties", MAX_DUTIES))
+        .unwrap_or_default();
+    form.mark_public("public-field");
+    let commitment = form
+        .optional(|form| form.line("commitment", MAX_COMMITMENT))
+        .unwrap_or_default();
+    form.mark_public("public-field");
+    let allowance = allowance(form, group);
+    let role = Role {
+        name: name?,
+        duties,
+        commitment,
+        term,
+        places: places?.try_into().ok()?,
+        filling: filling?,
+        apprentice: true,
+        allowance,
+    };
+    amended(group, |charter| {
+        match charter
+            .roles
+            .iter_mut()
+            .find(|other| other.name == role.name)
+        {
+            Some(existing) => *existing = role,
+            None => charter.roles.push(role),
+        }
+        Some(())
+    })
+}
+
+/// Reads a role's budget, which is renewed each period.
+fn allowance(form: &mut Form<'_>, group: &Group) -> Option<Allowance> {
+    form.preset("allowance-days", 30);
+    let (amount, period) = form.optional(|form| {
+        Some((
+            form.coin_in("allowance", group),
+            form.days("allowance-days"),
+        ))
+    })?;
+    let words = &form.req.words;
+    if amount.as_ref().is_some_and(|coin| coin.amount.is_zero()) {
+        form.add_error("allowance", say!(words, "fault-zero"));
+    }
+    for needed in ["denom", "allowance-days"] {
+        if !form.raw("allowance").is_empty() && form.raw(needed).is_empty() {
+            form.add_error(needed, say!(words, "fault-empty"));
+        }
+    }
+    Some(Allowance {
+        amount: amount?,
+        period: period?,
+    })
+}
+
+/// A choice among the ready-made charters whose names match `may_be`.
+pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Option<Preset> {
+    let (words, made) = (
+        &form.req.words,
+        Preset::all().filter(|one| matches!(one, Preset::Made(made) if may_be(made.name))),
+    );
+    form.choice(
+        "preset",
+        made.map(|one| (one, one.name(), words.term("preset", &one.name()))),
+    )
+}
+
+/// Takes the decision rules from a preset. The group keeps its trusted accounts and code, houses, roles and sunset.
+pub(crate) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let has_groups = group.state.seats.held_by_groups().next().is_some();
+    let (about, preset) = (
+        &group.state.about,
+        preset(form, |name| has_groups || !JOINT_PRESETS.contains(&name))?,
+    );
+    let house = about
+        .houses
+        .iter()
+        .find(|link| link.state == LinkState::Linked);
+    let house = house.map(|link| House {
+        address: link.group.clone(),
+        response_time: link.response_time,
+    });
+    amended(group, |charter| {
+        let mut new = preset.charter(&Setting {
+            max_lead_time: about.group.max_lead_time,
+            relay_buffer: charter.relay_buffer,
+            house,
+            ..Setting::default()
+        });
+        JointRule::Ordinary.apply(&mut new);
+        keep_houses(&charter.procedures, &mut new.procedures)?;
+        let roles: Vec<Role> = new
+            .roles
+            .into_iter()
+            .filter(|role| charter.roles.iter().all(|old| old.name != role.name))
+            .collect();
+        charter.roles.extend(roles);
+        (
+            charter.weighting,
+            charter.procedures,
+            charter.upstream,
+            charter.delegation,
+        ) = (new.weighting, new.procedures, new.upstream, new.delegation);
+        charter.contribution_denom = new.contribution_denom;
+        Some(())
+    })
+}
+
+/// Copies review stages, so that a house still reviews everything that it did under the old procedures. Escalation
+/// isn't copied, because it belongs to its round.
+fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
+    let is_named = |all: &[Procedure], kind: &ActionKind| {
+        all.iter()
+            .any(|one| matches!(&one.covers, Covers::Kinds(kinds) if kinds.contains(kind)))
+    };
+    for before in old {
+        for review in before
+            .refers()
+            .filter(|one| one.mode != ReviewMode::Escalate)
+        {
+            let mut missing = action_kinds(before).to_vec();
+            missing.retain(|kind| !is_named(new, kind));
+            if !missing.is_empty() && new.iter().all(|one| one.covers != before.covers) {
+                let mut names = [before.name.clone()]
+                    .into_iter()
+                    .chain((1..=new.len()).map(|nth| format!("reviewed-{nth}")));
+                let own = Procedure {
+                    name: names.find(|name| new.iter().all(|one| one.name != *name))?,
+                    covers: match &before.covers {
+                        Covers::Kinds(_) => Covers::Kinds(missing),
+                        other => other.clone(),
+                    },
+                    ..new.last()?.clone()
+                };
+                new.insert(new.len() - 1, own);
+            }
+            let takes_over = |after: &Procedure| match (action_kinds(before), action_kinds(after)) {
+                ([], []) => true,
+                ([], now) => now.iter().any(|kind| !is_named(old, kind)),
+                (then, now) => now.iter().any(|kind| then.contains(kind)),
+            };
+            for after in new.iter_mut().filter(|one| takes_over(one)) {
+                add_stage(after, &Stage::Refer(review.clone()));
+            }
+        }
+    }
+    Some(())
+}
+
+pub(crate) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let name = form.line("name", MAX_NAME);
+    form.mark_public("public-field");
+    let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
+    let seats = form.confirmed_members();
+    let sunset = form.optional(|form| form.date("until"));
+    let funds = form.coins_to_send(group);
+    let group_accounts = group.state.about.charter.charter.group_accounts.clone();
+    let mut charter = CharterSpec {
+        sunset,
+        group_accounts,
+        ..preset?.charter(&Setting::default())
+    };
+    JointRule::Ordinary.apply(&mut charter);
+    Some(Action::FoundSubgroup(Box::new(SubgroupSpec {
+        name: name?,
+        charter,
+        seats: seats?,
+        funds,
+    })))
+}

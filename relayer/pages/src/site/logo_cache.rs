@@ -1,0 +1,51 @@
+//! Remembers which groups have a logo, so that pages can show logos without a query.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use folkmoot_journal::Group;
+use folkmoot_services::discussion::{Post, logos};
+use tokio::sync::watch;
+
+use super::database::Database;
+use crate::error::Refusal;
+
+/// How long it may take until a logo that another process has stored appears, in seconds.
+const MAX_AGE: u64 = 30;
+
+#[derive(Default)]
+pub(crate) struct LogoCache {
+    /// The logo's post, by the group's address.
+    posts: watch::Sender<HashMap<String, Arc<Post>>>,
+    refreshed_at: AtomicU64,
+}
+
+impl LogoCache {
+    /// Returns the ID of the group's logo.
+    pub(crate) fn id(&self, group: &Group) -> Option<i64> {
+        self.post(group).map(|post| post.id)
+    }
+
+    fn post(&self, group: &Group) -> Option<Arc<Post>> {
+        let post = self.posts.borrow().get(group.address()).cloned();
+        post.filter(|post| post.belongs_to(group))
+    }
+
+    pub(crate) async fn refresh(&self, db: &Database) -> Result<(), Refusal> {
+        let posts = logos::all(db).await?.into_iter();
+        let posts = posts.map(|post| (post.group.clone(), Arc::new(post)));
+        self.posts.send_replace(posts.collect());
+        Ok(())
+    }
+
+    /// Refreshes an old cache in the background, so that a slow database delays no page.
+    pub(crate) fn refresh_if_old(self: &Arc<Self>, db: &Database, now: u64) {
+        let claim = |at: u64| (now.abs_diff(at) >= MAX_AGE).then_some(now);
+        let order = Ordering::Relaxed;
+        if self.refreshed_at.fetch_update(order, order, claim).is_ok() {
+            let (cache, db) = (Arc::clone(self), db.clone());
+            tokio::spawn(async move { drop(cache.refresh(&db).await) });
+        }
+    }
+}

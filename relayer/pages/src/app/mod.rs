@@ -1,5 +1,6 @@
 //! The top of the web app: opens it, routes requests to the features, and connects it to the relayer.
 
+mod assembly;
 mod attachments;
 mod extract;
 mod gallery;

@@ -14,7 +14,6 @@ mod thread_pages;
 pub(crate) mod threads;
 mod topics;
 
-pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;
 pub(crate) use my_posts::own;
 pub(crate) use thread::{Discussion, show as thread};
 pub(crate) use topics::{index, share_draft, topic};

@@ -24,7 +24,7 @@ mod work;
 
 use folkmoot_journal::Group;
 use folkmoot_services::books;
-pub(crate) use folkmoot_services::books::{Line, Payment, consequences, latest_lines};
+pub(crate) use folkmoot_services::books::{Line, Payment, latest_lines};
 pub(crate) use work::Work;
 
 use crate::request::RequestContext;

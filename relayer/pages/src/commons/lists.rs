@@ -11,10 +11,9 @@ use folkmoot_words::say;
 use super::context::{FormCommand, MAX_LISTED, PageContext, path};
 use super::fields::amount;
 use super::payments::{Transfers, own_books};
-use crate::notifications::EventStatus;
 use crate::query::Query;
 use crate::request::RequestContext;
-use crate::ui::icalendar::{CalendarEvent, calendar as calendar_of};
+use crate::ui::icalendar::{CalendarEvent, EventStatus, calendar as calendar_of};
 use crate::ui::{Avatar, Control, EmptyState, Form, Icon, Link, Pager, ProposalCard, Text};
 
 #[derive(Template)]

@@ -10,15 +10,13 @@ use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::paths;
+use crate::recovery::code::USED_RECOVERY_CODE;
 use crate::recovery::progress;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::crossing::Crossing;
 use crate::signing::request::{SigningKind, SigningRequest};
 use crate::signing::screens::{ReceiptScreen, State};
 use crate::ui::{Alert, Facts, Link, Page, Text};
-
-/// Stands in for the token of a signing request, which an order signed with a recovery code doesn't have.
-pub(crate) const USED_RECOVERY_CODE: &str = "recovery-code";
 
 /// Returns the next page after the use of a recovery code. A member who has cancelled a recovery is already in.
 fn after_recovery_code(req: &RequestContext, group: Option<&Group>) -> String {

@@ -1,26 +1,19 @@
 //! One-click entry to a demo site, with a throwaway key in place of a passkey.
-//!
-//! The key is kept in a cookie, and the server signs with it. That is only acceptable where nothing is at stake, so both
-//! the route and the cookie need the playground, which only `folkmoot demo` opens.
 
 mod comments;
 pub(crate) mod member;
 pub(crate) mod playground;
 
 use folkmoot_api::wallet::Wallet;
-use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_protocol::intake::{Message, Submission};
-use folkmoot_rules::wallet_formats::eip191_digest;
 use tokio::sync::{mpsc, oneshot};
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::demo_key::{KEY_COOKIE, key_of, parse};
 use crate::signing::start_session;
 use crate::site::PlaygroundCommand;
 use crate::site::token::random_token;
 
-/// The cookie with the private key, in hexadecimal.
-const KEY_COOKIE: &str = "demo-key";
 /// The visitor's name in a story that has no members for visitors to take over.
 const GUEST: &str = "Maya Okafor";
 
@@ -50,32 +43,6 @@ pub(crate) async fn enter(req: &RequestContext) -> Reply {
     Ok(Answer::Redirect("/".to_owned(), cookies))
 }
 
-/// Returns the visitor's throwaway key, if this is a demo site and the key belongs to `wallet`.
-pub(crate) fn key_of(req: &RequestContext, wallet: &Wallet) -> Option<EthereumSigner> {
-    req.site.playground.get()?;
-    let key = parse(req.cookie(KEY_COOKIE)).ok()?;
-    (key.address() == wallet.key()).then_some(key)
-}
-
-/// Signs a ballot or an order as a wallet would, submits it, and redirects to its receipt.
-pub(crate) async fn sign_and_submit(
-    req: &RequestContext,
-    key: &EthereumSigner,
-    group: &str,
-    unsigned: Submission,
-    message: &Message,
-) -> Reply {
-    let mut digest = [0; 32];
-    hex::decode_to_slice(&message.digest, &mut digest).map_err(Refusal::refused)?;
-    let answer = key.sign_digest(&eip191_digest(&message.text));
-    let answer = hex::encode(answer.map_err(Refusal::refused)?).into();
-    let wallet = Wallet::Ethereum(key.address());
-    let signature = folkmoot_wallets::normalize_signature(&wallet, &answer, &digest, &message.text);
-    let signed = unsigned.with_signatures(vec![signature.map_err(Refusal::refused)?]);
-    let receipt = req.site.intake.service().submit(group, signed).await?;
-    Ok(Answer::redirect(format!("/receipts/{receipt}")))
-}
-
 /// Sends a request to the story that runs the demo, and waits for its reply.
 pub(crate) async fn ask<R, T>(
     story: &mpsc::Sender<R>,
@@ -88,8 +55,4 @@ pub(crate) async fn ask<R, T>(
         .await
         .map_err(Refusal::refused)?
         .map_err(Refusal::refused)
-}
-
-fn parse(secret: &str) -> Result<EthereumSigner, Refusal> {
-    EthereumSigner::from_hex(&secret.into()).map_err(Refusal::refused)
 }

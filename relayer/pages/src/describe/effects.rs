@@ -13,18 +13,18 @@ use folkmoot_api::invitation::BatchSpec;
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::group_names;
 use folkmoot_services::invitations::hands_over_register;
+use folkmoot_services::{books, group_names};
 use folkmoot_words::{Words, say};
 
 use super::description::Description;
 use super::diff::Changes;
 use super::new_members::{admission, founding_members};
 use super::spending::what_is_left;
-use super::{invited_names, receipts, review_state, status};
+use super::{invited_names, receipts, recovery, review_state, status};
+use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Rules, Sentence, Text};
-use crate::{books, paths, recovery};
 
 #[derive(Template)]
 #[template(path = "components/effects.html")]
@@ -255,9 +255,11 @@ impl<'a> Effect<'a> {
             Action::RecoverSeat { seat, .. } => {
                 self.shorten(say!(words, "recover-summary", name = name_of(*seat)))
             }
-            Action::SettleRecovery { seat, wallet } => self.shorten(
-                recovery::settlement::describe(words, &name_of(*seat), wallet.as_ref()),
-            ),
+            Action::SettleRecovery { seat, wallet } => self.shorten(recovery::settlement(
+                words,
+                &name_of(*seat),
+                wallet.as_ref(),
+            )),
             Action::RemoveSeat { seat } => {
                 self.shorten(say!(words, "remove-summary", name = name_of(*seat)))
             }
@@ -483,7 +485,7 @@ fn pending_recoveries(req: &RequestContext, group: &Group, actions: &[Action]) -
         (recovery.wallet.key().eq_ignore_ascii_case(wallet.key())).then(|| {
             [
                 warning(req.t("recovery-not-in-effect")),
-                recovery::progress::started(req, recovery).into(),
+                recovery::started(req, recovery).into(),
                 req.seat_link(group, *seat),
             ]
         })

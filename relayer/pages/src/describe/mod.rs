@@ -13,6 +13,7 @@ pub(crate) mod own_votes;
 pub(crate) mod partners;
 pub(crate) mod preview;
 pub(crate) mod receipts;
+pub(crate) mod recovery;
 pub(crate) mod review_state;
 pub(crate) mod spending;
 pub(crate) mod status;

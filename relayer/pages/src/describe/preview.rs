@@ -7,11 +7,11 @@ use folkmoot_journal::{Group, reveal_proposal};
 use folkmoot_protocol::procedure::effective_procedure;
 use folkmoot_services::meetings::can_rescind;
 use folkmoot_services::ventures::PlannedPartner;
+use folkmoot_words::Seated;
 
 use super::description::Description;
 use super::effects::Effects;
 use crate::request::RequestContext;
-use crate::rules::screen::seated;
 use crate::ui::Sentence;
 
 #[derive(Template)]
@@ -66,5 +66,13 @@ impl<'a> Preview<'a> {
 
     pub(crate) fn name_partners(&mut self, partners: &[PlannedPartner]) {
         self.effects.name_partners(partners);
+    }
+}
+
+pub(crate) fn seated(group: &Group) -> Seated {
+    let view = &group.state.about.group;
+    Seated {
+        all: view.electorate,
+        groups: view.group_electorate,
     }
 }

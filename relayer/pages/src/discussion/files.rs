@@ -11,6 +11,7 @@ use folkmoot_services::discussion::files::{
     self, FileDetails, MAX_FILE, MAX_IN_THREAD, MEGABYTE, NewFile,
 };
 use folkmoot_services::discussion::{Post, attendee, documents};
+use folkmoot_services::founding::authorize;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::{Words, say};
 
@@ -52,7 +53,7 @@ impl Upload {
         let wallet = req.signed_in()?;
         match creates_group {
             true => drop(
-                crate::founding::creation::permission(&req, secret)
+                authorize(req.services(), &req.site.founders(), secret)
                     .await
                     .ok()?,
             ),

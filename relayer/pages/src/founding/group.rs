@@ -13,9 +13,9 @@ use folkmoot_presets::Preset;
 use folkmoot_services::founding::{NewGroup, Permission};
 use folkmoot_words::{Words, say};
 
+use super::redirect::redirect;
 use super::{creation, founder_link, group_fields, partner};
 use crate::error::Refusal;
-use crate::invitations::founded;
 use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
 use crate::rules::charter::JOINT_PRESETS;
@@ -96,7 +96,7 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
         if !is_partner && super::is_confirmed(req) {
             let created = creation::create(req, &sealed, &permission).await;
             let invites = sealed.invitations().is_some();
-            page.attempt(created.map(|created| founded::redirect(req, &created, invites)));
+            page.attempt(created.map(|created| redirect(req, &created, invites)));
         }
         page.member_notices();
         shown.add_plan(req, &sealed.planned.founding);

@@ -8,6 +8,7 @@ mod group_fields;
 mod joint;
 mod partner;
 mod partnership;
+mod redirect;
 
 use askama::Template;
 use folkmoot_api::msg::InstantiateMsg;

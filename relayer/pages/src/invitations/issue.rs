@@ -8,11 +8,8 @@ use folkmoot_words::say;
 use super::mail::send_once_issued;
 use crate::error::Refusal;
 use crate::mail::public_address;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext, SEED_COOKIE};
 use crate::signing;
-
-/// The cookie with the seed of the links that this browser last asked to print. The server keeps no copy.
-pub(crate) const SEED_COOKIE: &str = "invitation-seed";
 
 pub(super) fn seed(req: &RequestContext) -> Option<Seed> {
     Seed::from_hex(req.cookie(SEED_COOKIE))

@@ -9,12 +9,12 @@ use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_services::notices::purpose_form;
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::register::Privacy;
 use folkmoot_words::say;
 
 use super::batch;
 use super::propose::Invite;
 use crate::paths;
-use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Bar, Chip, Figure, Link, Page, ProposalCard, Text, Tone};
 

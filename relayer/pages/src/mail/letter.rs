@@ -2,13 +2,13 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use folkmoot_services::secret::random_token;
 use folkmoot_words::{Words, say};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, SinglePart};
 use lettre::{Address, Message};
 
 use super::address::public_address;
-use crate::site::token::random_token;
 
 /// A plain-text message to one recipient.
 pub(crate) struct Letter {

@@ -57,7 +57,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         req,
         path: paths::group(group.address()),
         only_reads: req.only_reads(group) || group.remote().is_some(),
-        admits_groups: crate::propose::can_admit_groups(group),
+        admits_groups: can_admit_groups(group),
         keeps_register: req.services().may(group, Operation::DownloadRegister),
         heading,
         members: cards(current),
@@ -151,4 +151,10 @@ fn export(page: &mut Page<'_>, group: &Group) {
     page.export("former", ["member", "until"], former, |(seat, at)| {
         [req.seat_link(group, seat), req.instant(at)]
     });
+}
+
+/// A member group needs time to vote within each of this group's votes.
+pub(crate) fn can_admit_groups(group: &Group) -> bool {
+    let charter = &group.state.about.charter.charter;
+    charter.upstream.round.period > charter.relay_buffer
 }

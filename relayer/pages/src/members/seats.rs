@@ -343,7 +343,7 @@ fn recovery(
         .then(|| req.propose_link(group, "settle-recovery", &[]));
     let mut pending = Pending {
         key: None,
-        warnings: vec![progress::started(req, recovery)],
+        warnings: vec![crate::describe::recovery::started(req, recovery)],
         actions: Buttons::new(call_off.into_iter().chain(contest).chain(settle)),
         help: None,
     };

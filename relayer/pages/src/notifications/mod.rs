@@ -11,7 +11,6 @@ pub(crate) mod stream;
 mod subscriptions;
 mod up_to_date;
 
-pub(crate) use crate::ui::icalendar::EventStatus;
 pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
 pub(crate) use edits::EditedGroups;
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};

@@ -13,6 +13,7 @@ use folkmoot_services::ventures::check_ready;
 
 use super::actions::KINDS;
 use crate::discussion::threads;
+use crate::members::list::can_admit_groups;
 use crate::request::{Reply, RequestContext};
 use crate::rules::keys;
 use crate::ui::{Form, Icon, Page, Text};
@@ -222,12 +223,6 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
 fn has_only_remote_joint_groups(group: &Group) -> bool {
     let mut links = group.state.about.uplinks.iter();
     links.all(|link| group.proxy(&link.group).is_some())
-}
-
-/// A member group needs time to vote within each of this group's votes.
-pub(crate) fn can_admit_groups(group: &Group) -> bool {
-    let charter = &group.state.about.charter.charter;
-    charter.upstream.round.period > charter.relay_buffer
 }
 
 /// A team can withdraw a request, but can't dismiss an oversight group that is still able to decide.

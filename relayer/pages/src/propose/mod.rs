@@ -19,14 +19,13 @@ use crate::money::{pay_in, payments};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::rules::updates::Update;
 use crate::rules::{document, keys, rule, updates};
+use crate::signing::MAX_TEXT;
 use crate::ui::{Form, FormScreen, Page, Text};
 use crate::ventures::silent_partners;
 use crate::{committees, discussion, elections, oversight, paths, signing};
 
-pub(crate) use menu::{can_admit_groups, show as menu};
+pub(crate) use menu::show as menu;
 
-/// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
-pub(crate) const MAX_TEXT: usize = 16_000;
 /// The forms whose messages the contract refuses from a frozen seat.
 const REFUSED_WHEN_FROZEN: [&str; 10] = [
     "add-wallet",
@@ -97,7 +96,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     let mut page = Page::new(req, proposal_heading(req, kind));
     let mut form = Form::new(req, "review").prefilled();
     let wallet = req.wallet.as_ref();
-    if wallet.is_some_and(|wallet| crate::demo::key_of(req, wallet).is_some()) {
+    if wallet.is_some_and(|wallet| signing::demo_key::key_of(req, wallet).is_some()) {
         form.relabel(req.t("submit-proposal"));
     }
     if !discussion::polls::fill_in(&mut page, &mut form, group).await? {

@@ -18,6 +18,9 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::public_point;
 use crate::site::token::Expiring;
 
+/// Stands in for the token of a signing request, which an order signed with a recovery code doesn't have.
+pub(crate) const USED_RECOVERY_CODE: &str = "recovery-code";
+
 /// A code begins with this many hex digits of its public key's x coordinate, by which its seat is found.
 const PREFIX_DIGITS: usize = 10;
 
@@ -144,6 +147,6 @@ pub(super) async fn submit(req: &RequestContext) -> Reply {
     let receipt = req.site.intake.service().submit(&group, signed).await?;
     Ok(Answer::redirect(format!(
         "/receipts/{receipt}?paper={}",
-        crate::confirm::receipt::USED_RECOVERY_CODE
+        USED_RECOVERY_CODE
     )))
 }

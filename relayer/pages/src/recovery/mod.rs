@@ -1,7 +1,7 @@
 //! Getting back in after losing a passkey. `docs/concepts/recovery.md` has the contract's rules.
 
 pub(crate) mod backup;
-mod code;
+pub(crate) mod code;
 pub(crate) mod lost;
 pub(crate) mod new_address;
 pub(crate) mod progress;

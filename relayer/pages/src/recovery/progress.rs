@@ -2,11 +2,12 @@
 //! the member.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Approval, Recovery, RecoveryState};
+use folkmoot_api::msg::{Approval, Recovery};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use crate::describe::recovery::started;
 use crate::request::RequestContext;
 
 /// Counts the approvals of a new key. Returns `None` if it has none that count.
@@ -38,22 +39,6 @@ pub(crate) fn approvals(
         at = req.words.moment(expires, now),
         time = req.words.time(approvers.notice)
     ))
-}
-
-/// Says who started a recovery, and when its waiting period ends.
-pub(crate) fn started(req: &RequestContext, recovery: &Recovery) -> String {
-    let key = match recovery.state {
-        RecoveryState::Announced => "recovery-state-announced",
-        RecoveryState::Contested(_) => "recovery-state-contested",
-        RecoveryState::Upheld => "recovery-state-upheld",
-    };
-    let by = req.words.term("recovery-by", recovery.initiator.as_str());
-    say!(
-        req.words,
-        key,
-        by = by,
-        at = req.words.moment(recovery.from, req.now())
-    )
 }
 
 /// Says whether an approval of this key has started the recovery, or what is still missing.

@@ -5,8 +5,9 @@ use folkmoot_api::msg::Recovery;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_words::{Words, say};
+use folkmoot_words::say;
 
+use crate::describe::recovery::settlement;
 use crate::ui::Form;
 
 pub(crate) fn contested(group: &Group) -> impl Iterator<Item = (SeatId, &Recovery)> {
@@ -27,7 +28,7 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             .into_iter()
             .chain(rival.map(Some));
         outcomes.map(move |wallet| {
-            let mut label = describe(&req.words, &req.member_name(group, seat), wallet);
+            let mut label = settlement(&req.words, &req.member_name(group, seat), wallet);
             if wallet.is_some() && rival.is_some() {
                 let key = if wallet == rival {
                     "uphold-later"
@@ -43,11 +44,4 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         })
     });
     form.choice("settlement", options)
-}
-
-pub(crate) fn describe(words: &Words, name: &str, wallet: Option<&Wallet>) -> String {
-    match wallet {
-        Some(_) => say!(words, "uphold-summary", name = name),
-        None => say!(words, "settle-by-ending", name = name),
-    }
 }

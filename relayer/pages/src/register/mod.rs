@@ -4,4 +4,4 @@ pub(crate) mod personal_data;
 pub(crate) mod privacy;
 pub(crate) mod transfer;
 
-pub(crate) use folkmoot_services::register::{Privacy, Profile, Readable, Registers, Resolver};
+pub(crate) use folkmoot_services::register::{Privacy, Profile};

@@ -12,12 +12,12 @@ use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::api_tokens::Grant;
 use folkmoot_services::group_names::SiteNames;
 use folkmoot_services::membership::{Membership, all_memberships};
+use folkmoot_services::register::{Privacy, Readable};
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
 use super::values::{Values, value};
 use crate::error::Refusal;
-use crate::register::{Privacy, Readable};
 use crate::site::client_addr::{ClientAddr, KnownMember};
 use crate::site::sessions::Session;
 use crate::site::token::{id_of, random_token};

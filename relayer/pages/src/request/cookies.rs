@@ -12,6 +12,11 @@ use crate::site::sessions::{CARD_LIFETIME, SESSION_LIFETIME};
 /// The lifetime of cookies that hold preferences.
 const PREFERENCE_LIFETIME: Seconds = Seconds::days(365);
 
+/// The cookie with the seed of the links that this browser last asked to print. The server keeps no copy.
+pub(crate) const SEED_COOKIE: &str = "invitation-seed";
+/// Holds the new group's address, followed by the path of the invitation. That path has a secret, so it isn't stored.
+pub(crate) const RETURN_COOKIE: &str = "founded-for";
+
 impl Site {
     fn is_secure(&self) -> bool {
         self.settings.origin.starts_with("https://")
@@ -34,9 +39,7 @@ impl Site {
             "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
             _ if is_for_card => CARD_LIFETIME,
             "session" => SESSION_LIFETIME,
-            crate::invitations::SEED_COOKIE | crate::invitations::founded::RETURN_COOKIE => {
-                Seconds::days(1)
-            }
+            SEED_COOKIE | RETURN_COOKIE => Seconds::days(1),
             _ => PREFERENCE_LIFETIME,
         };
         Cookie::build((format!("{}{name}", self.cookie_prefix()), value))

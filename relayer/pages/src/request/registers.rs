@@ -1,8 +1,8 @@
 //! What a request can read from the registers, and add to them.
 
 use folkmoot_journal::Group;
+use folkmoot_services::register::{Privacy, Profile, Resolver};
 
-use crate::register::{Privacy, Profile, Resolver};
 use crate::request::RequestContext;
 
 impl RequestContext {

@@ -3,9 +3,10 @@
 use askama::Template;
 use folkmoot_api::charter::UPSTREAM;
 use folkmoot_journal::Group;
-use folkmoot_words::{Seated, say};
+use folkmoot_words::say;
 
 use crate::describe::diff::Changes;
+use crate::describe::preview::seated;
 use crate::describe::review_state;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, RuleSection, Sentence};
@@ -85,14 +86,6 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .map(|before| Changes::of_charter(words, &before.charter, charter)),
     });
     page.finish()
-}
-
-pub(crate) fn seated(group: &Group) -> Seated {
-    let view = &group.state.about.group;
-    Seated {
-        all: view.electorate,
-        groups: view.group_electorate,
-    }
 }
 
 /// Returns the private group in the path, if it has invited one of the visitor's groups. They may read its rules.

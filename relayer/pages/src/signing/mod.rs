@@ -8,6 +8,7 @@ pub(crate) mod buttons;
 pub(crate) mod card;
 pub(crate) mod challenge;
 pub(crate) mod crossing;
+pub(crate) mod demo_key;
 pub(crate) mod member_list;
 pub(crate) mod prepare;
 mod proposing;
@@ -22,7 +23,7 @@ pub(crate) use advice::{BackupButton, warn_if_unsynced};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, minutes, order};
-pub(crate) use proposing::{amend, propose, warn_unless_proposer};
+pub(crate) use proposing::{MAX_TEXT, amend, propose, warn_unless_proposer};
 pub(crate) use require::{
     ask_for_wallet, ask_if_groups_are_hidden, ask_member_to_sign_in, keep_form_and_ask_for_wallet,
     require_sign_in,

@@ -12,12 +12,13 @@ use folkmoot_services::remote::require_content;
 use folkmoot_services::seal::seal_reason;
 use folkmoot_wallets::SignInService;
 
+use super::demo_key;
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
-use crate::invitations::waiting_notice;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
 use crate::site::token::random_token;
+use crate::ui::waiting_notice;
 
 /// How long a sign-in message is valid.
 pub(crate) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
@@ -199,10 +200,9 @@ async fn store_and_redirect(
         .iter()
         .any(|wallet| req.signed_in() == Some(wallet.key()));
     let group = group.map(Group::address).unwrap_or_default().to_owned();
-    if let (Some(key), Some(unsigned), 1) =
-        (crate::demo::key_of(req, wallet), kind.unsigned(), needed)
+    if let (Some(key), Some(unsigned), 1) = (demo_key::key_of(req, wallet), kind.unsigned(), needed)
     {
-        let receipt = crate::demo::sign_and_submit(req, &key, &group, unsigned, &message).await?;
+        let receipt = demo_key::sign_and_submit(req, &key, &group, unsigned, &message).await?;
         texts.publish(&req.site.db).await?;
         return Ok(receipt);
     }

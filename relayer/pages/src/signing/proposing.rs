@@ -12,6 +12,9 @@ use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::Page;
 
+/// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
+pub(crate) const MAX_TEXT: usize = 16_000;
+
 impl RequestContext {
     /// Returns the membership through which the visitor proposes in a group. Their signature proves it later.
     pub(crate) fn proposer_in(&self, group: &Group) -> Result<Membership<'_>, Refusal> {

@@ -4,8 +4,7 @@ use axum::http::header;
 use folkmoot_api::wallet::Wallet;
 
 use crate::error::Refusal;
-use crate::invitations::SEED_COOKIE;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext, SEED_COOKIE};
 use crate::site::sessions::{Device, Session};
 use crate::site::user_agent::UserAgent;
 

@@ -27,7 +27,7 @@ use folkmoot_services::backups::Backups;
 use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
-use folkmoot_services::register::AllowanceReasons;
+use folkmoot_services::register::{AllowanceReasons, Registers};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::restores::Restore;
 use folkmoot_services::sessions::MemberCredentials;
@@ -44,7 +44,6 @@ use self::stream_limits::StreamLimits;
 use self::token::Tokens;
 use crate::mail::{Mail, Outbox};
 use crate::notifications::{EditedGroups, UpToDate};
-use crate::register::Registers;
 
 /// An entry in the list of founders that lets every wallet create groups.
 pub const ANYBODY: &str = folkmoot_services::founding::links::ANYBODY;

@@ -109,9 +109,7 @@ impl<'v> Page<'v> {
                 "" | "proposals" | "propose" | "payments" | "invitations"
             )
         });
-        if let Some(text) =
-            deciding.and_then(|group| crate::invitations::waiting_notice(req, group))
-        {
+        if let Some(text) = deciding.and_then(|group| super::waiting_notice(req, group)) {
             page.warning(text);
         }
         if !req.unsent.is_empty() {

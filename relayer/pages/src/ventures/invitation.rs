@@ -13,10 +13,9 @@ use folkmoot_words::say;
 use super::components::{self, Terms, ask_to_vote, group_choice, propose};
 use super::other_site;
 use crate::error::Refusal;
-use crate::invitations::waiting_notice;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Avatar, Form, Page, ProposalCard};
+use crate::ui::{Avatar, Form, Page, ProposalCard, waiting_notice};
 
 #[derive(Template)]
 #[template(path = "screens/venture_invitation.html")]

@@ -8,7 +8,7 @@ use folkmoot_services::ventures::silence;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::propose::MAX_TEXT;
+use crate::signing::MAX_TEXT;
 use crate::ui::Form;
 
 pub(crate) fn read(form: &mut Form<'_>, joint: &Group) -> Result<Option<ProposalSpec>, Refusal> {

@@ -15,10 +15,9 @@ use folkmoot_words::say;
 use super::components::{self, Terms, ask_to_vote, propose, stage_chip, steps};
 use super::other_site::site_field;
 use crate::error::Refusal;
-use crate::invitations::waiting_notice;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Avatar, Chip, Form, Link, Page, Text, Timeline, Tone};
+use crate::ui::{Avatar, Chip, Form, Link, Page, Text, Timeline, Tone, waiting_notice};
 
 const NEW_LINK: &str = "new-partner-link";
 const REVOKE: &str = "revoke-partner-link";

@@ -339,6 +339,17 @@ impl Words {
         }
     }
 
+    /// Internal. Selects the verb of a sentence about a ballot, such as "You abstained".
+    #[doc(hidden)]
+    pub const fn cast_kind(cast: &Cast, options: BallotOptions) -> &'static str {
+        match (options, cast) {
+            (BallotOptions::Circle, Cast::Choice(Choice::Yes)) => "consent",
+            (BallotOptions::Circle, Cast::Choice(Choice::Block)) => "object",
+            (_, Cast::Choice(choice)) => choice.as_str(),
+            _ => "delegated",
+        }
+    }
+
     /// Describes a group's vote in a joint group. A split vote also names the group's decision if the shares don't show
     /// it.
     pub fn upstream_ballot(&self, ballot: &UpstreamBallot) -> String {

@@ -1,6 +1,6 @@
 // The steps that the stories on the default site share: founding a club, and voting in it.
 import { linkFor, mail } from './cooperative.mjs';
-import { VOTE } from './person.mjs';
+import { VOTE, confirmationOf } from './person.mjs';
 import { folkmoot } from './site.mjs';
 import { log } from './visitor.mjs';
 
@@ -75,7 +75,7 @@ export async function vote(title, choice, voters) {
     voters.map(async (voter) => {
       await voter.takesUp(title);
       await voter.ticks(new RegExp(`^\\s*${choice}`, 'i'));
-      await voter.presses(VOTE, `You voted ${choice}`);
+      await voter.presses(VOTE, confirmationOf(choice));
     }),
   );
   log.clicks.length = before;

@@ -8,6 +8,11 @@ import { onScreen } from './screen.mjs';
 /** How long to wait for anything, in milliseconds. Lower it to see failures sooner. */
 export const PATIENCE = Number(process.env.PATIENCE ?? 90_000);
 export const VOTE = /^\s*Vote\s*$/;
+/**
+ * Returns the words with which a page confirms a vote.
+ * @param {string} choice
+ */
+export const confirmationOf = (choice) => ({ abstain: 'You abstained', stand_aside: 'You stood aside', block: 'You voted to block' })[choice] ?? `You voted ${choice}`;
 export const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu', '--disable-quic'] });
 
 /** What no page may ever do: ask another origin, break its own policy, throw, or open a dialog. */
@@ -202,7 +207,7 @@ export class Person {
     await this.press(VOTE);
     // A passkey signs in place. A wallet signs on a page of its own.
     if (this.wallet.sign) await this.signs();
-    else await this.sees(`You voted ${choice}.`, 'See my receipt');
+    else await this.sees(`${confirmationOf(choice)}.`, 'See my receipt');
   }
 
   /** On the proposal that their home page asks them about. */

@@ -6,7 +6,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
 use crate::paths;
@@ -272,7 +272,14 @@ fn vote(req: &RequestContext, model: &Model, receipt: &Receipt) -> Option<String
         } else {
             "member-voted-on"
         };
-        Some(say!(words, key, choice = choice, title = title))
+        let kind = Words::cast_kind(&ballot.cast, proposal.view.ballot_options);
+        Some(say!(
+            words,
+            key,
+            kind = kind,
+            choice = choice,
+            title = title
+        ))
     };
     Some(counted().unwrap_or(title))
 }

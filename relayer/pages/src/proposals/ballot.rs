@@ -9,7 +9,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::describe::own_votes::own_votes;
 use crate::elections::Panel;
@@ -162,18 +162,18 @@ fn confirmation(
     names_group: bool,
 ) -> Option<String> {
     let words = req.words.within(group.address());
-    let vote = words.cast(
-        &group.ballot(proposal, seat)?.cast,
-        proposal.view.ballot_options,
-    );
+    let ballot = group.ballot(proposal, seat)?;
+    let vote = words.cast(&ballot.cast, proposal.view.ballot_options);
+    let kind = Words::cast_kind(&ballot.cast, proposal.view.ballot_options);
     Some(match names_group {
         true => say!(
             words,
             "you-voted-in",
+            kind = kind,
             vote = vote,
             group = words.foreign(group.name())
         ),
-        false => say!(words, "you-voted", vote = vote),
+        false => say!(words, "you-voted", kind = kind, vote = vote),
     })
 }
 

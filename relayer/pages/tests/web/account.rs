@@ -92,6 +92,20 @@ async fn a_form_that_is_posted_after_the_session_has_expired_is_restored_but_not
 }
 
 #[tokio::test]
+async fn an_abstention_is_confirmed_in_a_proper_sentence() {
+    let club = Club::open().await;
+    let page = club.at("proposals/1");
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&page)
+        .await
+        .send("vote1", &[("choice", "abstain")])
+        .await;
+    let receipt = club.while_polling(eve.sign()).await.path.clone();
+    eve.open(&receipt).await.shows(200, "You abstained on");
+    eve.open(&page).await.shows(200, "You abstained.");
+}
+
+#[tokio::test]
 async fn a_receipt_follows_the_vote_and_leads_to_the_next_proposal_without_showing_hashes() {
     let club = Club::open().await;
     let (world, group) = (&club.world, &club.group);
@@ -119,5 +133,5 @@ async fn a_receipt_follows_the_vote_and_leads_to_the_next_proposal_without_showi
         );
     }
     let mut fay = Browser::of(&club.relay, "Fay").await;
-    fay.open(&receipt).await.shows(200, "The vote was yes");
+    fay.open(&receipt).await.shows(200, "was: yes");
 }

@@ -121,8 +121,16 @@ voted-refused = Your vote wasn't counted
 acted-received = Almost done
 acted-counted = Done
 acted-refused = That didn't go through
-you-voted-on = You voted { $choice } on { $title }.
-member-voted-on = The vote was { $choice } on { $title }.
+you-voted-on = { $kind ->
+        [abstain] You abstained on { $title }.
+        [stand_aside] You stood aside on { $title }.
+        [block] You voted to block { $title }.
+        [consent] You consented to { $title }.
+        [object] You objected to { $title }.
+        [delegated] Your vote on { $title }: { $choice }.
+       *[other] You voted { $choice } on { $title }.
+    }
+member-voted-on = The vote on { $title } was: { $choice }.
 receipt-waiting = This usually takes a few seconds. You can close this page.
 receipt-next = Next: { $subject }
 receipt-verify = Verify

@@ -63,7 +63,15 @@ vote-public-final = Your vote is public, and you can't change it.
 vote-public-changeable = Your vote is public. You can change it until voting closes.
 vote-sending = Sending your vote…
 vote-not-sent = We couldn't confirm your vote. Check your connection, and reload this page.
-you-voted-in = You voted { $vote } in { $group }.
+you-voted-in = { $kind ->
+        [abstain] You abstained in { $group }.
+        [stand_aside] You stood aside in { $group }.
+        [block] You voted to block in { $group }.
+        [consent] You consented in { $group }.
+        [object] You objected in { $group }.
+        [delegated] Your vote in { $group }: { $vote }.
+       *[other] You voted { $vote } in { $group }.
+    }
 see-receipt = See my receipt
 own-vote-closed = Voting has closed in your group.
 

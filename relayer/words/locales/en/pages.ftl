@@ -302,7 +302,15 @@ test-met = ✓ met: { $detail }
 test-unmet = ✗ not met: { $detail }
 is-certain = the remaining votes can't change the outcome: { $outcome }
 former-holder = former member { $seat }, until { $date }
-you-voted = You voted { $vote }.
+you-voted = { $kind ->
+        [abstain] You abstained.
+        [stand_aside] You stood aside.
+        [block] You voted to block.
+        [consent] You consented.
+        [object] You objected.
+        [delegated] Your vote: { $vote }.
+       *[other] You voted { $vote }.
+    }
 if-it-passes = If it passes
 what-was-proposed = What was proposed
 what-it-needs = What it needs to pass

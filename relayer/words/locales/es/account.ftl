@@ -121,8 +121,16 @@ voted-refused = Tu voto no se ha contado
 acted-received = Ya casi está
 acted-counted = Hecho
 acted-refused = No se ha podido completar
-you-voted-on = Has votado { $choice } en { $title }.
-member-voted-on = El voto fue { $choice } en { $title }.
+you-voted-on = { $kind ->
+        [abstain] Te has abstenido en { $title }.
+        [stand_aside] Te has apartado en { $title }.
+        [block] Has votado bloquear { $title }.
+        [consent] Has dado tu consentimiento a { $title }.
+        [object] Has presentado una objeción a { $title }.
+        [delegated] Tu voto en { $title }: { $choice }.
+       *[other] Has votado { $choice } en { $title }.
+    }
+member-voted-on = El voto en { $title } fue: { $choice }.
 receipt-waiting = Suele tardar unos segundos. Puedes cerrar esta página.
 receipt-next = Siguiente: { $subject }
 receipt-verify = Verificar

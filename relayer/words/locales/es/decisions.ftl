@@ -63,7 +63,15 @@ vote-public-final = Tu voto es público y no podrás cambiarlo.
 vote-public-changeable = Tu voto es público. Puedes cambiarlo hasta el cierre.
 vote-sending = Enviando tu voto…
 vote-not-sent = No hemos podido confirmar tu voto. Comprueba la conexión y recarga la página.
-you-voted-in = Has votado { $vote } en { $group }.
+you-voted-in = { $kind ->
+        [abstain] Te has abstenido en { $group }.
+        [stand_aside] Te has apartado en { $group }.
+        [block] Has votado bloquear en { $group }.
+        [consent] Has dado tu consentimiento en { $group }.
+        [object] Has presentado una objeción en { $group }.
+        [delegated] Tu voto en { $group }: { $vote }.
+       *[other] Has votado { $vote } en { $group }.
+    }
 see-receipt = Ver mi recibo
 own-vote-closed = La votación ya ha terminado en tu grupo.
 

@@ -302,7 +302,15 @@ test-met = ✓ se cumple: { $detail }
 test-unmet = ✗ no se cumple: { $detail }
 is-certain = ningún voto pendiente puede cambiar el resultado: { $outcome }
 former-holder = antiguo miembro { $seat }, hasta el { $date }
-you-voted = Votaste { $vote }.
+you-voted = { $kind ->
+        [abstain] Te has abstenido.
+        [stand_aside] Te has apartado.
+        [block] Has votado bloquear.
+        [consent] Has dado tu consentimiento.
+        [object] Has presentado una objeción.
+        [delegated] Tu voto: { $vote }.
+       *[other] Has votado { $vote }.
+    }
 if-it-passes = Si se aprueba
 what-was-proposed = Qué se propuso
 what-it-needs = Qué necesita para aprobarse

@@ -4,6 +4,10 @@
 const POLL_MILLISECONDS = 1_000;
 /** After this many polls, the receipt page takes over the waiting. */
 const MAX_POLLS = 20;
+/** Enough attempts, at one for each poll, to outlast a restart of the site. */
+const MAX_ATTEMPTS = 60;
+
+const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MILLISECONDS));
 
 /** Most visits are for reading, so the passkey code is loaded only once the member has made a choice. */
 const loadPasskey = () => import('./passkey.js').then((module) => module.default, () => undefined);
@@ -12,7 +16,7 @@ document.addEventListener('change', loadPasskey, { once: true });
 /** Whether a prompt on this page was cancelled or refused. */
 let wasRefused = false;
 
-/** @typedef {{ url: URL, ok: boolean, html: Document }} Page */
+/** @typedef {{ url: URL, ok: boolean, status: number, html: Document }} Page */
 
 /** An error whose message is meant for the member. */
 export class Notice extends Error {}
@@ -25,7 +29,24 @@ export class Notice extends Error {}
 async function load(url, fields) {
   const response = await fetch(url, fields && { method: 'POST', body: new URLSearchParams(fields) });
   const html = new DOMParser().parseFromString(await response.text(), 'text/html');
-  return { url: new URL(response.url), ok: response.ok, html };
+  return { url: new URL(response.url), ok: response.ok, status: response.status, html };
+}
+
+/**
+ * Like `load`, but tries again while the site can't be reached. A signature that is sent twice counts once, and leads to
+ * the same receipt.
+ * @param {URL} url
+ * @param {Record<string, string>} [fields]
+ * @returns {Promise<Page>}
+ */
+async function loadWithRetries(url, fields) {
+  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts += 1) {
+    const page = await load(url, fields).catch(() => undefined);
+    // A reverse proxy's error page has no alert.
+    if (page && (page.status < 500 || page.html.querySelector('[role=alert]'))) return page;
+    await pause();
+  }
+  throw new Error("the site can't be reached");
 }
 
 /**
@@ -63,7 +84,7 @@ async function sign(page) {
   });
   if (!signature) return page;
   const signForm = /** @type {HTMLFormElement} */ (page.html.getElementById('form-sign'));
-  const next = await load(page.url, { ...fieldsOf(signForm), ...signature });
+  const next = await loadWithRetries(page.url, { ...fieldsOf(signForm), ...signature });
   if (!next.ok) throw new Notice(next.html.querySelector('[role=alert]')?.textContent ?? '');
   return next;
 }
@@ -78,8 +99,8 @@ export async function signInPlace(form) {
   if (!page.ok) return form.submit();
   if (page.url.pathname.startsWith('/sign/')) page = await sign(page);
   for (let polls = 0; stateOf(page) === 'received' && polls < MAX_POLLS; polls += 1) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_MILLISECONDS));
-    page = await load(page.url).catch(() => page);
+    await pause();
+    page = await loadWithRetries(page.url);
   }
   if (stateOf(page) !== 'counted') return location.assign(page.url);
   location.replace(`${location.pathname}?receipt=${page.url.pathname.split('/').at(-1)}#vote`);

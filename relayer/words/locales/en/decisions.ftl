@@ -62,7 +62,7 @@ sign-in-to-vote = Sign in to vote
 vote-public-final = Your vote is public, and you can't change it.
 vote-public-changeable = Your vote is public. You can change it until voting closes.
 vote-sending = Sending your vote…
-vote-not-sent = We couldn't confirm your vote. Check your connection, and reload this page.
+vote-not-sent = We can't reach the site, so we don't know whether your vote arrived. Check your connection, and reload this page to find out.
 you-voted-in = { $kind ->
         [abstain] You abstained in { $group }.
         [stand_aside] You stood aside in { $group }.

@@ -62,7 +62,7 @@ sign-in-to-vote = Inicia sesión para votar
 vote-public-final = Tu voto es público y no podrás cambiarlo.
 vote-public-changeable = Tu voto es público. Puedes cambiarlo hasta el cierre.
 vote-sending = Enviando tu voto…
-vote-not-sent = No hemos podido confirmar tu voto. Comprueba la conexión y recarga la página.
+vote-not-sent = No podemos conectar con el sitio, así que no sabemos si tu voto ha llegado. Comprueba la conexión y recarga la página para saberlo.
 you-voted-in = { $kind ->
         [abstain] Te has abstenido en { $group }.
         [stand_aside] Te has apartado en { $group }.

@@ -33,7 +33,12 @@ impl FromRequest<Pages> for RequestContext {
                 .unwrap_or_default();
             (req.posted, req.file) = posted(&req.headers, body).await.unwrap_or_default();
             if is_foreign || req.posted.remove(CSRF).as_ref() != Some(&req.csrf) {
-                return Err(req.respond(Err(Refusal::forbidden("forged"))));
+                let problem = match has_lost_cookies(&req) {
+                    true => "signed-out",
+                    false => "forged",
+                };
+                let refusal = Err(Refusal::forbidden(problem));
+                return Err(Box::pin(req.respond_keeping_form(refusal)).await);
             }
             req.paste_uploaded_list();
         }
@@ -42,6 +47,15 @@ impl FromRequest<Pages> for RequestContext {
         req.load_unsent().await;
         Ok(req)
     }
+}
+
+/// Whether a group's form was posted from this site's own page, by a browser that has since deleted its cookies. No
+/// other site can make a browser send this header.
+fn has_lost_cookies(req: &RequestContext) -> bool {
+    let sender = req.headers.get("sec-fetch-site");
+    sender.is_some_and(|sender| sender == "same-origin")
+        && req.cookie(CSRF).is_empty()
+        && !req.segment("group").is_empty()
 }
 
 /// Whether `folkmoot invitation` is asking for a batch or a link, which its previous step may have just changed.

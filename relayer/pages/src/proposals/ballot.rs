@@ -214,7 +214,7 @@ impl Ballot {
             chosen: form.raw("choice").to_owned(),
             reason: form.raw("reason").to_owned(),
             errors: form.errors(),
-            is_change: !proposal.waits_for(seat) && !form.is_sent(),
+            is_change: !proposal.waits_for(seat) && !form.is_in_use(),
             note: req.t(&req.key_for(
                 group.address(),
                 if view.revoting {

@@ -7,7 +7,7 @@ use super::prepare::sign_in;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Buttons, Form, Notice, Page, Text};
+use crate::ui::{Buttons, Form, Notice, Page};
 
 /// Explains that a wallet, or a different one, is needed, and links to the sign-in screen.
 pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
@@ -125,13 +125,10 @@ async fn keep_posted_form(page: &mut Page<'_>) -> String {
     let req = page.req;
     if let Ok(url) = req.keep_unsent().await {
         page.refusal(&Refusal::forbidden("unsent"));
+        page.return_to = Some(url.clone());
         return url;
     }
     page.refusal(&Refusal::forbidden("signed-out"));
-    for (name, typed) in &req.posted {
-        if req.words.knows(&format!("field-{name}")) {
-            page.notice(Notice::Unsent(Text::quote(typed)));
-        }
-    }
+    page.quote_fields(&req.posted);
     req.local_url().to_owned()
 }

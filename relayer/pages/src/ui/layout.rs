@@ -93,7 +93,7 @@ impl<'a> Layout<'a> {
 
     /// Adds the current page to a path, as the place to return to.
     fn and_back(&self, path: &str) -> String {
-        let back = self.req.query.get("back");
+        let back = self.page.return_to.as_ref().or(self.req.query.get("back"));
         let back = back.map_or(self.req.local_url(), String::as_str);
         paths::with(path, &[("back", back)])
     }

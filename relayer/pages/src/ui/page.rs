@@ -13,7 +13,7 @@ use super::suspension;
 use super::text::{Buttons, Text};
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext, Values};
 
 /// A region that screen readers announce when it changes. A page can have only one.
 #[derive(Template)]
@@ -55,6 +55,8 @@ pub(crate) struct Page<'v> {
     pub(crate) shows_section: bool,
     /// The number of things that need the visitor, if the page knows it. Otherwise the frame counts those on the chain.
     pub(crate) waiting: Option<usize>,
+    /// Where signing in leads, if not to this page's own URL.
+    pub(crate) return_to: Option<String>,
     pub(super) notices: Vec<Notice<'v>>,
     field_errors: Vec<String>,
     /// The HTML of the page's screen.
@@ -83,6 +85,7 @@ impl<'v> Page<'v> {
             sections: None,
             shows_section: true,
             waiting: None,
+            return_to: None,
             notices: Vec::new(),
             field_errors: Vec::new(),
             screen: None,
@@ -112,9 +115,6 @@ impl<'v> Page<'v> {
         if let Some(text) = deciding.and_then(|group| super::waiting_notice(req, group)) {
             page.warning(text);
         }
-        if !req.unsent.is_empty() {
-            page.warning(say!(req.words, "unsent-restored"));
-        }
         page
     }
 
@@ -126,10 +126,37 @@ impl<'v> Page<'v> {
     /// Makes a screen the page's body. The screen has its own `h1`. Notices appear above it.
     pub(crate) fn screen(&mut self, screen: &impl Template) {
         match screen.render() {
-            Ok(html) => self.screen = Some(html),
+            Ok(html) => {
+                self.report_unsent(&html);
+                self.screen = Some(html);
+            }
             Err(error) => self.refusal(
                 &Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error),
             ),
+        }
+    }
+
+    /// Says what became of a form that was posted before signing in. The screen may no longer offer that form, for
+    /// example because voting has closed.
+    fn report_unsent(&mut self, screen: &str) {
+        let req = self.req;
+        let Some(form) = req.unsent.get("form") else {
+            return;
+        };
+        if screen.contains(&format!(r#"name="form" value="{form}""#)) {
+            self.warning(req.t("unsent-restored"));
+        } else if self.group.is_none_or(|group| req.belongs_to(group)) {
+            self.warning(req.t("unsent-not-restored"));
+            self.quote_fields(&req.unsent);
+        }
+    }
+
+    /// Shows what the visitor typed into a form, for them to copy.
+    pub(crate) fn quote_fields(&mut self, values: &Values) {
+        for (name, typed) in values {
+            if !typed.is_empty() && self.req.words.knows(&format!("field-{name}")) {
+                self.notice(Notice::Unsent(Text::quote(typed)));
+            }
         }
     }
 

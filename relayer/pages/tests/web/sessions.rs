@@ -141,6 +141,33 @@ async fn a_form_that_is_sent_without_a_session_comes_back_after_signing_in() {
 }
 
 #[tokio::test]
+async fn only_a_page_that_has_the_form_says_that_it_was_filled_in() {
+    let (coop, [mut ada, ..]) = Coop::with_members("members").await;
+    ada.open(&coop.at("threads/new")).await;
+    ada.cookies.remove("folkmoot-session");
+    ada.send("thread", &[("title", "A new awning")]).await;
+    let token = between(&ada.html, "unsent%3D", "\"").to_owned();
+    let at = |page: &str| coop.at(&format!("{page}?unsent={token}"));
+
+    // Somebody else signs in on the same browser.
+    let mut stranger = Browser::of(&coop.club.relay, "Noor").await;
+    stranger.sign_in("/account").await;
+    let browser_id = ada.cookies["folkmoot-csrf"].clone();
+    stranger
+        .cookies
+        .insert("folkmoot-csrf".to_owned(), browser_id);
+    stranger.open(&at("threads/new")).await.shows(403, "");
+    stranger.lacks("filled in");
+    stranger.lacks("A new awning");
+
+    ada.sign_in("/account").await;
+    ada.open(&at("threads/new")).await.shows(200, "filled in");
+    ada.open(&at("seats")).await.lacks("filled in");
+    ada.shows(200, "no longer has it")
+        .shows(200, "A new awning");
+}
+
+#[tokio::test]
 async fn signing_out_ends_that_session_permanently() {
     let club = Club::open().await;
     let (mut laptop, phone) = (sign_in(&club).await, sign_in(&club).await);

@@ -21,6 +21,7 @@ problem-challenge-expired = That sign-in has expired or was already used. Try ag
 problem-other-origin = Your passkey was used at a different address from this site's. Sign in at this address:
 problem-unsent = You are not signed in, so nothing was sent. We have kept what you typed for an hour. Sign in to continue.
 unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet. If you chose a file, choose it again.
+unsent-not-restored = The form that you used before you signed in wasn't sent, and this page no longer has it. You can copy anything that you typed from here.
 session-ended = You've been signed out. Sign in to see your groups, and any votes that are waiting for you.
 
 ## Voting cards

@@ -21,6 +21,7 @@ problem-challenge-expired = Ese inicio de sesión ha caducado o ya se ha usado. 
 problem-other-origin = Tu llave de acceso se ha usado en una dirección distinta de la de este sitio. Inicia sesión en esta dirección:
 problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guardamos lo que escribiste durante una hora. Inicia sesión para continuar.
 unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado. Si elegiste un archivo, vuelve a elegirlo.
+unsent-not-restored = El formulario que usaste antes de iniciar sesión no se envió y ya no está en esta página. Puedes copiar de aquí lo que escribiste.
 session-ended = Tu sesión ha terminado. Inicia sesión para ver tus grupos y las votaciones que tengas pendientes.
 
 ## Voting cards

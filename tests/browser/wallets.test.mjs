@@ -221,7 +221,8 @@ test("a phone's browser links to the wallet apps", async (t) => {
     assert.deepEqual(await links(), [metamask, keplr]);
     await phone.push('I have a crypto wallet');
     await phone.fill({ wallet: wallet.address });
-    await phone.press('Use this address', /^Sign in$/);
+    await phone.press('Use this address');
+    await Promise.all([phone.page.waitForEvent('load'), phone.page.locator('#form-sign-in button').click()]);
     assert.deepEqual(await links(), [link]);
   }
   await isTold(phone, 'Sign another way', /find that wallet[^]*Open in Keplr/, 'sign-in-app');

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use askama::Template;
+use folkmoot_chain::clock::Pace;
 use folkmoot_journal::{Group, InboxItem, Proposal};
 use folkmoot_services::notices::{Kind, Notice};
 use folkmoot_services::subscriptions::mail::omitted_groups;
@@ -16,7 +17,7 @@ use crate::members::holdings::holdings;
 use crate::notifications::inbox;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
-use crate::{groups, paths, proposals, recovery};
+use crate::{groups, proposals, recovery};
 
 /// The most entries in each of the lists other than the inbox.
 const MAX_LISTED: usize = 6;
@@ -30,11 +31,10 @@ struct Screen<'a> {
     summary: String,
     inbox: Vec<ProposalCard>,
     pager: Pager,
-    nothing: EmptyState,
+    /// `None` unless the site knows that the inbox is complete.
+    nothing: Option<EmptyState>,
     /// A link to the notification settings for each group that the member's mail leaves out.
     without_mail: Vec<Link>,
-    /// Offered to a member who isn't signed in, because their inbox lacks polls and comments.
-    sign_in: Option<Link>,
     /// The key that a visitor without a group must send to one.
     key: Option<&'a str>,
     comments: Vec<ProposalCard>,
@@ -57,15 +57,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     // A private group is missing from the model until its member has signed in.
     let is_member = folkmoot_services::membership::is_site_member(&req.chain, wallet.key());
     let mut page = Page::named(req, "home");
-    if crate::signing::ask_if_groups_are_hidden(&mut page) && seats.is_empty() {
+    let has_hidden_groups = crate::signing::ask_if_groups_are_hidden(&mut page);
+    if has_hidden_groups && seats.is_empty() {
         page.title = req.t("page-sign-in");
         export(&mut page, wallet.key(), &items);
         return page.finish();
     }
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
-    for (group, _) in &seats {
-        proposals::list::unreadable(&mut page, group);
+    if req.signed_in().is_none() && !has_hidden_groups {
+        crate::signing::prompt(&mut page, "home-sign-in", "/");
     }
+    let is_current = check_groups(&mut page);
     let (mut inbox, mut comments, mut bookings) = (Vec::new(), Vec::new(), Vec::new());
     let mut meetings = Vec::new();
     let mut updates = Vec::new();
@@ -99,11 +101,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         summary,
         inbox,
         pager,
-        nothing: empty_inbox(req),
+        nothing: empty_inbox(req).filter(|_| is_current),
         without_mail,
-        sign_in: (req.signed_in().is_none() && is_member)
-            .then(|| req.nav_link("home-sign-in", paths::wallet("/"))),
-        key: (!is_member).then(|| wallet.key()),
+        key: (is_current && !is_member).then(|| wallet.key()),
         comments,
         bookings,
         updates: newest(req, updates),
@@ -117,26 +117,38 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 fn greeting(req: &RequestContext) -> String {
     let words = &req.words;
-    match req.seats().first() {
+    match req.seats().first().filter(|_| req.signed_in().is_some()) {
         Some((_, seat)) => say!(words, "home-greeting", name = words.foreign(&seat.name)),
         None => req.t("page-home"),
     }
 }
 
 /// Without a session, the site doesn't know whether anything is waiting.
-fn empty_inbox(req: &RequestContext) -> EmptyState {
-    match req.signed_in() {
-        Some(_) => EmptyState {
-            icon: Icon::Inbox,
-            text: req.t("none-needs"),
-            action: None,
-        },
-        None => EmptyState {
-            icon: Icon::Key,
-            text: req.t("home-sign-in"),
-            action: Some(req.nav_link("choose-wallet", paths::wallet("/"))),
-        },
+fn empty_inbox(req: &RequestContext) -> Option<EmptyState> {
+    req.signed_in().map(|_| EmptyState {
+        icon: Icon::Inbox,
+        text: req.t("none-needs"),
+        action: None,
+    })
+}
+
+/// Warns if the site can't read everything in the member's groups, and returns false then.
+fn check_groups(page: &mut Page<'_>) -> bool {
+    let req = page.req;
+    let is_loading = req.now() == 0 || matches!(req.site.intake.uptime().pace, Pace::CatchingUp);
+    let mut is_current = !is_loading;
+    for membership in req.memberships() {
+        let group = membership.group();
+        if membership.is_direct() {
+            proposals::list::unreadable(page, group);
+        }
+        is_current &= group.state.unreadable.is_empty();
+        is_current &= !req.chain.unread.contains_key(group.address());
     }
+    if !is_current {
+        page.warning(req.t("home-incomplete"));
+    }
+    is_current
 }
 
 async fn without_mail(req: &RequestContext) -> Result<Vec<Link>, Refusal> {

@@ -26,7 +26,7 @@ pub(crate) use prepare::{ballot, minutes, order};
 pub(crate) use proposing::{MAX_TEXT, amend, propose, warn_unless_proposer};
 pub(crate) use require::{
     ask_for_wallet, ask_if_groups_are_hidden, ask_member_to_sign_in, keep_form_and_ask_for_wallet,
-    require_sign_in,
+    prompt, require_sign_in,
 };
 pub(crate) use session::{create_session, sign_out, start_session};
 pub(crate) use transaction::{transaction, transaction_from};

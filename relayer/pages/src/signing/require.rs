@@ -86,7 +86,7 @@ fn link_to_sign_in(page: &mut Page<'_>, back: &str) {
 }
 
 /// Shows the message with the key `reason`, and a link to the sign-in screen.
-fn prompt(page: &mut Page<'_>, reason: &str, back: &str) {
+pub(crate) fn prompt(page: &mut Page<'_>, reason: &str, back: &str) {
     let req = page.req;
     let why = req.t(reason);
     let link = req.link("choose-wallet", paths::wallet(back));

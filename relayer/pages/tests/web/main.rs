@@ -365,7 +365,7 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
         .shows(200, "Your vote was counted in block")
         .shows(200, "Tent")
         .shows(200, "You voted yes on");
-    bea.open("/").await.shows(200, "card empty");
+    bea.open("/").await.shows(200, "").lacks("id=\"needs\"");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
         .shows(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");

@@ -112,6 +112,23 @@ async fn without_a_session_no_page_claims_that_nothing_is_waiting() {
 }
 
 #[tokio::test]
+async fn a_member_of_a_public_group_can_tell_that_she_is_signed_out() {
+    let club = Club::open().await;
+    let mut eve = sign_in(&club).await;
+    let signs_of_a_session = ["Hello, ", "href=\"/account\""];
+    eve.open("/").await.lacks("only what is public");
+    for sign in signs_of_a_session {
+        eve.shows(200, sign);
+    }
+    eve.cookies.remove("folkmoot-session");
+    eve.open("/").await.shows(200, "only what is public");
+    eve.shows(200, "Tent");
+    for sign in signs_of_a_session {
+        eve.lacks(sign);
+    }
+}
+
+#[tokio::test]
 async fn a_form_that_is_sent_without_a_session_comes_back_after_signing_in() {
     for (privacy, lost) in [
         ("members", &["session"][..]),

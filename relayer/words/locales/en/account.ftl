@@ -23,6 +23,7 @@ problem-unsent = You are not signed in, so nothing was sent. We have kept what y
 unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet. If you chose a file, choose it again.
 unsent-not-restored = The form that you used before you signed in wasn't sent, and this page no longer has it. You can copy anything that you typed from here.
 session-ended = You've been signed out. Sign in to see your groups, and any votes that are waiting for you.
+sign-in-forget = Forget me on this device
 
 ## Voting cards
 

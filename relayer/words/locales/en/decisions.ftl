@@ -233,7 +233,8 @@ home-summary = { $count ->
         [one] One thing needs you.
        *[other] { $count } things need you.
     }
-home-sign-in = Sign in to see polls, meetings and comments too.
+home-sign-in = You aren't signed in, so this page shows only what is public. Sign in to see everything that is waiting for you.
+home-incomplete = We can't check all your groups right now, so something may be waiting that isn't shown here. Try again later.
 home-no-mail = You get no email about { $group }. Change your notifications.
 home-browse = See the groups on this site
 home-comments = Comments for you

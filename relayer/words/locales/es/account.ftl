@@ -23,6 +23,7 @@ problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guarda
 unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado. Si elegiste un archivo, vuelve a elegirlo.
 unsent-not-restored = El formulario que usaste antes de iniciar sesión no se envió y ya no está en esta página. Puedes copiar de aquí lo que escribiste.
 session-ended = Tu sesión ha terminado. Inicia sesión para ver tus grupos y las votaciones que tengas pendientes.
+sign-in-forget = Olvidarme en este dispositivo
 
 ## Voting cards
 

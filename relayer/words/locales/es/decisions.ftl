@@ -233,7 +233,8 @@ home-summary = { $count ->
         [one] Tienes una cosa pendiente.
        *[other] Tienes { $count } cosas pendientes.
     }
-home-sign-in = Inicia sesión para ver también encuestas, reuniones y comentarios.
+home-sign-in = No has iniciado sesión, así que esta página solo muestra lo que es público. Inicia sesión para ver todo lo que tienes pendiente.
+home-incomplete = Ahora mismo no podemos consultar todos tus grupos, así que puede haber algo pendiente que no aparece aquí. Inténtalo más tarde.
 home-no-mail = No recibes correos de { $group }. Cambia tus avisos.
 home-browse = Ver los grupos de este sitio
 home-comments = Comentarios para ti

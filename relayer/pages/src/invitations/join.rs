@@ -35,6 +35,8 @@ struct Offer<'a> {
     notes: Vec<String>,
     /// The configuration of `assets/join.js`, as JSON.
     setup: String,
+    /// Whether the invitee seems to have a passkey for this site already.
+    has_account: bool,
     /// `None` if the visitor is signed in.
     sign_in: Option<NewPasskey<'a>>,
 }
@@ -83,7 +85,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
                 page.attempt(claimed.map(|()| welcome(&opened)));
             }
             let mail_note = mail_note(req, &opened).await?;
-            let mut offer = offer(req, &opened, invitation);
+            let has_account =
+                remembers_member(req, &opened) || opened.is_for_known_address().await?;
+            let mut offer = offer(req, &opened, invitation, has_account);
             offer.notes.extend(mail_note);
             Step::Open(Box::new(offer))
         }
@@ -123,7 +127,21 @@ async fn mail_note(req: &RequestContext, opened: &Opened<'_>) -> Result<Option<S
     Ok(Some(req.t("join-mail")))
 }
 
-fn offer<'r>(req: &'r RequestContext, opened: &Opened<'_>, invitation: &Invitation) -> Offer<'r> {
+/// Whether this browser was last used by a member of another group, whose session may have ended.
+fn remembers_member(req: &RequestContext, opened: &Opened<'_>) -> bool {
+    let has_had_seat = req
+        .wallet
+        .as_ref()
+        .is_some_and(|wallet| req.chain.seats_of(wallet.key()).next().is_some());
+    has_had_seat && req.seat_in(opened.group).is_none()
+}
+
+fn offer<'r>(
+    req: &'r RequestContext,
+    opened: &Opened<'_>,
+    invitation: &Invitation,
+    has_account: bool,
+) -> Offer<'r> {
     let wallet = req.signed_in();
     // Otherwise a link from another site could make a signed-in visitor join without a click.
     let is_returning = req
@@ -151,9 +169,11 @@ fn offer<'r>(req: &'r RequestContext, opened: &Opened<'_>, invitation: &Invitati
         name: say!(req.words, "join-as", name = req.words.foreign(&opened.name)),
         notes: notes.into_iter().flatten().map(|key| req.t(key)).collect(),
         setup: setup.to_string(),
-        sign_in: wallet
-            .is_none()
-            .then(|| NewPasskey::new(req, "join-with-passkey", &back, Some(&opened.name))),
+        has_account,
+        sign_in: wallet.is_none().then(|| match has_account {
+            true => NewPasskey::for_returning_member(req, &back, &opened.name),
+            false => NewPasskey::new(req, "join-with-passkey", &back, Some(&opened.name)),
+        }),
     }
 }
 

@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::advice::wallet_apps;
 use super::buttons::wallet_buttons;
@@ -55,7 +55,22 @@ impl<'v> NewPasskey<'v> {
     ) -> Self {
         let say =
             json!({ "passkey-create": req.t(label), "passkey-use": req.t("use-existing-passkey") });
-        let mut setup = json!({ "wallets": [], "isNewcomer": true, "say": say });
+        let setup = json!({ "wallets": [], "isNewcomer": true, "say": say });
+        Self::with_setup(req, setup, back, owner)
+    }
+
+    /// Like [`Self::new`], but the main button joins with a passkey that the visitor already has.
+    pub(crate) fn for_returning_member(req: &'v RequestContext, back: &str, owner: &str) -> Self {
+        let say = json!({ "passkey-use": req.t("join-with-own-passkey"), "passkey-create": req.t("join-separately") });
+        Self::with_setup(req, json!({ "wallets": [], "say": say }), back, Some(owner))
+    }
+
+    fn with_setup(
+        req: &'v RequestContext,
+        mut setup: Value,
+        back: &str,
+        owner: Option<&str>,
+    ) -> Self {
         if let Some(owner) = owner {
             setup["owner"] = owner.into();
         }

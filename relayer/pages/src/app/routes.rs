@@ -266,6 +266,10 @@ fn meeting_routes() -> Router<Pages> {
     use crate::meetings::{self, motions, notice};
     Router::new()
         .route("/meetings/{id}", page!(meetings::show, await))
+        .route(
+            "/meetings/{id}/meeting.ics",
+            page!(notifications::meeting_calendar, await),
+        )
         .route("/meetings/{id}/notice", page!(notice::show, await))
         .route("/proposals/{id}/amend", page!(motions::amend, await))
 }

@@ -2,15 +2,18 @@
 //! token, also includes meetings and bookings.
 
 use folkmoot_journal::Group;
-use folkmoot_services::meetings;
+use folkmoot_services::discussion::SHARED_MEETINGS;
+use folkmoot_services::meetings::{self, Meeting};
 use folkmoot_services::oversight::overseen_by;
 use folkmoot_services::subscriptions::links::{self, Owner};
 use folkmoot_words::say;
 
 use crate::describe::status::deadline;
 use crate::error::Refusal;
-use crate::request::{Reply, RequestContext};
-use crate::ui::icalendar::{CalendarEvent, EventStatus, calendar};
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::author::require_author_in;
+use crate::ui::Page;
+use crate::ui::icalendar::{CalendarEvent, EventStatus, calendar, single_event};
 use crate::{commons, paths};
 
 pub(crate) fn of_group(req: &RequestContext) -> Reply {
@@ -48,7 +51,29 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
 
 async fn meeting_dates(req: &RequestContext, group: &Group) -> Result<Vec<CalendarEvent>, Refusal> {
     let all = meetings::list(req.services(), group).await?;
-    let events = all.into_iter().map(|meeting| CalendarEvent {
+    let events = all.iter().map(|meeting| meeting_event(req, group, meeting));
+    Ok(events.collect())
+}
+
+pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::new(req, req.t("meeting-notice"));
+    let reader = require_author_in(&mut page, group, SHARED_MEETINGS).await?;
+    if reader.is_none() {
+        return page.finish();
+    }
+    let meeting = Meeting::read(req.services(), group, req.id()?).await?;
+    let file = meeting_file(req, group, &meeting);
+    Ok(Answer::Document("text/calendar; charset=utf-8", file))
+}
+
+/// Returns an iCalendar file with one meeting. Importing a later version updates or cancels the same event.
+pub(crate) fn meeting_file(req: &RequestContext, group: &Group, meeting: &Meeting) -> String {
+    single_event(&meeting_event(req, group, meeting), req.now())
+}
+
+fn meeting_event(req: &RequestContext, group: &Group, meeting: &Meeting) -> CalendarEvent {
+    CalendarEvent {
         key: format!("{}/meeting/{}", group.address(), meeting.id),
         at: meeting.at,
         revision: meeting.revision(),
@@ -59,11 +84,10 @@ async fn meeting_dates(req: &RequestContext, group: &Group) -> Result<Vec<Calend
             .foreign(&format!("{}: {}", group.name(), meeting.title)),
         url: match meeting.link.is_empty() {
             true => req.site.settings.origin.clone() + &paths::meeting(group.address(), meeting.id),
-            false => meeting.link,
+            false => meeting.link.clone(),
         },
-        place: meeting.place,
-    });
-    Ok(events.collect())
+        place: meeting.place.clone(),
+    }
 }
 
 fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {

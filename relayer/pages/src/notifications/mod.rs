@@ -11,7 +11,10 @@ pub(crate) mod stream;
 mod subscriptions;
 mod up_to_date;
 
-pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
+pub(crate) use calendar::{
+    meeting_file, of_group as group_calendar, of_meeting as meeting_calendar,
+    of_member as member_calendar,
+};
 pub(crate) use edits::EditedGroups;
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
 pub(crate) use stream::stream;

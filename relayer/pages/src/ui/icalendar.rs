@@ -39,6 +39,11 @@ pub(crate) fn calendar(req: &RequestContext, name: &str, dates: &[CalendarEvent]
     Answer::Document("text/calendar; charset=utf-8", text)
 }
 
+/// The file has no calendar name, because some programs would then create a calendar for the one event.
+pub(crate) fn single_event(date: &CalendarEvent, now: u64) -> String {
+    format!("{HEADER}{}END:VCALENDAR\r\n", event(date, now))
+}
+
 fn event(date: &CalendarEvent, now: u64) -> String {
     let time = |at: u64| DateTime::from_timestamp(at.cast_signed(), 0).unwrap_or_default();
     let mut event = Event::new();

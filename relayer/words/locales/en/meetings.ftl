@@ -69,6 +69,7 @@ notice-amendments = You can suggest an amendment to a motion until voting opens.
 notice-on-paper = Members who get no email, and need a printed copy ({ $count }):
 notice-waiting = Members whose email hasn't been sent yet ({ $count }):
 notice-waiting-advice = Sending usually takes a few minutes. If they stay on this list, give them a printed copy and tell the site's host.
+meeting-calendar-file = Add to my calendar
 notice-sent-again = The notice will be emailed again in the next few minutes.
 submit-send-notice = Email the notice again
 

@@ -69,6 +69,7 @@ notice-amendments = Puedes presentar una enmienda a una moción hasta que se abr
 notice-on-paper = Miembros que no reciben correo y necesitan una copia impresa ({ $count }):
 notice-waiting = Miembros cuyo correo aún no se ha enviado ({ $count }):
 notice-waiting-advice = El envío suele tardar unos minutos. Si siguen en esta lista, dales una copia impresa y avisa a quien administra el sitio.
+meeting-calendar-file = Añadir a mi calendario
 notice-sent-again = La convocatoria se enviará de nuevo por correo en unos minutos.
 submit-send-notice = Enviar de nuevo la convocatoria
 

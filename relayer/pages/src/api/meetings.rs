@@ -9,7 +9,7 @@ use folkmoot_services::meetings::routes::{
     MeetingSummary, MinutesSignatures, MotionDetails, NewAgenda, NewAmendment, NewMeeting,
     NewMinutes,
 };
-use folkmoot_services::meetings::{self, Meeting};
+use folkmoot_services::meetings::{self, MeetingRecord};
 use folkmoot_services::paging::{PageQuery, Paged};
 use serde_json::Value;
 
@@ -74,9 +74,11 @@ async fn cancel(req: &RequestContext, cancellation: MeetingCancellation) -> Deta
 
 async fn show_notice(req: &RequestContext, (): ()) -> Result<MeetingNotice, Refusal> {
     let (group, id) = (req.group()?, req.id()?);
-    let heading = notice::heading(req, &Meeting::read(req.services(), group, id).await?);
+    let (meeting, record) = MeetingRecord::read(req.services(), group, id).await?;
+    let heading = notice::heading(req, &meeting);
     let text = format!("{heading}\n\n{}\n", notice::text(req, group, id).await?);
-    Ok(MeetingNotice { text })
+    let unreached = meetings::unreached_members(req.services(), group, &meeting, &record).await?;
+    Ok(MeetingNotice { text, unreached })
 }
 
 async fn send_notice(req: &RequestContext, _: Done) -> Result<MeetingNotice, Refusal> {

@@ -9,6 +9,7 @@ use folkmoot_services::discussion::is_own;
 use folkmoot_services::discussion::threads::routes::NewThread;
 use folkmoot_services::discussion::threads::{self, MAX_TEXT, Thread};
 use folkmoot_services::member_names::is_member_name;
+use folkmoot_services::subscriptions::reach;
 use folkmoot_words::say;
 
 use super::files::{self, Destination};
@@ -18,7 +19,9 @@ use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author;
-use crate::ui::{Chip, Form, FormScreen, Link, Page, Pager, ProposalCard, Prose, Text, Tone};
+use crate::ui::{
+    Chip, Form, FormScreen, Link, Page, Pager, ProposalCard, Prose, Text, Tone, UnreachedMembers,
+};
 
 /// The query parameter with which a proposal's form names the thread that it came from.
 pub(crate) const PARAMETER: &str = "thread";
@@ -30,6 +33,7 @@ struct Screen<'a> {
     title: String,
     chip: Option<Chip>,
     byline: String,
+    unreached: Option<UnreachedMembers>,
     text: Option<Prose>,
     /// The proposals that came from the thread.
     proposals: Vec<ProposalCard>,
@@ -113,8 +117,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let proposals = Vec::from_iter(proposals);
     let text = Some(thread.text()).filter(|text| !text.is_empty());
     let text = text.map(|text| Prose::formatted(text, &|name| is_member_name(group, name)));
+    let unreached = reach::of_announcement(req.services(), group, &thread).await?;
     let screen = Screen {
         req,
+        unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &found)),
         title,
         chip: chip(req, &thread),
         byline: say!(req.words, "started-by", name = name, day = day),

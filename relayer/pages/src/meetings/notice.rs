@@ -2,7 +2,6 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::{PartnerAuthors, SHARED_MEETINGS};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
 use folkmoot_words::say;
@@ -13,10 +12,7 @@ use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::signing::author::require_author_in;
-use crate::ui::{Form, Page};
-
-/// The most members without mail that the page names.
-const MAX_NAMED: usize = 200;
+use crate::ui::{Form, Page, UnreachedMembers};
 
 #[derive(Template)]
 #[template(path = "screens/meeting_notice.html")]
@@ -25,10 +21,7 @@ struct Screen<'a> {
     title: String,
     text: String,
     path: String,
-    /// For an editor: how many members need the notice on paper, and who they are.
-    on_paper: Option<(String, String)>,
-    /// The same for the members whose mail is waiting.
-    waiting: Option<(String, String)>,
+    unreached: Option<UnreachedMembers>,
     resend: Option<Form<'a>>,
 }
 
@@ -133,24 +126,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.success(req.t("notice-sent-again"));
     }
     let has_mail = req.site.outbox.is_enabled();
-    let unreached = match meetings::unreached_members(cx, group, &meeting, &record).await {
-        // An empty list would say that everybody has had the notice.
-        Err(error) if error == folkmoot_services::Error::try_later() => return Err(error.into()),
-        permitted => permitted.unwrap_or_default(),
-    };
-    let list = |heading: &str, seats: &[SeatId]| {
-        let names = status::names(req, group, &seats[..seats.len().min(MAX_NAMED)]);
-        (!seats.is_empty()).then(|| (say!(req.words, heading, count = seats.len()), names))
-    };
-    let on_paper = list("notice-on-paper", &unreached.without_mail);
-    let waiting = list("notice-waiting", &unreached.waiting);
+    let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
+    let unreached = unreached.map(|found| UnreachedMembers::new(&mut page, group, &found));
     page.screen(&Screen {
         req,
         title: heading(req, &meeting),
         text: text(req, group, id).await?,
         path,
-        on_paper,
-        waiting,
+        unreached,
         resend: (is_editor && has_mail && meeting.is_upcoming(cx)).then_some(form),
     });
     page.finish()

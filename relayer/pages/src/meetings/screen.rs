@@ -16,7 +16,7 @@ use crate::describe::authors::Names;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author_in;
-use crate::ui::{Avatar, Chip, Form, Link, Live, Page, Text, Tone};
+use crate::ui::{Avatar, Chip, Form, Link, Live, Page, Text, Tone, UnreachedMembers};
 use crate::{paths, signing};
 
 /// How often the agenda is refreshed until the meeting ends. A change in the group also refreshes it.
@@ -35,6 +35,7 @@ struct Screen<'a> {
     /// False for a cancelled meeting, and for one whose minutes are kept on another site.
     takes_minutes: bool,
     has_notice: bool,
+    unreached: Option<UnreachedMembers>,
     has_open_votes: bool,
     agenda: Live,
     motions: Option<Motions>,
@@ -92,6 +93,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let signers = signers.map(|(office, member)| signer(req, &names, &record, *office, member));
     let signers = signers.collect();
     let place = Some(req.words.foreign(&meeting.place)).filter(|place| !place.is_empty());
+    let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -101,6 +103,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         remarks: remarks(req, group, &meeting),
         takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
         has_notice: !meeting.is_entered_afterwards(),
+        unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &found)),
         has_open_votes,
         agenda,
         motions: motions(req, group, &meeting),

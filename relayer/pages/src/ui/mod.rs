@@ -23,6 +23,7 @@ mod sentence;
 mod suspension;
 mod table;
 mod text;
+mod unreached;
 mod waiting;
 
 pub(crate) use chart::{Figure, StepChart};
@@ -41,4 +42,5 @@ pub(crate) use prose::Prose;
 pub(crate) use sentence::{RuleSection, Rules, Sentence};
 pub(crate) use table::{Pager, Table};
 pub(crate) use text::{Buttons, Facts, Text, rfc3339, tone};
+pub(crate) use unreached::UnreachedMembers;
 pub(crate) use waiting::waiting_notice;

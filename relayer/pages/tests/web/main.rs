@@ -109,6 +109,7 @@ mod threads;
 mod transfer;
 mod turns;
 mod two_sites;
+mod unreached;
 mod unsigned;
 mod updates;
 mod venture;

@@ -32,7 +32,7 @@ pub use motions::{
     amendment, amendments_to, can_rescind, hold_for_meeting, lowerable_amount, meeting_of,
     open_to_motions, parts_of, require_amendable,
 };
-pub use notice::{Unreached, unreached_members};
+pub use notice::unreached_members;
 pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};
 pub use scheduling::{
     MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, send_notice_again,

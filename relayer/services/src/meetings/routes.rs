@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use crate::discussion::Author;
 use crate::paging::{PageQuery, Paged};
+use crate::subscriptions::reach::Unreached;
 
 const MEETINGS: &str = "/api/v1/groups/{group}/meetings";
 const NOTICE_PATH: &str = "/api/v1/groups/{group}/meetings/{id}/notice";
@@ -363,6 +364,9 @@ pub struct Attendee {
 pub struct MeetingNotice {
     /// The time, the place and the agenda with each motion's wording, in the caller's language.
     pub text: String,
+    /// Only for the organiser, the chair and the secretary, until the meeting ends.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unreached: Option<Unreached>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -77,6 +77,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(funding::notices(cx, group, seat));
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(crate::delegations::notices(cx, group, seat));
+    all.extend(crate::subscriptions::reach::notices(cx, group).await?);
     all.extend(committees::notices(cx, group, seat));
     all.extend(crate::books::tasks(cx, group).await?);
     all.extend(crate::books::updates(cx, group).await?);

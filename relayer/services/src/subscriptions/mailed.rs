@@ -3,7 +3,7 @@
 //! A key names one notification. A recipient is a wallet, or a seat for warnings about its recovery. Times are block
 //! times, in Unix seconds.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use serde_json::json;
 use sqlx::AssertSqlSafe;
@@ -113,19 +113,6 @@ pub async fn mark_rejected(
 
 fn rejection_key(key: &str) -> String {
     format!("rejected/{key}")
-}
-
-/// Returns the recipients that were [marked as rejected](mark_rejected) for a key.
-pub(crate) async fn rejected(db: &Database, key: &str) -> Result<HashSet<String>, Error> {
-    finished(db, &rejection_key(key)).await
-}
-
-/// Returns the recipients whose mail with a key was either accepted or rejected.
-pub(crate) async fn finished(db: &Database, key: &str) -> Result<HashSet<String>, Error> {
-    let select =
-        sqlx::query_scalar("SELECT wallet FROM mailed WHERE what = $1 AND under_way IS NULL");
-    let recipients: Vec<String> = select.bind(key).fetch_all(db.readers()).await?;
-    Ok(recipients.into_iter().collect())
 }
 
 /// Deletes the records from before a time. An unconfirmed address expires with the record of its confirmation mail.

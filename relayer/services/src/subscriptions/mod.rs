@@ -6,5 +6,6 @@ mod coverage;
 pub mod links;
 pub mod mail;
 pub mod mailed;
+pub mod reach;
 
 pub use coverage::{Coverage, cover, held_seats, subscriber, uncovered};

@@ -13,10 +13,15 @@ export async function mailServer() {
   const server = new SMTPServer({
     disabledCommands: ['AUTH', 'STARTTLS'],
     disableReverseLookup: true,
-    onMailFrom: (_address, _session, done) => done(faults.refusesSender ? new Error('Sender address rejected') : undefined),
+    onMailFrom(_address, _session, done) {
+      if (!faults.refusesSender) return done();
+      done(new Error('Sender address rejected'));
+      arrivals.emit('refusal');
+    },
     async onData(stream, { envelope }, done) {
-      const { subject, text } = await PostalMime.parse(await buffer(stream));
-      received.push(...envelope.rcptTo.map(({ address }) => ({ to: address, subject, text })));
+      const { messageId: id, subject, text, attachments } = await PostalMime.parse(await buffer(stream), { attachmentEncoding: 'utf8' });
+      const calendar = attachments.find(({ mimeType }) => mimeType === 'text/calendar')?.content;
+      received.push(...envelope.rcptTo.map(({ address }) => ({ to: address, id, subject, text, calendar })));
       arrivals.emit('mail');
       done();
     },
@@ -34,5 +39,6 @@ export async function mailServer() {
       await once(arrivals, 'mail', { signal }).catch(() => assert.fail(`no mail to ${address} about ${subject}`));
     }
   }
-  return { url: `smtp://127.0.0.1:${server.server.address().port}`, received, faults, mailTo, close: () => server.close() };
+  const nextRefusal = () => once(arrivals, 'refusal', { signal: AbortSignal.timeout(2 * PATIENCE) });
+  return { url: `smtp://127.0.0.1:${server.server.address().port}`, received, faults, mailTo, nextRefusal, close: () => server.close() };
 }

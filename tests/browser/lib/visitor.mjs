@@ -30,9 +30,10 @@ export class Visitor {
    * @param {string} name
    * @param {string} site
    * @param {string[]} [otherSites] Further origins that the visitor will open.
+   * @param {import('playwright-core').BrowserContextOptions} [device]
    */
-  static async new(name, site, otherSites = []) {
-    const person = await Person.new(passkey(name), site, { otherSites });
+  static async new(name, site, otherSites = [], device = {}) {
+    const person = await Person.new(passkey(name), site, { otherSites, ...device });
     return Object.assign(new Visitor(), { name, email: `${name.split(' ')[0].toLowerCase()}@example.org`, person, page: person.page });
   }
 

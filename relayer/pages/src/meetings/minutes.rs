@@ -61,6 +61,7 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
                     amendment_item(req, group, motion, amendment).join("\n")
                 ));
             }
+            parts.extend(runoff_item(req, group, number, motion));
         }
     }
     parts.extend(
@@ -183,6 +184,22 @@ fn amendment_item(
     lines.extend(result(req, group, amendment));
     lines.extend(effect_of_amendment(req, motion, amendment));
     lines
+}
+
+/// An election has no amendments, so its run-off is its only sub-item.
+fn runoff_item(
+    req: &RequestContext,
+    group: &Group,
+    number: usize,
+    election: &Proposal,
+) -> Option<String> {
+    let runoff = group.runoff_of(election.view.proposal)?;
+    Some(format!(
+        "{number}.1 {} (#{})\n{}",
+        req.t("minutes-runoff"),
+        runoff.view.proposal,
+        result(req, group, runoff).join("\n")
+    ))
 }
 
 fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {

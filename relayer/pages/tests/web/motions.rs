@@ -11,6 +11,7 @@ use serde_json::json;
 use super::assembly::NAMES;
 use super::books::{DUES, confirm};
 use super::coop::Coop;
+use super::elections::vote;
 use super::meetings::call;
 use super::{Browser, Club, DAY, ProposalId, signer};
 
@@ -237,4 +238,55 @@ async fn an_officer_who_joins_after_the_notice_is_listed_and_votes() {
     let view = reader.proposal(ProposalId(4)).await.unwrap();
     assert_eq!(view.status, folkmoot_rules::Status::Executed);
     assert_record_verifies(&club, &club.group, 4).await;
+}
+
+#[tokio::test]
+async fn minutes_wait_for_a_run_off_and_record_its_winner() {
+    let club = Club::assembly(&[]).await;
+    let mut eve = club.member("Eve").await;
+    let start = club.world.now().await + 5 * DAY;
+    let meeting = call(&mut eve, &club.group, start).await;
+    let fields = [
+        ("title", "Board"),
+        ("places", "2"),
+        ("voting-method", "up-to"),
+        ("meeting", &*meeting),
+    ];
+    club.has_signed(&mut eve, "propose/election", "review", &fields)
+        .await;
+    for name in &NAMES[..3] {
+        club.signs(name, "proposals/2", "stand", &[]).await;
+    }
+    club.waits_until(start).await;
+    vote(&club, "proposals/2", &["12", "12", "13", "13", "1"]).await;
+    club.waits_until(start + 3 * DAY + 2 * HOUR).await;
+
+    let page = club.at(&format!("meetings/{meeting}"));
+    let signers = [("chair", "2"), ("secretary", "1")];
+    eve.open(&page)
+        .await
+        .send("minutes", &signers)
+        .await
+        .shows(200, "Eve took office")
+        .lacks("form-sign-minutes");
+    eve.send("sign-minutes", &[])
+        .await
+        .shows(409, "is still open");
+
+    vote(&club, "proposals/3", &["2"; 5]).await;
+    club.skip(4).await;
+    eve.open(&page)
+        .await
+        .send("sign-minutes", &[])
+        .await
+        .shows(409, "to add its result");
+    eve.send("minutes", &signers)
+        .await
+        .shows(200, "Run-off (#3)")
+        .shows(200, "Fay took office");
+    eve.send("sign-minutes", &[])
+        .await
+        .sign()
+        .await
+        .shows(200, ">signed<");
 }

@@ -234,7 +234,7 @@ pub async fn draw_up_minutes(
         secretary: secretary_name,
         notes: notes.as_deref(),
     });
-    let motions = meeting.motions(group).into_iter();
+    let motions = meeting.motions_and_runoffs(group).into_iter();
     let entry = Entry::Minutes {
         decided_motions: Some(motions.filter(|motion| !motion.is_undecided()).count()),
         chair: chair.seat,

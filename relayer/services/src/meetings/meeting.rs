@@ -212,9 +212,20 @@ impl Meeting {
         held.map(|(proposal, _)| proposal).collect()
     }
 
-    /// Whether a motion is still being voted on or counted.
+    /// Returns the votes whose results belong in the minutes.
+    pub(super) fn motions_and_runoffs<'g>(&self, group: &'g Group) -> Vec<&'g Proposal> {
+        let mut all = Vec::new();
+        for motion in self.motions(group) {
+            all.push(motion);
+            all.extend(group.runoff_of(motion.view.proposal));
+        }
+        all
+    }
+
+    /// Whether a motion or its run-off has yet to be voted on or counted.
     pub fn has_open_motions(&self, group: &Group) -> bool {
-        self.motions(group).into_iter().any(Proposal::is_undecided)
+        let mut votes = self.motions_and_runoffs(group).into_iter();
+        votes.any(|vote| vote.is_undecided() || awaits_runoff(vote))
     }
 
     /// Returns the motions whose votes a change of time would affect.
@@ -260,4 +271,16 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error>
     );
     meetings.sort_by_key(|meeting| meeting.at);
     Ok(meetings)
+}
+
+/// A run-off opens only when its election is executed, which can follow a review or a waiting period.
+fn awaits_runoff(vote: &Proposal) -> bool {
+    let is_waiting = matches!(
+        vote.view.status,
+        Status::Passed | Status::Delayed { .. } | Status::Referred { .. }
+    );
+    let has_tie = vote
+        .election_result()
+        .is_some_and(|result| !result.tied.is_empty());
+    is_waiting && has_tie && vote.motion().is_some()
 }

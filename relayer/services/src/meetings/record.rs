@@ -86,7 +86,7 @@ pub struct Minutes {
     pub signers: [(Office, Author); 2],
     /// Unix seconds.
     pub written_at: u64,
-    /// The number of motions whose result is in the text. Earlier releases didn't store it.
+    /// The number of motions and run-offs whose result is in the text. Earlier releases didn't store it.
     pub(super) decided_motions: Option<usize>,
 }
 

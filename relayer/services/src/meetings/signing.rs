@@ -43,7 +43,7 @@ fn require_results(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> 
     if meeting.has_open_motions(group) {
         return Err(Error::conflict("minutes-motion-open"));
     }
-    let motions = meeting.motions(group);
+    let motions = meeting.motions_and_runoffs(group);
     let mut receipts = motions.iter().filter_map(|motion| motion.receipt.as_ref());
     let lacks_result =
         record

@@ -188,6 +188,7 @@ minutes-without-vote = Present, but couldn't vote on this: { $names }
 problem-minutes-motion-open = The minutes can't be signed while a motion is still open. We'll remind you once every motion has a result.
 problem-minutes-lack-result = A motion was decided after these minutes were prepared. Choose “Correct or update the minutes” to add its result, and then sign.
 minutes-proposer = Proposed by { $name }.
+minutes-runoff = Run-off
 minutes-as-amended = Voted on as amended. Its title in the notice was { $title }.
 minutes-amendment = Amendment suggested by { $name } (#{ $proposal })
 minutes-wording = Wording: { $text }

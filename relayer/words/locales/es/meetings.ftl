@@ -188,6 +188,7 @@ minutes-without-vote = Presentes sin voto en este punto: { $names }
 problem-minutes-motion-open = El acta no se puede firmar mientras haya una moción abierta. Te avisaremos cuando todas tengan resultado.
 problem-minutes-lack-result = Una moción se decidió después de preparar esta acta. Elige «Corregir o actualizar el acta» para añadir su resultado, y firma después.
 minutes-proposer = Propuesta de { $name }.
+minutes-runoff = Segunda vuelta
 minutes-as-amended = Se votó con la enmienda aprobada. Su título en la convocatoria era { $title }.
 minutes-amendment = Enmienda presentada por { $name } (#{ $proposal })
 minutes-wording = Texto: { $text }

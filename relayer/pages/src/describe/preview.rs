@@ -43,7 +43,9 @@ impl<'a> Preview<'a> {
             .unwrap_or_default();
         let requirements = match first {
             Some(Action::Rescind { proposal })
-                if group.proposal(*proposal).is_some_and(can_rescind) =>
+                if group
+                    .proposal(*proposal)
+                    .is_some_and(|motion| can_rescind(group, motion)) =>
             {
                 vec![req.t("motion-rescind-requirements")]
             }

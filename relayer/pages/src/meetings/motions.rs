@@ -133,7 +133,7 @@ impl<'a> MotionPanel<'a> {
                 .buttons
                 .push(req.nav_link("suggest-amendment", format!("{path}/amend")));
         }
-        if req.seat_in(group).is_some() && meetings::can_rescind(proposal) {
+        if req.seat_in(group).is_some() && meetings::can_rescind(group, proposal) {
             let id = proposal.view.proposal.to_string();
             let title = say!(req.words, "motion-rescind-title", proposal = id.as_str());
             let fields = [("proposal", id.as_str()), ("title", title.as_str())];

@@ -184,8 +184,9 @@ fn cancel_invitations(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn rescind(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let is_pending =
-        |one: &Proposal| can_rescind(one) || (one.receipt.is_some() && one.mirrors().is_none());
+    let is_pending = |one: &Proposal| {
+        can_rescind(group, one) || (one.receipt.is_some() && one.mirrors().is_none())
+    };
     Some(Action::Rescind {
         proposal: proposal(form, group, is_pending)?,
     })

@@ -260,7 +260,10 @@ fn has_choices(req: &RequestContext, kind: &str, group: &Group) -> bool {
 fn applies(kind: &str, group: &Group) -> bool {
     let about = &group.state.about;
     match kind {
-        "rescind" => group.approved().next().is_some() || group.unfinished().any(can_rescind),
+        "rescind" => {
+            group.approved().next().is_some()
+                || group.unfinished().any(|motion| can_rescind(group, motion))
+        }
         "cancel-invitations" => !group.batches().is_empty(),
         "settle-recovery" => crate::recovery::settlement::contested(group)
             .next()

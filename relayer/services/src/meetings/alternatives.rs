@@ -95,6 +95,6 @@ pub fn describe_motion(group: &Group, proposal: &Proposal) -> Result<MotionDetai
         original_content: content.cloned(),
         voters: proposal.electorate.iter().collect(),
         amendments: amendments.filter_map(alternative).collect(),
-        can_be_rescinded: can_rescind(proposal),
+        can_be_rescinded: can_rescind(group, proposal),
     })
 }

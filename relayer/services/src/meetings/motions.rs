@@ -7,6 +7,7 @@ use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
 use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_protocol::reader::is_earlier_contract;
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
@@ -75,9 +76,10 @@ pub fn amendments_to<'g>(group: &'g Group, motion: &Proposal) -> Vec<&'g Proposa
     .collect()
 }
 
-/// Whether the proposal is a waiting motion that the members can cancel.
-pub fn can_rescind(proposal: &Proposal) -> bool {
+/// Whether the proposal is a waiting motion that the members can cancel. Contracts before 0.4.2 refuse that.
+pub fn can_rescind(group: &Group, proposal: &Proposal) -> bool {
     proposal.motion().is_some()
+        && !is_earlier_contract(&group.state.about.group.contract)
         && proposal.is_in_notice()
         && !is_recall_or_election(&proposal.content.actions)
 }

@@ -1,5 +1,7 @@
 //! A meeting's notice and motions.
 
+use std::sync::Arc;
+
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::{Choice, ProposalId, SeatId, Status};
 use folkmoot_services::meetings::{self, MeetingRecord};
@@ -24,13 +26,12 @@ async fn only_a_member_without_mail_needs_the_notice_on_paper() {
     let (cx, group) = hana.in_group(&club);
     let (meeting, record) = MeetingRecord::read(cx, group, id).await.unwrap();
     let unreached = meetings::unreached_members(cx, group, &meeting, &record).await;
-    let unreached = unreached.unwrap();
+    let unreached = unreached.unwrap().unwrap();
     assert_eq!(unreached.without_mail, [SeatId(1)]);
     assert_eq!(unreached.waiting, [SeatId(2), SeatId(3)]);
 }
 
-#[tokio::test]
-async fn a_motion_takes_votes_only_once_its_meeting_has_begun() {
+async fn with_motion() -> (DefaultSite, String) {
     let (site, club) = DefaultSite::with_club().await;
     let id = call_meeting(&site, &club).await;
     let proposal = ProposalSpec {
@@ -43,7 +44,25 @@ async fn a_motion_takes_votes_only_once_its_meeting_has_begun() {
     let (cx, group) = hugo.in_group(&club);
     let motion = meetings::hold_for_meeting(cx, group, id, ExecuteMsg::Propose { proposal }).await;
     site.sign("Hugo", &club, motion.unwrap()).await;
+    drop(hugo);
+    (site, club)
+}
 
+#[tokio::test]
+async fn cancelling_a_motion_is_offered_only_if_the_contract_allows_it() {
+    let (site, club) = with_motion().await;
+    let hedy = site.visit("Hedy").await;
+    let (_, group) = hedy.in_group(&club);
+    let motion = group.proposal(ProposalId(1)).unwrap();
+    assert!(meetings::can_rescind(group, motion));
+    let mut older = group.clone();
+    "folkmoot-group 0.4.1".clone_into(&mut Arc::make_mut(&mut older.state.about).group.contract);
+    assert!(!meetings::can_rescind(&older, motion));
+}
+
+#[tokio::test]
+async fn a_motion_takes_votes_only_once_its_meeting_has_begun() {
+    let (site, club) = with_motion().await;
     site.wait_until("2026-02-01T18:55Z").await;
     let early = site.vote("Hedy", &club, ProposalId(1), Choice::Yes).await;
     assert_eq!(early.unwrap_err().code.as_str(), "/problems/notice-period");

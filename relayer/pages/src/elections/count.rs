@@ -197,6 +197,30 @@ fn stage_note(
     ))
 }
 
+/// Offers to fill the places that an election has left, unless a run-off or a later election is for the same role.
+fn another_election(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Link> {
+    req.seat_in(group)?;
+    let election = status::election(proposal)?;
+    let elected = status::result(group, proposal).map_or(0, |result| result.elected.len());
+    let has_ended = matches!(
+        proposal.view.status,
+        Status::Executed | Status::Rejected | Status::NoQuorum
+    );
+    if !has_ended || elected >= election.places as usize {
+        return None;
+    }
+    let later = group
+        .proposals()
+        .filter(|other| other.view.proposal > proposal.view.proposal);
+    let is_repeated = later
+        .filter_map(status::election)
+        .any(|other| other.role == election.role);
+    let id = proposal.view.proposal.to_string();
+    let fields = [("role", election.role.as_str()), ("rest-of", id.as_str())];
+    let href = paths::propose(group.address(), "election", &fields);
+    (!is_repeated).then(|| req.nav_link("call-another-election", href))
+}
+
 fn links(req: &RequestContext, group: &Group, proposal: &Proposal, vote: &VoteView) -> Vec<Link> {
     let (id, path) = (proposal.view.proposal, |id| {
         paths::proposal(group.address(), id)
@@ -210,6 +234,7 @@ fn links(req: &RequestContext, group: &Group, proposal: &Proposal, vote: &VoteVi
         is_due.then(|| req.nav_link("page-count", format!("{}/count", path(id)))),
         runoff.map(|one| req.nav_link("go-to-runoff", path(one.view.proposal))),
         (vote.formalities.runoff_of).map(|first| req.nav_link("go-to-first-election", path(first))),
+        another_election(req, group, proposal),
         (vote.stage == VoteStage::Counted)
             .then(|| req.nav_link("check-the-count", format!("{}/check", path(id)))),
     ];

@@ -7,10 +7,11 @@ use folkmoot_api::limits::{MAX_CANDIDATES, MAX_DELEGATORS, MAX_TELLERS};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::bylaws_action;
-use folkmoot_rules::{Ratio, Seconds};
+use folkmoot_rules::{ProposalId, Ratio, SeatId, Seconds};
 use folkmoot_words::say;
 
 use super::setup::{self, MIN_TELLERS};
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Text};
@@ -84,15 +85,31 @@ pub(crate) fn is_unavailable(req: &RequestContext, group: &Group, kind: &str) ->
     }
 }
 
+/// Returns the number of places that the election in the query has left unfilled, and their present holders.
+fn unfilled(req: &RequestContext, group: &Group) -> Option<(usize, Vec<SeatId>)> {
+    let earlier = group.proposal(ProposalId(req.query_param("rest-of").parse().ok()?))?;
+    let election = status::election(earlier)?;
+    let places = election.places as usize;
+    Some(match earlier.seating() {
+        Some(seating) => (
+            places.saturating_sub(seating.seated.len()),
+            seating.staying.clone(),
+        ),
+        None => (places, election.outgoing.clone()),
+    })
+}
+
 fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let (req, role) = (form.req, role(form.req, group)?);
     let holders = group.holders_of(&role.name, req.now());
-    let outgoing = form.seats("outgoing", group, &holders, &holders);
+    let (open_places, ending) =
+        unfilled(req, group).unwrap_or_else(|| (role.places as usize, holders.clone()));
+    let outgoing = form.seats("outgoing", group, &holders, &ending);
     let room = u64::from(role.places).saturating_sub((holders.len() - outgoing.len()) as u64);
     if room == 0 {
         form.add_error("outgoing", req.t("fault-no-vacancy"));
     }
-    form.preset("places", role.places);
+    form.preset("places", open_places);
     let places = form.number("places", outgoing.len().max(1) as u64..=room.max(1));
     form.describe_as("places-to-fill");
     form.preset("voting-method", "up-to");
@@ -249,7 +266,7 @@ fn percent(
     old: Option<Ratio>,
     least: u64,
 ) -> Option<Ratio> {
-    let shown = old.map_or(0, |share| crate::describe::status::share_of(100, share));
+    let shown = old.map_or(0, |share| status::share_of(100, share));
     form.preset(name, shown);
     let percent = form.number(name, least..=100);
     form.in_sentence(name);

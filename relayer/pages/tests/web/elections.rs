@@ -138,6 +138,33 @@ async fn a_leader_without_a_majority_takes_office_after_a_run_off() {
 }
 
 #[tokio::test]
+async fn a_tie_below_the_quota_offers_another_election() {
+    let club = call("stv").await;
+    club.skip(1).await;
+    vote(&club, ELECTION, &["1", "2", "3", "1", "1"]).await;
+    club.skip(3).await;
+    let offer = "Call an election for the unfilled places";
+    let mut hal = club.visit("Hal", ELECTION).await;
+    hal.shows(200, "Eve took office")
+        .shows(200, "at least 2 of the 5 ballots")
+        .shows(200, offer);
+    super::remote_steps::save_page(&hal, "election-result");
+    hal.shows(200, "rest-of=2");
+    hal.open(&club.at("propose/election?role=board&rest-of=2"))
+        .await
+        .shows(200, "name=\"outgoing-1\">");
+    assert!(between(&hal.html, "name=\"places\"", ">").contains("value=\"1\""));
+    let fields = [
+        ("title", "Board"),
+        ("places", "1"),
+        ("voting-method", "up-to"),
+    ];
+    club.signs("Hal", "propose/election?role=board", "review", &fields)
+        .await;
+    hal.open(&club.at(ELECTION)).await.lacks(offer);
+}
+
+#[tokio::test]
 async fn a_blank_majority_rejects_all_the_candidates() {
     let club = call("up-to").await;
     club.skip(1).await;

@@ -74,6 +74,7 @@ count-blank = { $count ->
     }
 support-needed = Para ganar hacía falta el apoyo de al menos { $count } de las { $all } papeletas.
 go-to-runoff = Ir a la segunda vuelta
+call-another-election = Convocar una elección para los puestos sin cubrir
 go-to-first-election = Ver la primera vuelta
 stv-rounds = Ver el recuento, ronda por ronda
 stv-quota = Una candidatura gana al alcanzar { $count ->

@@ -1,4 +1,6 @@
 //! Reads a list of people, with the answers to the questions that a page would ask about it.
+//!
+//! A script can't answer, so an open question is a warning. It is an error only if the file contradicts the default.
 
 use std::io;
 use std::path::Path;
@@ -34,7 +36,7 @@ pub fn read(path: &Path) -> Result<MemberList, CliError> {
     Ok(list)
 }
 
-/// Each of `statuses` is written `COLUMN:VALUE=MEANING`. An unexplained status is an error.
+/// Each of `statuses` is written `COLUMN:VALUE=MEANING`. Once one status is explained, all must be.
 pub fn read_with_statuses(path: &Path, statuses: &[String]) -> Result<MemberList, CliError> {
     let mut list = read_sheet(path)?;
     let mut questions = list.take_questions();
@@ -55,6 +57,12 @@ pub fn read_with_statuses(path: &Path, statuses: &[String]) -> Result<MemberList
             None => input::warn(path, &format!("--status {status:?} applies to nobody.")),
         }
     }
+    let has_departures = questions
+        .iter()
+        .any(|question| question.is_departure && question.need == Need::Required);
+    // Wallets are collected from people who are known to join.
+    let has_invitees = list.people().any(|person| person.wallet.is_none());
+    let needs_answers = has_invitees && (has_departures || !statuses.is_empty());
     let mut open = Vec::new();
     for question in questions {
         let asked = display::locale().list_question(&question);
@@ -62,8 +70,7 @@ pub fn read_with_statuses(path: &Path, statuses: &[String]) -> Result<MemberList
         let advice = format!("Add {flag}, with voter, contributor, observer or leave-out.");
         match question.need {
             Need::Optional => {}
-            // Wallets are collected from people who are known to join.
-            Need::Required if list.people().any(|person| person.wallet.is_none()) => {
+            Need::Required if needs_answers => {
                 open.push(display::line(&format!("{asked} {advice}")))
             }
             _ => input::warn(path, &format!("{asked} It was ignored. {advice}")),
@@ -106,10 +113,34 @@ fn read_sheet(path: &Path) -> Result<MemberList, CliError> {
                 .iter()
                 .map(|(name, _)| format!("“{}#{name}”", path.display()));
             let choices = display::line(&Vec::from_iter(choices).join(" or "));
-            Err(invalid(
+            let Some((name, sheet)) = default_sheet(&sheets).filter(|_| wanted.is_empty()) else {
+                return Err(invalid(
+                    path,
+                    format!("it has several sheets of people: choose {choices}"),
+                ));
+            };
+            input::warn(
                 path,
-                format!("it has several sheets of people: choose {choices}"),
-            ))
+                &format!("Only the sheet “{name}” was read. To choose, write {choices}."),
+            );
+            Ok(MemberList::parse(sheet))
         }
     }
+}
+
+/// Returns the first sheet with email addresses, unless another is named after a later year.
+fn default_sheet<'a>(sheets: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
+    let with_addresses = sheets.iter().find(|(_, text)| {
+        let cells = text.split(['\t', '\n']);
+        cells.filter(|cell| cell.contains('@')).count() > 1
+    });
+    let (name, text) = *with_addresses.or(sheets.first())?;
+    let latest = sheets.iter().filter_map(|(name, _)| year_in(name)).max();
+    let is_outdated = year_in(name).is_some_and(|year| Some(year) < latest);
+    (!is_outdated).then_some((name, text))
+}
+
+fn year_in(name: &str) -> Option<u16> {
+    let mut numbers = name.split(|character: char| !character.is_ascii_digit());
+    numbers.find(|number| number.len() == 4)?.parse().ok()
 }

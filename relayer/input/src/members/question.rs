@@ -15,6 +15,8 @@ pub struct StatusQuestion {
     pub lines: Vec<usize>,
     /// How likely it is that the answer matters.
     pub need: Need,
+    /// Whether the value seems to say when these people left, as `2024` does under `Left`.
+    pub is_departure: bool,
 }
 
 /// Internal. How much a question needs an answer.

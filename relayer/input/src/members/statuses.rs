@@ -41,6 +41,7 @@ pub fn questions(column: &Column, index: usize, rows: &[&Row]) -> Vec<StatusQues
                     value: value.to_owned(),
                     lines: vec![row.line],
                     need: Need::Optional,
+                    is_departure: kind == Kind::Lapsed && value.contains(char::is_numeric),
                 });
             }
         }

@@ -176,7 +176,7 @@ fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
 
     write(
         "bank.csv",
-        "Date,Text,Amount\n03/04/2025,Grant,500.00\n03/04/2025,Fee,-4.50",
+        "Date,Text,Amount\n03/04/2025,hugo Quillfeather,500.00\n03/04/2025,Fee,-4.50",
     );
     assert_has(
         &shown("books import CLUB bank.csv"),
@@ -187,6 +187,10 @@ fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
         let mut rows = rows.as_array().unwrap().iter();
         text(&rows.find(|row| row["amount"] == cents).unwrap()["id"])
     });
+    assert_has(
+        &shown("books statement show CLUB"),
+        &["A name alone credits nobody", "--payer 2"],
+    );
     assert_has(
         &shown(&format!("books statement row CLUB {grant} --payer 2")),
         &["New income: $500 · hugo"],

@@ -6,13 +6,13 @@ use folkmoot_api::books::denom;
 use folkmoot_api::msg::SeatId;
 use folkmoot_services::books::routes::{CORRECT_READING, RECORD_ROWS, STATEMENT, UPDATE_ROW};
 use folkmoot_services::books::{
-    Correction, RowChange, RowSelection, RowState, RowUpdate, StatementView,
+    Correction, RowChange, RowSelection, RowState, RowUpdate, StatementRow, StatementView,
 };
 
 use super::amounts::price;
 use super::prepared;
 use crate::args::ActingArgs;
-use crate::output::{Report, indent};
+use crate::output::{Report, indent, print_stderr, warn};
 use crate::signing::web_app::{OnSite, WebApp};
 use crate::{CliError, Output, display, parse};
 
@@ -191,6 +191,13 @@ async fn record(args: &RecordArgs, output: &mut Output) -> Result<(), CliError> 
             && (row.amount < 0) == args.charges
             && (args.rows.is_empty() || args.rows.contains(&row.id))
     });
+    for row in new.clone().filter(|row| row.suggested_payer.is_some()) {
+        print_stderr(&format!(
+            "{}{}: a name alone credits nobody. Once it is recorded, say whose it is under Dues on the site.",
+            warn("warning: "),
+            display::line(&row.heading)
+        ));
+    }
     let total: u128 = new.map(|row| u128::from(row.amount.unsigned_abs())).sum();
     let total = Coin::new(total, denom(&view.currency));
     if args.sign.sign.dry_run {
@@ -265,6 +272,15 @@ pub fn reading(view: &StatementView) -> Vec<String> {
     lines.iter().map(|line| display::line(line)).collect()
 }
 
+fn suggestion(row: &StatementRow) -> Option<String> {
+    let payer = row.suggested_payer?;
+    Some(display::line(&format!(
+        "A name alone credits nobody. If these are the dues of member {payer}, run \
+         `folkmoot books statement row GROUP {} --payer {payer}`.",
+        row.id
+    )))
+}
+
 impl Report for StatementView {
     fn words(&self) -> String {
         let mut lines = reading(self);
@@ -280,6 +296,7 @@ impl Report for StatementView {
                 "{} {state}: {}",
                 row.id, row.heading
             )));
+            lines.extend(suggestion(row).map(|advice| indent(&advice)));
             lines.extend(
                 row.entries
                     .iter()

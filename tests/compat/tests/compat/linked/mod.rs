@@ -142,5 +142,13 @@ fn a_voting_card_decides_the_waiting_motion_on_the_day_of_its_meeting() {
         town.run("vote @hikers 7 yes --key hana");
         card::vote_yes(town, &town.read("files/rosa.card"), "hikers", 7);
         town.reaches("@hikers", 7, "executed");
+
+        let path = format!("/groups/{}/proposals/7/record.json", town.group("hikers"));
+        let cookies = town.read("files/hugo.cookies");
+        let record =
+            eventually(|| fetch(town, &path, |request| request.header("cookie", &cookies)));
+        std::fs::write(town.path("motion.json"), record).unwrap();
+        assert_eq!(town.json("verify motion.json")["files"][0]["good"], true);
+        assert_chain_verifies(town);
     }
 }

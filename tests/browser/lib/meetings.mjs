@@ -34,6 +34,7 @@ export async function callMeeting(organiser, club, { title, days, place, topics 
   await organiser.follows(club, /^Discussion/);
   await unfold(organiser, 'Schedule a meeting');
   const form = organiser.page.locator('#form-meeting');
+  await form.getByLabel('Minutes until voting opens').fill('0');
   await form.getByLabel('Title').fill(title);
   await form.getByLabel('When').fill(`${inDays(days)}T19:00`);
   await form.getByLabel(/^Place/).fill(place);

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use askama::Template;
 use folkmoot_api::ballot_box::{ElectionResult, VoteStage, VoteView};
 use folkmoot_api::bylaws::Method;
+use folkmoot_api::limits::MIN_SECRET_BALLOTS;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::election::{blank_ballots, needs_confirmation};
 use folkmoot_rules::{Outcome, Status};
@@ -46,7 +47,13 @@ impl Count {
             rows: rows.unwrap_or_default(),
             notes: match result {
                 Some(result) => result_notes(req, group, proposal, vote, result),
-                None => Vec::from_iter(stage_note(req, group, proposal, stage)),
+                None => [
+                    stage_note(req, group, proposal, stage),
+                    minimum_note(req, vote, stage),
+                ]
+                .into_iter()
+                .flatten()
+                .collect(),
             },
             rounds: result.and_then(|_| Rounds::of(req, group, proposal, vote)),
             links: links(req, group, proposal, vote),
@@ -168,6 +175,18 @@ fn result_notes(
         needed.map(|count| say!(words, "support-needed", count = count, all = vote.turnout)),
     ];
     notes.into_iter().flatten().collect()
+}
+
+/// A small group's quorum can be lower than the number of ballots that keeps each of them secret.
+fn minimum_note(req: &RequestContext, vote: &VoteView, stage: VoteStage) -> Option<String> {
+    let is_short = vote.formalities.secret && vote.turnout < MIN_SECRET_BALLOTS;
+    (is_short && matches!(stage, VoteStage::Voting | VoteStage::TooFewBallots)).then(|| {
+        say!(
+            req.words,
+            "result-needs-ballots",
+            count = MIN_SECRET_BALLOTS
+        )
+    })
 }
 
 fn stage_note(

@@ -102,6 +102,9 @@ fn row(req: &RequestContext, group: &Group, meeting: &Meeting) -> [Text; 3] {
     [title, req.when(meeting.at), Text::uri(&meeting.link)]
 }
 
+/// Members can suggest amendments only until voting opens, so the form leaves time for a debate.
+const DEBATE_MINUTES: u32 = 30;
+
 async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form<'a> {
     let req = page.req;
     let mut form = match scope {
@@ -123,6 +126,7 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
         })
     });
     form.preset("meeting-minutes", USUAL_MINUTES);
+    form.preset("voting-after", DEBATE_MINUTES);
     let length = fields::length(&mut form);
     let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
     if let Some((title, at)) = form.submitted(title.zip(at)) {

@@ -13,7 +13,7 @@ use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::elections::vote;
 use super::meetings::call;
-use super::{Browser, Club, DAY, ProposalId, signer};
+use super::{Browser, Club, DAY, ProposalId, between, signer};
 
 const HOUR: u64 = 3_600;
 
@@ -174,6 +174,9 @@ async fn tellers_who_are_appointed_after_the_notice_count_the_election() {
     club.sets_up_tellers().await;
 
     club.waits_until(start).await;
+    club.visit("Hal", page)
+        .await
+        .shows(200, "at least 5 members must vote");
     for (seat, name) in (1..=5).zip(NAMES) {
         club.votes_in_secret(name, page, seat, &Selection::Candidates(vec![SeatId(3)]))
             .await;
@@ -289,4 +292,37 @@ async fn minutes_wait_for_a_run_off_and_record_its_winner() {
         .sign()
         .await
         .shows(200, ">signed<");
+}
+
+#[tokio::test]
+async fn the_suggested_time_for_debate_allows_an_amendment_from_the_floor() {
+    let club = Club::assembly(&[]).await;
+    let mut eve = club.member("Eve").await;
+    eve.open(&club.at("talk")).await;
+    let field = between(&eve.html, "name=\"voting-after\"", ">");
+    let minutes = between(field, "value=\"", "\"").to_owned();
+    let meeting = [
+        ("title", "Assembly"),
+        ("when", "2026-01-20T19:00"),
+        ("voting-after", &*minutes),
+    ];
+    eve.send("meeting", &meeting).await.shows(200, "Assembly");
+    let motion = [("title", "Sundays"), ("meeting", "1")];
+    club.has_signed(&mut eve, "propose/statement", "review", &motion)
+        .await;
+    let (_, called) = eve
+        .api_get(&format!("/api/v1{}", club.at("meetings/1")))
+        .await;
+    club.waits_until(called["at"].as_u64().unwrap() + HOUR / 3)
+        .await;
+    club.signs(
+        "Fay",
+        "proposals/2/amend",
+        "review",
+        &[("title", "Saturdays")],
+    )
+    .await;
+    eve.open(&club.at("proposals/2"))
+        .await
+        .shows(200, "Suggested by Fay");
 }

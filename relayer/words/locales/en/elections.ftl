@@ -75,6 +75,7 @@ count-blank = { $count ->
 support-needed = A winner needed the support of at least { $count } of the { $all } ballots.
 go-to-runoff = Go to the run-off
 call-another-election = Call an election for the unfilled places
+result-needs-ballots = To keep each ballot secret, at least { $count } members must vote, even if the quorum is lower.
 go-to-first-election = See the first vote
 stv-rounds = See the count, round by round
 stv-quota = A candidate is elected on reaching { $count ->

@@ -75,6 +75,7 @@ count-blank = { $count ->
 support-needed = Para ganar hacía falta el apoyo de al menos { $count } de las { $all } papeletas.
 go-to-runoff = Ir a la segunda vuelta
 call-another-election = Convocar una elección para los puestos sin cubrir
+result-needs-ballots = Para que cada voto sea secreto, deben votar al menos { $count } miembros, aunque el cuórum sea menor.
 go-to-first-election = Ver la primera vuelta
 stv-rounds = Ver el recuento, ronda por ronda
 stv-quota = Una candidatura gana al alcanzar { $count ->

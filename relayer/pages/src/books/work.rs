@@ -13,7 +13,7 @@ use super::forms;
 use crate::describe::receipts::{Photo, receipt_link};
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Buttons, Form, Page, Pager, Text};
+use crate::ui::{Buttons, Form, Page, Pager, PaymentDetails, Text};
 
 #[derive(Template)]
 #[template(path = "screens/books_work.html")]
@@ -40,7 +40,7 @@ struct Card<'a> {
     lines: Vec<Text>,
     photo: Option<Photo>,
     note: Option<String>,
-    bank_details: Option<String>,
+    bank_details: Option<PaymentDetails>,
     warning: Option<String>,
     /// Whether the step is waiting for the visitor.
     is_own: bool,
@@ -183,7 +183,10 @@ fn payment_card<'a>(page: &mut Page<'a>, group: &Group, payment: &PaymentToMake)
                 group = words.quoted(&payment.account_holder.name)
             )
         }),
-        bank_details: payment.bank_details.clone(),
+        bank_details: payment
+            .bank_details
+            .as_deref()
+            .map(|text| req.payment_details(text)),
         warning: payment.warning.clone(),
         is_own: payment.may_pay,
         form: payment.may_pay.then_some(form),
@@ -206,7 +209,10 @@ fn difference_card<'a>(req: &RequestContext, group: &Group, view: &ObligationVie
         heading: view.heading.clone(),
         items: view.progress.clone(),
         warning: view.warning.clone(),
-        bank_details: view.bank_details.clone(),
+        bank_details: view
+            .bank_details
+            .as_deref()
+            .map(|text| req.payment_details(text)),
         is_own: view.sides.iter().any(|side| side.may_record),
         buttons: Buttons::new([req.link("transfers-open", obligation_path(group, &view.id))]),
         ..Card::default()
@@ -257,7 +263,10 @@ fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a
             .then(|| transfers_link(req, group, &debt.id)),
         note: note.map(|key| say!(req.words, key, group = holder)),
         warning: debt.warning.clone(),
-        bank_details: debt.bank_details.clone(),
+        bank_details: debt
+            .bank_details
+            .as_deref()
+            .map(|text| req.payment_details(text)),
         is_own: pays,
         form: debt.step.map(|_| form),
         ..Card::default()
@@ -276,7 +285,10 @@ fn handover_card<'a>(
         transfers: Some(transfers_link(req, group, &handover.id)),
         note: Some(req.t("books-handover-about")),
         warning: handover.warning.clone(),
-        bank_details: handover.bank_details.clone(),
+        bank_details: handover
+            .bank_details
+            .as_deref()
+            .map(|text| req.payment_details(text)),
         is_own: handover.may_accept,
         form: handover.may_accept.then_some(form),
         ..Card::default()

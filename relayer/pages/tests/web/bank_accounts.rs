@@ -123,7 +123,7 @@ async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
     follow(&mut sam, PAY_SHARE)
         .await
         .shows(200, "First Bank")
-        .shows(200, "Swimmers / Summer Commi ");
+        .shows(200, "data-value=\"Swimmers / Summer Commi ");
     set_account(&mut hana, &mut hugo, hikers, "Second Bank").await;
     sites.settles().await;
     follow(&mut sam, PAY_SHARE)

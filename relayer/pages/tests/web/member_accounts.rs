@@ -85,7 +85,10 @@ async fn a_member_sees_her_debt_how_to_pay_and_the_reason_for_a_correction() {
     ada.open(&money)
         .await
         .shows(200, "You owe €60")
-        .shows(200, "111 222 333");
+        .shows(200, "data-value=\"111 222 333\"")
+        .shows(200, "data-value=\"RF")
+        .shows(200, "data-value=\"60.00\"");
+    super::remote_steps::save_page(ada, "money-with-dues");
     ada.open(&account)
         .await
         .shows(200, "agreed")

@@ -23,6 +23,7 @@ dues-you-owe = You owe { $amount }
 dues-up-to-date = You owe nothing
 dues-next = The next payment is due on { $day }.
 dues-pay-to = Pay to
+copy-detail = Copy
 col-dues-reference = Reference
 dues-reference-about = Put this reference on every transfer, so that it is credited to you. A payment appears here once the treasurer has recorded it.
 dues-arrears = { $paid } of { $all } members are up to date. { $total } is outstanding.

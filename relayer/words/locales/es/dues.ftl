@@ -23,6 +23,7 @@ dues-you-owe = Debes { $amount }
 dues-up-to-date = No debes nada
 dues-next = El próximo pago vence el { $day }.
 dues-pay-to = Paga a
+copy-detail = Copiar
 col-dues-reference = Referencia
 dues-reference-about = Pon esta referencia en cada transferencia para que se te abone. Un pago aparece aquí cuando la tesorería lo ha registrado.
 dues-arrears = { $paid } de { $all } miembros están al día. Quedan pendientes { $total }.

@@ -16,6 +16,9 @@ pub(crate) struct AccountCard<'a> {
     req: &'a RequestContext,
     pub(super) heading: String,
     is_behind: bool,
+    amount: String,
+    /// The amount as a bank's form takes it, without the currency.
+    plain_amount: String,
     /// A page can have several cards. Only the first has the reference's ID.
     is_first: bool,
     details: Vec<String>,
@@ -67,10 +70,16 @@ impl<'a> AccountCard<'a> {
         ];
         let has_dues =
             view.next_day.is_some() || view.lines.iter().any(|line| line.fund == Fund::Dues);
+        let plain_amount = words.amount(
+            view.owed.unsigned_abs(),
+            &folkmoot_api::books::denom(&view.currency),
+        );
         Self {
             req,
             heading: say!(words, key, name = view.name, amount = amount),
             is_behind: view.owed > 0,
+            amount,
+            plain_amount,
             is_first: true,
             details: details.into_iter().flatten().collect(),
             bank_details: view.bank_details.clone(),

@@ -66,7 +66,8 @@ impl Pages {
         restrictions.map_err(DatabaseError::at(db.source()))?;
         let copies = Arc::<Copies>::default();
         (copies.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
-        let exchange = Exchange::new((*db).clone(), &registers, &copies, model.clone());
+        let ledgers = Arc::<LedgerCache>::default();
+        let exchange = Exchange::new((*db).clone(), &registers, &copies, &ledgers, model.clone());
         let checks = Checks::default();
         checks.watch("registers", {
             let (registers, model) = (Arc::clone(&registers), model.clone());
@@ -88,7 +89,7 @@ impl Pages {
             checks,
             backups: OnceLock::new(),
             logos,
-            ledgers: LedgerCache::default(),
+            ledgers,
             seat_summaries: SeatSummaries::default(),
             invitations: InvitationCache::default(),
             registers,

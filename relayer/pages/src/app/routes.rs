@@ -349,7 +349,9 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
         return req.respond(Err(error.into()));
     }
     let group = req.model.group(req.segment("group"));
-    if group.is_some_and(|group| !has_page(&req.chain, group, req.section())) {
+    // Of another site's dues, only a member group's own account is here.
+    let is_account = req.uri.path().contains("/dues/accounts/");
+    if !is_account && group.is_some_and(|group| !has_page(&req.chain, group, req.section())) {
         return req.respond(Err(Refusal::missing("on-other-site")));
     }
     let site = Arc::clone(&req.site);

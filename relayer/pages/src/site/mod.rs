@@ -139,7 +139,7 @@ pub(crate) struct Site {
     /// Set if `folkmoot serve` runs the web app.
     pub(crate) backups: OnceLock<Arc<dyn Backups>>,
     pub(crate) logos: Arc<LogoCache>,
-    pub(crate) ledgers: LedgerCache,
+    pub(crate) ledgers: Arc<LedgerCache>,
     pub(crate) seat_summaries: SeatSummaries,
     pub(crate) invitations: InvitationCache,
     pub(crate) registers: Arc<Registers>,

@@ -14,7 +14,12 @@ use super::{Browser, DAY, ethereum};
 const SIGN: &str = "Check and sign the group&#39;s bank account";
 
 /// Has the first member enter an account, and the second sign it.
-async fn set_account(first: &mut Browser, second: &mut Browser, group: &str, details: &str) {
+pub(super) async fn set_account(
+    first: &mut Browser,
+    second: &mut Browser,
+    group: &str,
+    details: &str,
+) {
     first.open(&at(group, "bank-account")).await;
     first
         .send("enter-account", &[("bank-details", details)])

@@ -87,6 +87,7 @@ mod remote_books;
 mod remote_decisions;
 mod remote_departures;
 mod remote_discussion;
+mod remote_dues;
 mod remote_federation;
 mod remote_oversight;
 mod remote_parts;

@@ -18,7 +18,7 @@ pub enum ObligationKind {
     Refund,
     /// The return of a member's own money.
     Repayment,
-    /// All that the caller has been charged as a member. Its `payer` is the group that keeps the account.
+    /// All that one member has been charged. Its `payer` is the group that keeps the account.
     Dues,
     /// A joint group's money on its way to a new account holder.
     Handover,

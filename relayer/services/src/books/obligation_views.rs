@@ -255,6 +255,11 @@ pub(super) async fn view(
     })
 }
 
+/// One member's overpayment is no sign that another's dues were paid.
+fn without_dues<'l, 'a>(list: &'l [Obligation<'a>]) -> &'l [Obligation<'a>] {
+    &list[..list.partition_point(|obligation| obligation.kind != ObligationKind::Dues)]
+}
+
 pub async fn obligation_view(
     cx: Context<'_>,
     group: &Group,
@@ -263,13 +268,12 @@ pub async fn obligation_view(
     require_books(cx, group)?;
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let mut list = obligations::all(cx, group).await?;
-    list.extend(accounts::own_obligations(cx, group).await?);
-    let repeats = Repeats::among(cx, &list).await?;
+    let list = obligations::with_dues(cx, group).await?;
+    let repeats = Repeats::among(cx, without_dues(&list)).await?;
     view(&repeats, obligations::find(&list, group, id)?).await
 }
 
-/// Returns a page of the obligations that involve the bank, newest first.
+/// Returns a page of the obligations that involve the bank, newest first. Dues come last, as there can be thousands.
 pub async fn obligations_page(
     cx: Context<'_>,
     group: &Group,
@@ -279,11 +283,14 @@ pub async fn obligations_page(
     let page = PageRequest::<String>::new(query)?;
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let mut list = obligations::all(cx, group).await?;
-    list.extend(accounts::own_obligations(cx, group).await?);
+    let list = obligations::with_dues(cx, group).await?;
     let mut sorted = Vec::new();
     for (index, obligation) in list.iter().enumerate() {
-        let cursor = format!("{:012}-{}", obligation.at, obligation.id());
+        let at = match obligation.kind {
+            ObligationKind::Dues => 0,
+            _ => obligation.at,
+        };
+        let cursor = format!("{at:012}-{}", obligation.id());
         let needs_bank = obligation.is_cancelled
             || obligation
                 .sides
@@ -295,7 +302,7 @@ pub async fn obligations_page(
     }
     sorted.sort_unstable();
     let found = page.take(sorted.into_iter().rev(), |(cursor, _)| cursor.clone());
-    let repeats = Repeats::among(cx, &list).await?;
+    let repeats = Repeats::among(cx, without_dues(&list)).await?;
     let mut items = Vec::new();
     for (_, index) in &found.items {
         items.push(view(&repeats, &list[*index]).await?);

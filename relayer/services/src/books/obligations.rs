@@ -15,7 +15,7 @@ use super::payment_selection::Selection;
 use super::second_member::Endorsements;
 use super::transfer_cache::transfers_of;
 use super::transfers::{self, Transfer, TransferKind, Transfers};
-use super::{claims, handovers, lost};
+use super::{accounts, claims, handovers, lost};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -25,6 +25,16 @@ pub(super) async fn all<'a>(
     group: &'a Group,
 ) -> Result<Vec<Obligation<'a>>, Error> {
     list(cx, group, &mut Selection::during(ALL_TIMES)).await
+}
+
+/// Like [`all`], followed by the dues that the caller may read.
+pub(super) async fn with_dues<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut selection = Selection::during(ALL_TIMES);
+    selection.has_dues = true;
+    list(cx, group, &mut selection).await
 }
 
 /// Returns the obligations that need a transfer, an entry or a decision. It doesn't read the payments that were simply
@@ -51,7 +61,7 @@ pub(super) fn find<'l, 'a>(
     found.ok_or_else(|| Error::missing("not-waiting"))
 }
 
-/// Returns the obligations of the selected payments, and all obligations of other kinds.
+/// Returns the obligations of the selected payments and dues, and all obligations of other kinds.
 pub(super) async fn list<'a>(
     cx: Context<'a>,
     group: &'a Group,
@@ -95,6 +105,9 @@ pub(super) async fn list<'a>(
             (None, None) => Check::default(),
         };
         obligation.pay_to = bank_account::for_debtor(cx, obligation).await?;
+    }
+    if selection.has_dues {
+        found.extend(Box::pin(accounts::visible_dues(cx, group)).await?);
     }
     Ok(found)
 }

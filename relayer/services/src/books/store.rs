@@ -3,7 +3,7 @@
 use folkmoot_rules::SeatId;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use sqlx::AnyConnection;
+use sqlx::{AnyConnection, AnyExecutor};
 
 use crate::database::Database;
 use crate::register::Reference;
@@ -130,6 +130,8 @@ pub(super) enum Setting {
     BankBalances,
     Stakes,
     Layouts,
+    /// The accounts that a group on another site keeps for this site's group.
+    ReceivedDues,
     /// When the members were first notified that an upgrade had changed their refund, by joint group.
     ChangedRefunds,
 }
@@ -142,6 +144,7 @@ impl Setting {
             Self::BankBalances => "bank-balances",
             Self::Stakes => "stakes",
             Self::Layouts => "layouts",
+            Self::ReceivedDues => "received-dues",
             Self::ChangedRefunds => "changed-refunds",
         }
     }
@@ -159,11 +162,20 @@ impl Setting {
     }
 
     pub(super) async fn save(self, db: &Database, group: &str, value: Value) -> sqlx::Result<()> {
+        self.save_in(db.writer(), group, value).await
+    }
+
+    pub(super) async fn save_in(
+        self,
+        db: impl AnyExecutor<'_>,
+        group: &str,
+        value: Value,
+    ) -> sqlx::Result<()> {
         let query = sqlx::query(
             "INSERT INTO books_settings (grp, name, value) VALUES ($1, $2, $3) \
              ON CONFLICT (grp, name) DO UPDATE SET value = $3",
         );
         let query = query.bind(group).bind(self.name()).bind(value.to_string());
-        query.execute(db.writer()).await.map(drop)
+        query.execute(db).await.map(drop)
     }
 }

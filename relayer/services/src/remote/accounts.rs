@@ -19,7 +19,7 @@ use crate::membership::has_joined;
 
 pub(super) const KEY: &str = "account/";
 
-/// Returns the key and the JSON of each account. Nothing is sent without joint books.
+/// Returns the key and the JSON of each account. Without joint books, a member group gets only the account for its dues.
 pub(super) async fn to_send(
     db: &Database,
     scope: &Scope<'_>,
@@ -29,12 +29,16 @@ pub(super) async fn to_send(
         LinkSide::Below => scope.written_in(),
         _ => Vec::new(),
     };
+    let payees = if joint.iter().any(|group| group.joint_books().is_some()) {
+        // A group that was only invited can't be owed anything.
+        summary::partners(scope, has_joined)
+    } else if scope.proxy.side == LinkSide::Above && !joint.is_empty() {
+        vec![scope.local]
+    } else {
+        Vec::new()
+    };
     let mut all = Vec::new();
-    if joint.iter().all(|group| group.joint_books().is_none()) {
-        return Ok(all);
-    }
-    // A group that was only invited can't be owed anything.
-    for group in summary::partners(scope, has_joined) {
+    for group in payees {
         if group.joint_books().is_some() {
             continue;
         }

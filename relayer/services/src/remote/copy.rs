@@ -68,6 +68,7 @@ pub(super) fn build(
             | Item::Post(_)
             | Item::Paid(_)
             | Item::Account(_)
+            | Item::Dues(_)
             | Item::Transfers(_) => {}
         }
     }

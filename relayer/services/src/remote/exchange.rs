@@ -12,8 +12,9 @@ use tokio::sync::{Mutex, watch};
 use super::copies::Copies;
 use super::outbox::Outbox;
 use super::scope::Scope;
-use super::{accounts, posts, receive, unread};
+use super::{accounts, dues, posts, receive, unread};
 use crate::database::Database;
+use crate::ledger_cache::LedgerCache;
 use crate::register::Registers;
 use crate::ventures::silence;
 
@@ -21,6 +22,7 @@ pub struct Exchange {
     db: Database,
     registers: Arc<Registers>,
     copies: Arc<Copies>,
+    dues: dues::Sender,
     journal: watch::Receiver<Arc<Model>>,
     /// By proxy. It is locked while one is gathered, so that changes are numbered in order.
     outboxes: Mutex<HashMap<String, Gathered>>,
@@ -40,9 +42,11 @@ impl Exchange {
         db: Database,
         registers: &Arc<Registers>,
         copies: &Arc<Copies>,
+        ledgers: &Arc<LedgerCache>,
         journal: watch::Receiver<Arc<Model>>,
     ) -> Self {
         Self {
+            dues: dues::Sender::new(&db, registers, ledgers),
             db,
             registers: Arc::clone(registers),
             copies: Arc::clone(copies),
@@ -110,7 +114,11 @@ impl Exchange {
         {
             return Ok(Some(Arc::clone(&known.outbox)));
         }
-        let outbox = Arc::new(Outbox::gather(&self.db, &self.registers, &scope).await?);
+        let mut outbox = Outbox::gather(&self.db, &self.registers, &scope).await?;
+        if let Some(json) = self.dues.item(&chain, &scope).await? {
+            outbox.add_json(dues::KEY.to_owned(), json);
+        }
+        let outbox = Arc::new(outbox);
         let has_changed = outbox.record(&self.db, proxy, chain.now.at).await?;
         let gathered = Gathered {
             outbox: Arc::clone(&outbox),
@@ -145,6 +153,7 @@ impl Exchange {
             counts.push(self.edits(group.address()).await?);
         }
         counts.push(accounts::version(&self.db, scope).await?);
+        counts.push(self.dues.version(chain, scope).await?);
         for group in &scope.shared {
             let silences = silence::lasting(group, chain.now.at);
             counts.extend(silences.iter().map(|silence| silence.since.cast_signed()));

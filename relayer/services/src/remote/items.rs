@@ -15,6 +15,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use crate::books::accounts::SharedDues;
 use crate::books::transfers::TransferKind;
 use crate::discussion::Kind;
 
@@ -38,6 +39,7 @@ pub(super) enum Item {
     Account(SharedAccount),
     Transfers(SharedTransfers),
     Parts(Box<SharedParts>),
+    Dues(SharedDues),
 }
 
 /// A group without its people.

@@ -14,6 +14,7 @@ mod copies;
 mod copy;
 mod deletion;
 mod details;
+mod dues;
 mod exchange;
 mod former;
 mod items;

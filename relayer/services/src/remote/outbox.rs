@@ -70,16 +70,16 @@ impl Outbox {
             outbox.add(summary.key, hash, Source::Json(summary.json));
         }
         for (key, json) in parts::to_send(db, registers, scope).await? {
-            outbox.add(key, id_of(&json), Source::Json(json));
+            outbox.add_json(key, json);
         }
         for (key, json) in marks::to_send(db, scope).await? {
             outbox.add(key, "mark".to_owned(), Source::Json(json));
         }
         for (key, json) in transfers::to_send(db, scope).await? {
-            outbox.add(key, id_of(&json), Source::Json(json));
+            outbox.add_json(key, json);
         }
         for (key, json) in accounts::to_send(db, scope).await? {
-            outbox.add(key, id_of(&json), Source::Json(json));
+            outbox.add_json(key, json);
         }
         let authors = Authors {
             db,
@@ -96,6 +96,10 @@ impl Outbox {
             }
         }
         Ok(outbox)
+    }
+
+    pub(super) fn add_json(&mut self, key: String, json: String) {
+        self.add(key, id_of(&json), Source::Json(json));
     }
 
     fn add(&mut self, key: String, hash: String, source: Source) {

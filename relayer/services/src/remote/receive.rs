@@ -10,7 +10,7 @@ use super::items::{Item, MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, Thread, from
 use super::quotas::{KEPT_FOR_COMMENTS, Quota, Usage};
 use super::scope::Scope;
 use super::unread::{self, Unread, size};
-use super::{accounts, marks, posts, texts, transfers};
+use super::{accounts, dues, marks, posts, texts, transfers};
 use crate::database::Database;
 
 /// What a row takes besides its item, roughly, in bytes.
@@ -334,6 +334,10 @@ impl<'a> Receiver<'a> {
                 let is_stored = accounts::store(self.db, scope, key, account).await?;
                 is_stored.then(Stored::default)
             }
+            Item::Dues(shared) if key == dues::KEY => {
+                let is_stored = dues::store(self.db, scope, &shared).await?;
+                is_stored.then(Stored::default)
+            }
             Item::Paid(mark) if key.starts_with("paid/") => {
                 let is_stored = marks::store(self.db, scope, mark).await?;
                 is_stored.then(Stored::default)
@@ -372,6 +376,8 @@ impl<'a> Receiver<'a> {
             self.has_changed_copies = true;
         } else if key.starts_with(accounts::KEY) {
             accounts::remove(self.db, self.scope, key).await?;
+        } else if key == dues::KEY {
+            dues::remove(self.db, self.scope).await?;
         } else if stored.post > 0 {
             posts::erase(self.db, self.scope, stored.post).await?;
             self.has_erased = true;

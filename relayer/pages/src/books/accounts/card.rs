@@ -89,10 +89,13 @@ impl<'a> AccountCard<'a> {
                 String::new()
             },
             warning: view.bank_warning.clone(),
-            bank_account: req.link(
-                "page-bank-account",
-                paths::below(group.address(), "bank-account"),
-            ),
+            bank_account: match group.remote() {
+                Some(_) => Text::default(),
+                None => req.link(
+                    "page-bank-account",
+                    paths::below(group.address(), "bank-account"),
+                ),
+            },
             link: Some(req.link(
                 "dues-see-account",
                 accounts::account_path(group, view.account),

@@ -275,7 +275,7 @@ impl Member<'_> {
         self.get(group, &format!("books/obligations/{id}")).await
     }
 
-    /// Leaves out the member's own dues.
+    /// Leaves out dues.
     pub(super) async fn obligations(self) -> Vec<ObligationView> {
         let page: Paged<ObligationView> = self.get(self.home, "books/obligations?limit=200").await;
         Vec::from_iter(

@@ -7,7 +7,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use crate::books::access::belongs_to;
+use crate::books::access::{belongs_to, denom, has_own_account};
 use crate::books::names::member_name;
 use crate::books::payer::Payers;
 use crate::books::{dues_reference, invited};
@@ -37,6 +37,18 @@ pub fn own_accounts(cx: Context<'_>, group: &Group) -> Vec<SeatId> {
         .rev()
         .chain(through_groups);
     all.map(|seat| seat.seat).collect()
+}
+
+/// Whether a group can have members' accounts, here or on another site, and the caller's token covers them.
+pub(super) fn has_accounts(cx: Context<'_>, group: &Group) -> bool {
+    has_own_account(group) && denom(cx, group).is_some() && cx.caller.covers(group.address())
+}
+
+/// Returns a group's own accounts in the groups that it has joined, including those that it has left.
+pub(super) fn accounts_of_group<'a>(cx: Context<'a>, member: &Group) -> Vec<(&'a Group, SeatId)> {
+    let seats = cx.chain.seats_of(member.address());
+    let joined = seats.filter(|(parent, seat)| has_joined(seat) && has_accounts(cx, parent));
+    joined.map(|(parent, seat)| (parent, seat.seat)).collect()
 }
 
 /// Returns the account with a number, if it is the caller's own or the caller is an officer.

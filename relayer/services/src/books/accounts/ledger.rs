@@ -117,6 +117,24 @@ impl Ledger {
             .collect()
     }
 
+    /// Returns the items that name an account or were ever credited to it, oldest first.
+    pub(super) fn items_of(&self, account: SeatId) -> Vec<&Item> {
+        let named = self
+            .accounts
+            .get(&account)
+            .into_iter()
+            .flat_map(|own| &own.items);
+        let mut items = Vec::from_iter(named.map(|index| &self.items[*index]));
+        for line in self.lines_of(account) {
+            if let Event::Credit(id) = &line.event {
+                items.extend(self.item(id));
+            }
+        }
+        items.sort_by_key(|item| item.position);
+        items.dedup_by_key(|item| item.position);
+        items
+    }
+
     /// Returns an account's charges, without those that another rate has replaced entirely.
     pub(super) fn charges(&self, account: SeatId) -> Vec<Charge> {
         let mut all: Vec<Charge> = Vec::new();

@@ -4,36 +4,28 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::directory::{accounts_of_group, has_accounts};
 use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::review::open_questions;
-use super::views::account_path;
+use super::types::{Fund, MemberAccount};
+use super::views::{account_path, own_views};
 use super::waiting::visible;
 use super::wording;
-use crate::books::access::{denom, has_own_account};
 use crate::books::dues_reference;
 use crate::context::Context;
 use crate::error::Error;
-use crate::membership::has_joined;
 use crate::notices::Notice;
 use crate::paths;
 use crate::permissions::Operation;
 use crate::updates::RECENT;
-
-fn has_accounts(cx: Context<'_>, group: &Group) -> bool {
-    has_own_account(group)
-        && group.remote().is_none()
-        && denom(cx, group).is_some()
-        && cx.caller.covers(group.address())
-}
 
 fn reminder(
     cx: Context<'_>,
     group: &Group,
     ledger: &Ledger,
     account: SeatId,
-    what: &str,
     path: String,
 ) -> Option<Notice> {
     let owed = Some(ledger.totals(account).owed()).filter(|owed| *owed > 0)?;
@@ -53,7 +45,14 @@ fn reminder(
     if let Some(returned) = items.rfind(|item| item.returns.is_some()) {
         id.push_str(&returned.id);
     }
-    let mut notice = Notice::need(cx, group, what, &id, wording::money(cx, group, owed), path);
+    let mut notice = Notice::need(
+        cx,
+        group,
+        "pay-dues",
+        &id,
+        wording::money(cx, group, owed),
+        path,
+    );
     let reference = dues_reference::of(group.address(), account);
     notice.details.push(format!(
         "{}: {reference}",
@@ -67,14 +66,7 @@ pub(in crate::books) async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec
     let seat = cx.member_of(home)?.seat;
     let ledger = load(cx, home, Purpose::Balances).await?;
     let dues_page = paths::below(home.address(), "dues");
-    let mut all = Vec::from_iter(reminder(
-        cx,
-        home,
-        &ledger,
-        seat,
-        "pay-dues",
-        dues_page.clone(),
-    ));
+    let mut all = Vec::from_iter(reminder(cx, home, &ledger, seat, dues_page.clone()));
     let mut waiting = visible(cx, home, &ledger).await?;
     waiting.retain(|(_, may_confirm)| *may_confirm);
     if let Some((last, _)) = waiting.last() {
@@ -97,27 +89,35 @@ pub(in crate::books) async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec
         let path = paths::below(home.address(), "dues/review");
         all.push(Notice::need(cx, home, "review-payments", "", about, path));
     }
-    for (parent, seat) in Vec::from_iter(cx.chain.seats_of(home.address())) {
-        if has_joined(seat) && has_accounts(cx, parent) {
-            let ledger = load(cx, parent, Purpose::Balances).await?;
-            let path = account_path(parent, seat.seat);
-            all.extend(reminder(
-                cx,
-                parent,
-                &ledger,
-                seat.seat,
-                "pay-group-dues",
-                path,
-            ));
-        }
+    for (parent, number) in accounts_of_group(cx, home) {
+        let views = own_views(cx, parent).await?;
+        let own = views
+            .iter()
+            .find(|view| view.account == number && view.owed > 0);
+        all.extend(own.map(|view| group_reminder(cx, parent, view)));
     }
     Ok(all)
+}
+
+/// Each day with a new charge or a returned payment makes it a new task.
+fn group_reminder(cx: Context<'_>, parent: &Group, view: &MemberAccount) -> Notice {
+    let latest = view
+        .lines
+        .iter()
+        .rfind(|line| line.fund == Fund::Dues && line.amount > 0);
+    let id = latest.map_or("", |line| line.date.as_str());
+    let amount = wording::money(cx, parent, view.owed);
+    let path = account_path(parent, view.account);
+    let mut notice = Notice::need(cx, parent, "pay-group-dues", id, amount, path);
+    let label = say!(cx.words, "col-dues-reference");
+    notice.details.push(format!("{label}: {}", view.reference));
+    notice
 }
 
 /// Reports a new rate, the latest correction of the caller's account, and their last request that came to nothing.
 pub(crate) async fn updates(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();
-    if !has_accounts(cx, group) {
+    if !has_accounts(cx, group) || group.remote().is_some() {
         return Ok(all);
     }
     let seat = cx.member_of(group)?.seat;

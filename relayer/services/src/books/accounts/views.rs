@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use cosmwasm_std::Coin;
 use folkmoot_api::books::currency;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -15,21 +14,14 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountLine, Fund, MemberAccount};
-use super::wording;
+use super::{obligations, received, wording};
 use crate::books::access::denom;
 use crate::books::names::member_name;
-use crate::books::obligation::Obligation;
-use crate::books::obligation_types::{ObligationKind, Role};
-use crate::books::side::Side;
-use crate::books::transfers::{Transfer, TransferKind};
 use crate::books::{bank_account, dues_reference};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paths;
 use crate::permissions::Operation;
-
-/// The start of an obligation's key. The account's number follows.
-const KEY: &str = "dues/";
 
 pub fn account_path(group: &Group, account: SeatId) -> String {
     paths::below(group.address(), &format!("dues/accounts/{account}"))
@@ -87,11 +79,12 @@ fn of_line(cx: Context<'_>, group: &Group, ledger: &Ledger, line: &Line) -> Opti
         _ => return None,
     };
     if let Some(by) = line.by.filter(|_| !line.reason.is_empty()) {
-        shown.note = Some(format!(
-            "{}: {}",
-            member_name(words, group, by),
-            words.quoted(&line.reason)
-        ));
+        let reason = words.quoted(&line.reason);
+        // Lines without a reader go to another site, which isn't told who the members are.
+        shown.note = Some(match cx.caller.wallet() {
+            Some(_) => format!("{}: {reason}", member_name(words, group, by)),
+            None => reason,
+        });
     }
     Some(shown)
 }
@@ -131,18 +124,9 @@ pub(super) fn lines(
         .successions()
         .remove(&account)
         .filter(|_| !cx.may(group, Operation::ReadArrears));
-    let indices = ledger
-        .accounts
-        .get(&account)
-        .into_iter()
-        .flat_map(|own| &own.items);
-    let mut items = Vec::from_iter(indices.map(|index| &ledger.items[*index]));
     // On one day, credits for a new rate come first, and then charges, payments and corrections.
     let mut ranked = Vec::new();
     for line in ledger.lines_of(account) {
-        if let Event::Credit(id) = &line.event {
-            items.extend(ledger.item(id));
-        }
         let Some(mut shown) = of_line(cx, group, ledger, line) else {
             continue;
         };
@@ -156,10 +140,9 @@ pub(super) fn lines(
         };
         ranked.push((rank, shown));
     }
-    items.sort_by_key(|item| item.position);
-    items.dedup_by_key(|item| item.position);
     ranked.extend(
-        items
+        ledger
+            .items_of(account)
             .into_iter()
             .filter_map(|item| Some((2, of_item(cx, ledger, account, item)?))),
     );
@@ -177,74 +160,7 @@ pub(super) fn lines(
     with_balance.collect()
 }
 
-/// Returns an account's dues. A member has no side, so the obligation is filed under the group that she owes.
-fn obligation<'a>(
-    cx: Context<'_>,
-    group: &'a Group,
-    account: SeatId,
-    lines: &[AccountLine],
-) -> Obligation<'a> {
-    let key = format!("{KEY}{account}");
-    let time_of = |line: &AccountLine| cx.words.read_date(&line.date).unwrap_or_default();
-    let mut due = 0_i64;
-    let mut transfers = Vec::new();
-    for (number, line) in (0..).zip(lines.iter().filter(|line| line.fund == Fund::Dues)) {
-        match line.payment {
-            None => due = due.saturating_add(line.amount),
-            Some(_) => transfers.push(Transfer {
-                number,
-                kind: TransferKind::Moved,
-                amount: line.amount.saturating_neg(),
-                ..Transfer::mark(group.address(), &key, false, time_of(line))
-            }),
-        }
-    }
-    let amount = Coin::new(
-        due.max(0).unsigned_abs(),
-        denom(cx, group).unwrap_or_default(),
-    );
-    let mut dues = Obligation::new(
-        ObligationKind::Dues,
-        group,
-        key,
-        amount,
-        lines.first().map_or(0, time_of),
-    );
-    dues.sides
-        .push(Side::new(cx, Role::Payee, (group, group), due, transfers));
-    dues
-}
-
-/// Returns the dues that the caller has been charged.
-pub(in crate::books) async fn own_obligations<'a>(
-    cx: Context<'_>,
-    group: &'a Group,
-) -> Result<Vec<Obligation<'a>>, Error> {
-    let ledger = load(cx, group, Purpose::Balances).await?;
-    let mut all = Vec::new();
-    for account in own_accounts(cx, group) {
-        if ledger.totals(account).due != 0 {
-            all.push(obligation(
-                cx,
-                group,
-                account,
-                &lines(cx, group, &ledger, account),
-            ));
-        }
-    }
-    Ok(all)
-}
-
-/// Names the member who owes an obligation, if it is dues.
-pub(in crate::books) fn debtor_name(
-    cx: Context<'_>,
-    obligation: &Obligation<'_>,
-) -> Option<String> {
-    let number = obligation.key.strip_prefix(KEY)?.parse().ok()?;
-    Some(member_name(cx.words, obligation.payer, SeatId(number)))
-}
-
-async fn view(
+pub(super) async fn view(
     cx: Context<'_>,
     group: &Group,
     ledger: &Ledger,
@@ -253,7 +169,6 @@ async fn view(
     let denom = denom(cx, group).ok_or_else(|| Error::missing("no-books"))?;
     let (bank_details, bank_warning) = bank_account::for_dues(cx, group).await?;
     let lines = lines(cx, group, ledger, account);
-    let dues = obligation(cx, group, account, &lines);
     let today = ledger.offset.day_of(cx.now());
     let has_left = group
         .state
@@ -269,7 +184,7 @@ async fn view(
         name: Directory::new(cx, group).name(account),
         currency: currency(&denom).unwrap_or_default().to_owned(),
         reference: dues_reference::of(group.address(), account),
-        owed: dues.side(Role::Payee).map_or(0, Side::owed),
+        owed: obligations::owed(cx, group, ledger, account),
         capital: ledger.totals(account).capital,
         next_day: next_day.map(|day| day.to_string()),
         own_rate: ledger.rates.set_for(Some(account), Date::MAX).cloned(),
@@ -289,12 +204,21 @@ pub async fn account(
     let group = cx.model.group(address).or_else(|| cx.chain.group(address));
     let group = group.ok_or_else(Error::members_only)?;
     let account = require_account(cx, group, number)?;
+    if group.remote().is_some() {
+        let mut all = received::own(cx, group).await?.into_iter();
+        return all
+            .find(|view| view.account == account)
+            .ok_or_else(|| Error::missing("no-such-account"));
+    }
     let ledger = load(cx, group, Purpose::Balances).await?;
     view(cx, group, &ledger, account).await
 }
 
 /// Returns the caller's accounts that have a balance, and her current one if the group has dues.
 pub async fn own_views(cx: Context<'_>, group: &Group) -> Result<Vec<MemberAccount>, Error> {
+    if group.remote().is_some() {
+        return received::own(cx, group).await;
+    }
     let accounts = own_accounts(cx, group);
     let mut all = Vec::new();
     if accounts.is_empty() || denom(cx, group).is_none() {

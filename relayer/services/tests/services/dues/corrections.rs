@@ -164,3 +164,27 @@ async fn erasure_removes_the_name_and_the_reasons_but_no_amount() {
     let with_reason: Vec<i64> = query.fetch_all(cx.db.readers()).await.unwrap();
     assert_eq!(with_reason, [700]);
 }
+
+#[tokio::test]
+async fn the_treasurers_obligations_have_every_unsettled_account() {
+    let club = Club::new().await;
+    club.set_dues(rate(1_000, "year", "2026-01-01")).await;
+    club.pay(2, 400).await;
+    club.pay(3, 1_500).await;
+    for (name, expected) in [("Hana", vec![-500, 600, 1_000]), ("Hugo", vec![600])] {
+        let visit = club.site.visit(name).await;
+        let (cx, group) = visit.in_group(&club.address);
+        let listed = books::obligations_page(cx, group, &input(json!({})))
+            .await
+            .unwrap()
+            .items;
+        let mut owed = Vec::from_iter(listed.iter().map(|dues| dues.sides[0].owed));
+        owed.sort_unstable();
+        assert_eq!(owed, expected, "{name}");
+        assert!(
+            listed
+                .iter()
+                .all(|dues| dues.warning.is_none() && !dues.sides[0].may_record)
+        );
+    }
+}

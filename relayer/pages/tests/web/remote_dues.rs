@@ -1,0 +1,168 @@
+//! The Swimmers are a member of the Hikers, who are on another site and collect dues.
+
+use folkmoot_api::charter::Stage;
+use folkmoot_protocol::reader::GroupReader;
+use folkmoot_rules::Seconds;
+use serde_json::{Value, json};
+
+use super::bank_accounts::set_account;
+use super::books_api::submit;
+use super::paired::Members;
+use super::remote_steps::save_page;
+use super::two_sites::TwoSites;
+use super::venture::{Planned, at};
+use super::{Browser, DAY};
+
+const TASK: &str = "/dues/accounts/5";
+
+/// Has a group in the town decide on an action. The first voter has the name `proposer`.
+async fn decide(
+    sites: &TwoSites,
+    group: &str,
+    proposer: &str,
+    voters: &mut [Browser],
+    action: Value,
+) {
+    let act = json!({ "propose": { "proposal": { "title": "A change", "actions": [action] } } });
+    submit(
+        &sites.town.club,
+        &voters[0],
+        proposer,
+        &json!({ "group": group, "act": act }),
+    )
+    .await;
+    pass_newest(sites, group, voters).await;
+}
+
+/// A change of the rules has a week of notice, and doesn't finish early.
+async fn pass_newest(sites: &TwoSites, group: &str, voters: &mut [Browser]) {
+    let town = &sites.town;
+    Box::pin(town.decide(group, voters, "yes")).await;
+    let newest = super::ProposalId(town.view(group).await.proposals);
+    let reader = GroupReader::new(&town.club.world.client, group);
+    let view = reader.proposal(newest).await.unwrap();
+    if !view.status.is_final() {
+        sites.wait(7 * DAY).await;
+        Box::pin(town.decide(group, voters, "yes")).await;
+        sites
+            .wait(view.deadline.saturating_sub(town.club.world.now().await) + 1)
+            .await;
+    }
+    let view = reader.proposal(newest).await.unwrap();
+    assert_eq!(view.status, folkmoot_rules::Status::Executed, "{view:?}");
+}
+
+/// Admits the Rowers as member 4, because only a group with a partner can invite one from another site.
+async fn admit_rowers(sites: &TwoSites, hikers: &mut [Browser]) {
+    let town = &sites.town;
+    let (address, mut rowers) = Box::pin(town.add_club("Rowers", ["Ria", "Roberta", "Roy"])).await;
+    let reader = GroupReader::new(&town.club.world.client, &town.hikers);
+    let mut charter = reader.charter().await.unwrap().charter;
+    let lead_time = charter.lead_time();
+    charter.relay_buffer = Seconds::days(1);
+    charter.trusted_code.push(town.links().proxy_checksum());
+    charter.trusted_code.dedup();
+    charter.upstream.round.period = Seconds::days(20);
+    for procedure in &mut charter.procedures {
+        if let Stage::Decide(round) = &mut procedure.stages[0] {
+            round.period = Seconds::days(20);
+        }
+    }
+    let holder = json!({ "group": { "address": address, "lead_time": lead_time } });
+    for action in [
+        json!({ "amend_charter": { "version": 1, "charter": charter } }),
+        json!({ "appoint": { "seat": 1, "role": "treasurer" } }),
+        json!({ "admit_seat": { "seat": { "name": "Rowers", "holder": holder } } }),
+    ] {
+        Box::pin(decide(sites, &town.hikers, "Hana", hikers, action)).await;
+    }
+    let join = json!({ "join": { "group": town.hikers, "lead_time": lead_time } });
+    Box::pin(decide(sites, &address, "Ria", &mut rowers, join)).await;
+}
+
+/// Admits the Swimmers as member 5.
+async fn admit_swimmers(sites: &TwoSites, (hikers, swimmers): &mut Members) {
+    let TwoSites { town, country } = sites;
+    let hana = hikers[0]
+        .open(&format!("/ventures/invite?group={}", town.hikers))
+        .await;
+    let plan = Planned::shown_to(hana.send("terms", &[("partner-1", "Swimmers")]).await);
+    let copy = Box::pin(sites.answer(&mut swimmers[0], &plan)).await;
+    Box::pin(sites.put_to_vote(town, &mut hikers[0], &plan)).await;
+    Box::pin(pass_newest(sites, &town.hikers, hikers)).await;
+    Box::pin(sites.put_to_vote(country, &mut swimmers[0], &copy)).await;
+    Box::pin(country.decide(&country.swimmers, swimmers, "yes")).await;
+    sites.wait(3 * DAY).await;
+    assert_eq!(town.view(&town.hikers).await.core_seats, 5);
+}
+
+async fn correct(sites: &TwoSites, hana: &Browser, change: Value, reason: &str) {
+    let path = format!("/api/v1{}", at(&sites.town.hikers, "books/corrections"));
+    let (_, response) = hana
+        .api_post(&path, &json!({ "change": change, "reason": reason }))
+        .await;
+    assert_eq!(response["is_waiting"], false, "{response}");
+    sites.settles().await;
+}
+
+#[tokio::test]
+async fn a_member_group_reads_its_own_account_on_its_own_site() {
+    let (sites, mut members) = Box::pin(TwoSites::with_clubs()).await;
+    Box::pin(admit_rowers(&sites, &mut members.0)).await;
+    Box::pin(admit_swimmers(&sites, &mut members)).await;
+    let TwoSites { town, country } = &sites;
+    let ([hana, hugo, _], [sam, ..]) = &mut members;
+    Box::pin(set_account(hana, hugo, &town.hikers, "Hill Bank 111")).await;
+    let rate = json!({ "amount": 6_000, "every": "year", "first_day": "2026-01-01" });
+    correct(
+        &sites,
+        hana,
+        json!({ "rate": { "account": 5, "rate": rate } }),
+        "Three swimmers",
+    )
+    .await;
+    correct(
+        &sites,
+        hana,
+        json!({ "add": [{ "account": 4, "amount": 700 }] }),
+        "Broken oar",
+    )
+    .await;
+    assert!(!town.shared_json().await.contains("Broken oar"));
+
+    let copy = country.link().own().proxy.clone();
+    let account = at(&copy, "dues/accounts/5");
+    let (_, original) = hana
+        .api_get(&format!("/api/v1{}", at(&town.hikers, "books/accounts/5")))
+        .await;
+    let reference = original["reference"].as_str().unwrap();
+    sam.open("/").await.shows(200, TASK);
+    sam.open(&at(&copy, "treasury"))
+        .await
+        .shows(200, "owes $60");
+    sam.open(&account)
+        .await
+        .shows(200, reference)
+        .shows(200, "Hill Bank 111")
+        .shows(200, "Three swimmers")
+        .lacks("Hana");
+    save_page(sam, "remote-account");
+    sam.open(&at(&copy, "dues/accounts/4")).await.shows(403, "");
+    let (_, owed) = sam
+        .api_get(&format!(
+            "/api/v1{}",
+            at(&country.swimmers, "books/obligations")
+        ))
+        .await;
+    assert_eq!(owed["items"][0]["sides"][0]["owed"], 6_000, "{owed}");
+
+    let malformed = town.shared_json().await.replace(reference, "<b>");
+    country.accept_json(&malformed).await;
+    sam.open(&account).await.shows(200, reference);
+
+    let waiver = json!({ "charge": { "account": 5, "first_day": "2026-01-01", "amount": 0 } });
+    correct(&sites, hana, waiver, "First year").await;
+    sam.open("/").await.lacks(TASK);
+    sites.wait(365 * DAY).await;
+    sam.open(&account).await.shows(200, "owes $60");
+}

@@ -1,0 +1,66 @@
+//! Prepares a member group's own accounts for its site. It checks no permission.
+
+use folkmoot_journal::Group;
+use folkmoot_words::{Language, Words};
+
+use super::directory::has_accounts;
+use super::load::{Purpose, load};
+use super::shared_dues::SharedDues;
+use super::types::MemberAccount;
+use super::views::view;
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::has_joined;
+
+/// Writes the charges that have fallen due, and returns a number that changes with every line.
+pub(crate) async fn current_revision(cx: Context<'_>, group: &Group) -> Result<i64, Error> {
+    match has_accounts(cx, group) {
+        true => Ok(load(cx, group, Purpose::Balances).await?.revision),
+        false => Ok(0),
+    }
+}
+
+/// Returns `None` if the member with this address has no account with a line.
+pub(crate) async fn shared_with(
+    cx: Context<'_>,
+    group: &Group,
+    member: &str,
+) -> Result<Option<SharedDues>, Error> {
+    if current_revision(cx, group).await? == 0 {
+        return Ok(None);
+    }
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let mut seats = group.state.seats.with_key(member);
+    seats.retain(|seat| has_joined(seat));
+    let mut shared = SharedDues::default();
+    for language in Language::ALL {
+        let words = Words {
+            language,
+            isolates: false,
+            ..Words::default()
+        };
+        let cx = Context {
+            words: &words,
+            ..cx
+        };
+        for seat in &seats {
+            let view = view(cx, group, &ledger, seat.seat).await?;
+            if view.lines.is_empty() {
+                continue;
+            }
+            shared
+                .0
+                .entry(language.code().to_owned())
+                .or_default()
+                .push(MemberAccount {
+                    name: String::new(),
+                    own_rate: None,
+                    bank_details: String::new(),
+                    bank_warning: None,
+                    version: 0,
+                    ..view
+                });
+        }
+    }
+    Ok((!shared.0.is_empty()).then_some(shared))
+}

@@ -88,6 +88,16 @@ step("a phone's photo is shrunk, turned upright and shown", async () => {
   const jpeg = Buffer.from(await nils.page.evaluate(takePhoto), 'base64');
   const buffer = Buffer.concat([jpeg.subarray(0, 2), LIES_ON_ITS_SIDE, jpeg.subarray(2)]);
   assert.ok(buffer.length > 2_000_000, `the photo has only ${buffer.length} bytes`);
+  // Protection against fingerprinting makes a canvas return other pixels. The photo must then stay as it is.
+  await nils.page.evaluate(() => {
+    CanvasRenderingContext2D.prototype.getImageData = () => new ImageData(2, 1);
+  });
+  await nils.page.setInputFiles('[type=file]', { name: 'IMG_0042.JPEG', mimeType: 'image/jpeg', buffer });
+  const [kept, message] = await nils.page.locator('[type=file]:invalid').evaluate((input) => [input.files[0].size, input.validationMessage]);
+  assert.equal(kept, buffer.length);
+  assert.match(message, /fingerprinting/);
+  await nils.page.reload();
+
   await nils.types({ 'What is it for?': 'Flour', Amount: '42.80' });
   await nils.page.setInputFiles('[type=file]', { name: 'IMG_0042.JPEG', mimeType: 'image/jpeg', buffer });
   await nils.page.locator('[type=file]:valid').waitFor();

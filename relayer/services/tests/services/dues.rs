@@ -1,5 +1,6 @@
 //! Members' accounts. Amounts are in cents, and the first member keeps the books.
 
+mod ambiguous_files;
 mod capital;
 mod charges;
 mod corrections;

@@ -154,3 +154,29 @@ async fn without_a_treasurer_one_member_cannot_waive_the_year_by_a_new_rate() {
     club.wait_until("2026-02-01").await;
     assert_eq!(club.owed().await, [12_000; 3]);
 }
+
+#[tokio::test]
+async fn a_late_joiner_owes_the_whole_year_until_the_treasurer_lowers_it() {
+    let club = Club::new().await;
+    club.set_dues(rate(13_000, "year", "2026-04-01")).await;
+    club.wait_until("2026-12-20").await;
+    let holder = json!({ "keys": { "wallets": [Passkey::of("Nia").wallet()] } });
+    club.decide(json!({ "admit_seat": { "seat": { "name": "Nia", "holder": holder } } }))
+        .await;
+    assert_eq!(club.owed().await, [13_000; 4]);
+    club.correct(json!({ "charge": { "account": 4, "first_day": "2026-04-01", "amount": 3_500 } }))
+        .await;
+    assert_eq!(club.owed().await, [13_000, 13_000, 13_000, 3_500]);
+}
+
+#[tokio::test]
+async fn the_months_before_a_club_moved_in_are_opening_arrears() {
+    let club = Club::new().await;
+    club.set_dues(rate(1_000, "month", "2025-10-01")).await;
+    assert_eq!(club.owed().await, [1_000; 3]);
+    club.correct(json!({ "add": [{ "account": 2, "amount": 3_000 }] }))
+        .await;
+    assert_eq!(club.owed().await, [1_000, 4_000, 1_000]);
+    club.pay(2, 4_000).await;
+    assert_eq!(club.owed().await, [1_000, 0, 1_000]);
+}

@@ -24,6 +24,8 @@ pub mod limits;
 pub mod meetings;
 pub mod msg;
 pub mod permission;
+#[doc(hidden)]
+pub mod reserved;
 pub mod silence;
 pub mod wallet;
 

@@ -117,6 +117,15 @@ pub(crate) fn joint_books(querier: &QuerierWrapper, group: &str) -> StdResult<Jo
     Ok(ask(querier, group, &QueryMsg::JointBooks {})?.decode()?)
 }
 
+/// Whether an address is that of a group which is linked with a joint group.
+pub(crate) fn is_partner(querier: &QuerierWrapper, joint: &str, group: &str) -> bool {
+    let holder = group.into();
+    ask(querier, joint, &QueryMsg::SeatOf { holder }).is_ok_and(|seat| {
+        seat.field::<String>("link")
+            .is_ok_and(|link| link == "linked")
+    })
+}
+
 /// Returns whether any person voted on a member group's mirror.
 pub(crate) fn has_ballots(
     querier: &QuerierWrapper,

@@ -32,6 +32,7 @@
 //! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | `treasury::pending_stakes` | `0` stakes that don't count yet, `+` who contested them |
 //! | `treasury::cancelling` | `!` payments that a decision has cancelled |
+//! | `treasury::shared_costs` | `$` costs that were paid within the limit |
 //! | `treasury::budgets` | `-` budgets of committees, `*` their parts from cycles' pools |
 //! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
 //! | `bylaws::seating` | `6` who took office after each election |
@@ -49,7 +50,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!%*+-015689;@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy{~";
+pub(crate) const TABLES: &[u8] = b"!$%*+-015689;@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy{~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

@@ -7,6 +7,7 @@ use cosmwasm_std::{Coin, Uint128, Uint256};
 use super::{Action, ActionError};
 use crate::funding::NEW_SUBGROUP;
 use crate::limits::{MAX_ACTIONS, MAX_COINS};
+use crate::reserved::is_payment_limit;
 
 /// A proposal's total spending per denomination. Summing the actions makes ten small payments count as one large one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,6 +29,11 @@ impl Action {
     /// procedure as well as its own.
     pub(crate) fn releases_money(&self) -> bool {
         self.moves_everything() || matches!(self, Self::AcceptStake(_) | Self::CancelPayment(_))
+    }
+
+    /// A payment limit renews itself, so it is decided like the largest payment.
+    pub(super) const fn sets_payment_limit(&self) -> bool {
+        matches!(self, Self::AdoptDocument(document) if is_payment_limit(&document.kind))
     }
 
     /// Terms without shares can pass running books to another account holder.
@@ -73,7 +79,9 @@ impl Bill {
                     })?;
             }
         }
-        let is_unlimited = actions.iter().any(Action::moves_everything);
+        let is_unlimited = actions
+            .iter()
+            .any(|action| action.moves_everything() || action.sets_payment_limit());
         Ok(Self { sums, is_unlimited })
     }
 

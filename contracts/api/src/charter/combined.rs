@@ -5,6 +5,7 @@ use folkmoot_rules::{Fallback, Resolving, Rule};
 use super::review::gather;
 use super::{CharterSpec, Procedure, Round, Stage};
 use crate::action::{Action, ActionError, ActionKind, Bill};
+use crate::reserved::is_about_sharing;
 
 impl CharterSpec {
     /// Returns the procedure that decides a combined decision, or `None` if one of the charter's procedures covers all the
@@ -85,7 +86,8 @@ impl CharterSpec {
     }
 }
 
-/// Whether the actions make one link. They may first trust the other group's code, as a link to another site needs.
+/// Whether the actions make one link, or start sharing resources. They may first trust the other group's code, as
+/// a link to another site needs.
 fn only_links(actions: &[Action]) -> bool {
     let rest = match actions {
         [trust, Action::BecomeHouse { .. }] if trust.only_trusts_code() => return true,
@@ -95,11 +97,15 @@ fn only_links(actions: &[Action]) -> bool {
         [trust, rest @ ..] if trust.only_trusts_code() => rest,
         _ => actions,
     };
-    only_joins(rest) || only_starts_oversight(rest)
+    actions.iter().all(shares) || only_joins(rest) || only_starts_oversight(rest)
 }
 
-/// Whether the actions join one group, and otherwise only pay into it and name representatives. Unrelated matters keep
-/// their own votes.
+fn shares(action: &Action) -> bool {
+    matches!(action, Action::AdoptDocument(document) if is_about_sharing(&document.kind))
+}
+
+/// Whether the actions join one group, and otherwise only pay into it, name representatives and share resources.
+/// Unrelated matters keep their own votes.
 fn only_joins(actions: &[Action]) -> bool {
     let joined = actions.iter().find_map(|action| match action {
         Action::Join { group, .. } => Some(group),
@@ -111,7 +117,7 @@ fn only_joins(actions: &[Action]) -> bool {
             | Action::PayShare { group, .. }
             | Action::Contribute { group, .. } => Some(group) == joined,
             Action::Appoint { role: None, .. } => true,
-            _ => false,
+            _ => shares(action),
         })
 }
 

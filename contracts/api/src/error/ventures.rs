@@ -33,6 +33,12 @@ pub enum VentureError {
     TwoShares,
     #[error("this group has paid no such share")]
     NoShare,
+    #[error("the group has no limit for paying shared costs, so this payment needs a vote")]
+    NoPaymentLimit,
+    #[error("the limit for shared costs covers payments only to the group's partners")]
+    PayeeNoPartner,
+    #[error("this cost has already been paid")]
+    CostPaid,
     #[error("the entry names no joint group")]
     NoPath,
     #[error("another partner must confirm the entry")]

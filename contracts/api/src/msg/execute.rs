@@ -339,7 +339,7 @@ pub enum ExecuteMsg {
     /// Pays from the common fund without a vote, within a role's allowance. Only a holder of the role can send it.
     #[permission(OwnSeat)]
     SpendAllowance {
-        /// The role's name in the charter.
+        /// The role's name in the charter, or `shared~costs` for a treasurer who pays a partner within the group's limit.
         role: String,
         /// The recipient's address.
         to: String,

@@ -1,6 +1,7 @@
 //! Proposals between some of a group's member groups. These parties decide alone, and only on their own affairs.
 
 use cosmwasm_std::Storage;
+use folkmoot_api::reserved;
 use folkmoot_rules::Electorate;
 
 use crate::action::Action;
@@ -75,7 +76,9 @@ pub(crate) fn check_actions(
                     .into());
                 }
             }
-            Action::AdoptDocument(document) if matches!(document.kind, DocumentKind::Other(_)) => {}
+            Action::AdoptDocument(document)
+                if matches!(document.kind, DocumentKind::Other(_))
+                    && reserved::setting(&document.kind).is_none() => {}
             _ if parties.is_empty() => {}
             _ => return Err(PartyError::Acts.into()),
         }

@@ -30,7 +30,7 @@ pub(crate) mod formalities;
 pub(crate) mod mirrors;
 pub(crate) mod motions;
 pub(crate) mod newcomers;
-mod outdated;
+pub(crate) mod outdated;
 pub(crate) mod perform;
 pub(crate) mod proposal;
 pub(crate) mod propose;

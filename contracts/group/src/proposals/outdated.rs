@@ -3,6 +3,7 @@
 
 use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_api::changes::ChangeError;
+use folkmoot_api::reserved;
 
 use crate::action::{Action, ActionError};
 use crate::error::{ContractError, RecoveryError};
@@ -22,8 +23,14 @@ const fn replaced_setting(action: &Action) -> Option<&'static str> {
         Action::SetMeetingRules(_) => Some("meetings"),
         Action::AppointTellers(_) => Some("tellers"),
         Action::RequestShares { .. } => Some("shares"),
+        Action::AdoptDocument(document) => reserved::setting(&document.kind),
         _ => None,
     }
+}
+
+/// Whether a decision has replaced a setting. Earlier contracts adopted a reserved document like any other, which doesn't count.
+pub(crate) fn was_decided(storage: &dyn Storage, setting: &str) -> Result<bool, ContractError> {
+    Ok(REPLACED_BY.may_load(storage, setting)?.is_some())
 }
 
 /// Records that these actions are being executed, if that outdates other proposals. Fails if they would undo a later one.

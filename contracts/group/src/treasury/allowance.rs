@@ -1,6 +1,7 @@
 //! Allowances, which let a role's holders spend up to an amount per period without a vote. Each payment needs a reason.
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Uint256};
+use folkmoot_api::reserved::PAYMENT_LIMIT;
 
 use crate::cells::group::Group;
 use crate::charter::Allowance;
@@ -10,7 +11,7 @@ use crate::permission::{Caller, check_role};
 use crate::roles::filling::role;
 use crate::roles::nominating::check_reason;
 use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, save_spend};
-use crate::treasury::funds;
+use crate::treasury::{funds, shared_costs};
 
 /// Message from a role holder: pays from the common fund, within the role's allowance.
 ///
@@ -27,20 +28,26 @@ pub fn spend(
     (amount, reason): (Coin, String),
 ) -> Result<Response, ContractError> {
     Group::ready(&mut deps, env)?;
-    let (seat, _) = caller.seat(info)?;
+    let (seat, member) = caller.seat(info)?;
     check_reason(&reason)?;
-    let role = role(deps.storage, name)?;
     let now = env.block.time.seconds();
-    check_role(deps.storage, env, name, seat)?;
-    let Some(allowance) = role.allowance else {
-        return Err(RoleError::NoAllowance { role: role.name }.into());
+    let allowance = match role(deps.storage, name) {
+        Err(_) if name == PAYMENT_LIMIT => {
+            shared_costs::authorise(&mut deps, env, (seat, &member), to, &reason)?
+        }
+        found => {
+            let role = found?;
+            check_role(deps.storage, env, name, seat)?;
+            role.allowance
+                .ok_or(RoleError::NoAllowance { role: role.name })?
+        }
     };
     let mut desk = Desk::load(deps.storage, name)?;
     let mut used = used(desk.used, &allowance, now);
     let left = allowance.amount.amount.saturating_sub(used.spent);
     if amount.denom != allowance.amount.denom || amount.amount.is_zero() || amount.amount > left {
         return Err(RoleError::Allowance {
-            role: role.name,
+            role: name.into(),
             left: Coin::new(left, allowance.amount.denom).to_string(),
             until: allowance.period.after(used.since),
             amount: amount.to_string(),

@@ -19,6 +19,7 @@ pub(crate) mod paying_out;
 pub(crate) mod payouts;
 pub(crate) mod pending_stakes;
 pub(crate) mod queries;
+mod shared_costs;
 pub(crate) mod stakes;
 pub(crate) mod staking;
 pub(crate) mod steps;

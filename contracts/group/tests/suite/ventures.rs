@@ -7,6 +7,7 @@ mod history;
 mod money;
 mod parts;
 mod settling;
+mod sharing;
 mod silence;
 mod steps;
 mod upgrade;

@@ -303,7 +303,7 @@ impl Commands {
             ))
         })?;
         ensure!(
-            self.chain.has_joined(group).await?,
+            self.chain.is_invited(group) || self.chain.has_joined(group).await?,
             Forbidden,
             "group {group} has not taken a seat in the network {}",
             self.chain.network

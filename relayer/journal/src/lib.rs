@@ -49,6 +49,8 @@ pub use model::history::{History, Movement, Step, Timeline};
 pub use model::joint_books::{
     DirectDebt, DirectDebtKind, HolderChange, LateClaim, SettledPeriod, Settlements,
 };
+#[doc(hidden)]
+pub use model::paid_cost::PaidCost;
 pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
 #[doc(hidden)]

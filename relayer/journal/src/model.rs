@@ -16,9 +16,11 @@ mod indexes;
 pub(crate) mod invitations;
 pub(crate) mod joint_books;
 mod movements;
+pub(crate) mod paid_cost;
 pub(crate) mod private;
 pub(crate) mod private_texts;
 pub(crate) mod remote;
+mod reserved;
 pub(crate) mod seat_keys;
 pub(crate) mod seats;
 pub(crate) mod state;
@@ -70,7 +72,8 @@ impl Group {
 
     /// Returns the group's current name.
     pub fn name(&self) -> &str {
-        &self.state.about.group.name
+        self.renaming()
+            .map_or(self.founding_name(), |document| &document.title)
     }
 
     /// Returns the bylaws and the tellers, or `None` if the group has neither.

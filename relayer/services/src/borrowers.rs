@@ -24,6 +24,6 @@ pub async fn name(
         return Ok(None);
     };
     let register = cx.registers.load(cx.db, group.address()).await?;
-    let name = register.name(&seat.name);
+    let name = register.name_of(seat);
     Ok((!name.is_empty()).then(|| name.to_owned()))
 }

@@ -134,6 +134,27 @@ pub fn joint_groups_of<'m>(
     })
 }
 
+/// Returns the new names of a joint group's partners, whose seats keep the names under which they joined. A partner
+/// that has taken another partner's name keeps its seat's name in brackets.
+pub(crate) fn renamed_partners(
+    chain: &Model,
+    joint: &Group,
+) -> Vec<(folkmoot_rules::SeatId, String)> {
+    let seats = || joint.on_chain().state.seats.of_groups();
+    let renamed = seats().filter_map(|seat| {
+        let name = &group_in_seat(chain, seat)?.renaming()?.title;
+        let mut others = seats().filter(|other| other.seat != seat.seat && other.left_at.is_none());
+        let has_namesake = others.any(|other| {
+            group_in_seat(chain, other).is_some_and(|other| other.name().eq_ignore_ascii_case(name))
+        });
+        match has_namesake {
+            true => Some((seat.seat, format!("{name} ({})", seat.name))),
+            false => Some((seat.seat, name.clone())),
+        }
+    });
+    renamed.collect()
+}
+
 /// Whether a seat belongs to a group that accepted it. The group may have left since.
 pub fn has_joined(seat: &SeatView) -> bool {
     seat.link == Some(LinkState::Linked)

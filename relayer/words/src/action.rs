@@ -3,10 +3,11 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
-use folkmoot_api::document::{Answer, DocumentKind};
+use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
 use folkmoot_api::funding::NEW_SUBGROUP;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{Cast, PendingChange, Recovery, RecoveryPlan, RecoveryState, SeatSpec};
+use folkmoot_api::reserved;
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::{BallotOptions, Choice, SeatId, Shares, UpstreamBallot};
 
@@ -110,15 +111,40 @@ impl Words {
             Action::Veto { group, proposal, ground } => {
                 say!(self, "do-veto", proposal = proposal, group = at(group), ground = self.term("ground", ground.as_str()))
             }
-            Action::AdoptDocument(one) => {
-                let (title, uri, kind) = (self.foreign(&one.title), self.foreign(&one.uri), self.document(&one.kind));
-                say!(self, "do-adopt", title = title, kind = kind, uri = uri, hash = one.sha256.to_hex())
-            }
+            Action::AdoptDocument(one) => self.adopt(one, money),
             Action::FoundSubgroup(one) => {
                 let key = if one.funds.is_empty() { "do-found" } else { "do-found-with" };
                 say!(self, key, name = self.foreign(&one.name), coins = paid)
             }
         }
+    }
+
+    fn adopt(&self, document: &DocumentSpec, money: fn(&Self, &Coin) -> String) -> String {
+        let DocumentSpec {
+            kind, title, uri, ..
+        } = document;
+        if reserved::is_name(kind, title, uri) {
+            return say!(self, "do-rename", name = self.foreign(title));
+        }
+        if reserved::is_payment_limit(kind) {
+            return match reserved::payment_limit(uri) {
+                Some(limit) => say!(
+                    self,
+                    "do-set-payment-limit",
+                    amount = money(self, &limit.amount),
+                    time = self.time(limit.period)
+                ),
+                None => say!(self, "do-end-payment-limit"),
+            };
+        }
+        say!(
+            self,
+            "do-adopt",
+            title = self.foreign(title),
+            kind = self.document(kind),
+            uri = self.foreign(uri),
+            hash = document.sha256.to_hex()
+        )
     }
 
     fn start_books(&self, terms: &BooksTerms, money: fn(&Self, &Coin) -> String) -> String {

@@ -20,6 +20,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/transfers.ftl")),
             include_str!(concat!("../locales/", $code, "/partners.ftl")),
             include_str!(concat!("../locales/", $code, "/parts.ftl")),
+            include_str!(concat!("../locales/", $code, "/names.ftl")),
             include_str!(concat!("../locales/", $code, "/second-member.ftl")),
             include_str!(concat!("../locales/", $code, "/dues.ftl")),
             include_str!(concat!("../locales/", $code, "/bylaws.ftl")),

@@ -104,7 +104,8 @@ impl GroupAccounts {
         let counted = seats.filter(|seat| {
             let has_joined = seat.link == Some(LinkState::Linked);
             match seat.left_at {
-                None => has_joined || self.chain.configured().is_some(),
+                // A group that has been offered a seat can vote on sharing as it joins.
+                None => true,
                 Some(_) => has_joined && tenure == Tenure::CurrentOrFormer,
             }
         });

@@ -104,6 +104,15 @@ impl ChainReader {
         }
     }
 
+    /// Whether a joint group has a seat for this group, on a server without a configured network.
+    pub fn is_invited(&self, group: &str) -> bool {
+        let model = self.model();
+        self.configured().is_none()
+            && model
+                .seats_of(group)
+                .any(|(_, seat)| seat.left_at.is_none())
+    }
+
     /// Returns true if a group has accepted a seat in the network and still holds it.
     pub async fn has_joined(&self, group: &str) -> Result<bool, Refusal> {
         if self.configured().is_none() {

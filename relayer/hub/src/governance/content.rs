@@ -4,6 +4,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::action::Action;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::{ContentView, TextView};
+use folkmoot_api::reserved::is_payment_limit;
 use folkmoot_commons::Motion;
 use uuid::Uuid;
 
@@ -34,6 +35,13 @@ pub(crate) fn adopted_motion(action: &Action) -> Option<&str> {
         },
         _ => None,
     }
+}
+
+/// Whether a proposal sets its group's limit for paying shared costs.
+pub(crate) fn sets_payment_limit(content: &ContentView) -> bool {
+    let mut actions = content.actions.iter();
+    actions
+        .any(|action| matches!(action, Action::AdoptDocument(one) if is_payment_limit(&one.kind)))
 }
 
 /// Returns the hash of a proposal's text, if the text is stored off chain.

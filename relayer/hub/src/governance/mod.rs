@@ -20,8 +20,8 @@ use crate::chain::{ChainReader, GroupAccounts};
 use crate::event_store::EventStore;
 use crate::relayer::Relayer;
 
-pub(crate) use content::adopted_motion;
 pub use content::cited;
+pub(crate) use content::{adopted_motion, sets_payment_limit};
 pub(crate) use motions::Motions;
 pub use motions::Settlement;
 pub(crate) use proofs::Proofs;

@@ -7,6 +7,7 @@ use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::action::Action;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec, ProposalView, Text};
+use folkmoot_api::reserved::PAYMENT_LIMIT;
 use folkmoot_commons::wire::{Decision, DecisionState, ToSign};
 use folkmoot_commons::{Head, Motion, Payment, Refusal, Rule, State, ensure};
 use folkmoot_journal::{GroupCache, Proposal};
@@ -86,6 +87,11 @@ impl Motions {
                 "proposal {proposal} already covers this, and is {status}"
             )));
         }
+        ensure!(
+            self.paid_within_limit(motion, cooperative).is_none(),
+            Duplicate,
+            "this cost has already been paid"
+        );
         let title = self.store.read(|state| {
             let Some(about) = state.get(head.id) else {
                 return Ok(None);
@@ -128,6 +134,57 @@ impl Motions {
         })
     }
 
+    /// Returns the payee's group and the amount, if a cooperative owes one payment under a motion.
+    pub(super) fn sole_payment(&self, motion: &Motion, payer: Uuid) -> Option<(String, Coin)> {
+        let owed = payments_of(motion, payer);
+        let mut all = self.store.read(|state| spends(state, &owed)).ok()?;
+        let (to, mut coins) = all.pop().filter(|_| owed.len() == 1)?;
+        Some((to, coins.pop()?))
+    }
+
+    /// Returns the height at which a cooperative paid its share without a vote, according to the journal.
+    pub(super) fn paid_within_limit(&self, motion: &Motion, payer: Uuid) -> Option<u64> {
+        let model = self.chain.model();
+        let group = model.group(&self.store.group_of(payer).ok()?)?;
+        let paid = group
+            .paid_costs()
+            .iter()
+            .rfind(|cost| cost.reason == motion.sha256)?;
+        let (to, amount) = self.sole_payment(motion, payer)?;
+        (paid.to == to && paid.amount == amount).then_some(paid.height)
+    }
+
+    /// Builds the treasurer's message that pays a cost, if the rest of the payer's limit covers it. A cost that is
+    /// disputed, or has been put to a vote, is left to the members.
+    pub fn payment_within_limit(&self, head: &Head, payer: Uuid) -> Option<ExecuteMsg> {
+        let motion = head.motion.as_deref()?;
+        let model = self.chain.model();
+        let group = model.group(&self.store.group_of(payer).ok()?)?;
+        let left = group.payment_limit_left(model.now.at)?;
+        let (to, amount) = self.sole_payment(motion, payer)?;
+        let is_undisputed = self.store.read(|state| {
+            state
+                .get(head.id)
+                .is_some_and(|one| state.held_by(one).is_none())
+        });
+        let vote = self.deciding(motion, payer);
+        let is_payable = is_undisputed
+            && amount.denom == left.denom
+            && amount.amount <= left.amount
+            && vote.is_none_or(|vote| vote.view.status == Status::Withdrawn)
+            && group
+                .paid_costs()
+                .iter()
+                .all(|cost| cost.reason != motion.sha256)
+            && self.chain.are_partners(group.address(), &to);
+        is_payable.then(|| ExecuteMsg::SpendAllowance {
+            role: PAYMENT_LIMIT.to_owned(),
+            to,
+            amount,
+            reason: motion.sha256.clone(),
+        })
+    }
+
     fn spend_actions(&self, payments: &[Payment]) -> Result<Vec<Action>, Refusal> {
         let all = self
             .store
@@ -156,6 +213,7 @@ impl Motions {
             let is_unproposed = |motion: &&Motion| {
                 self.deciding(motion, payer)
                     .is_none_or(|vote| !is_alive(&vote))
+                    && self.paid_within_limit(motion, payer).is_none()
             };
             let Some(motion) = head.motion.as_deref().filter(is_unproposed) else {
                 continue;

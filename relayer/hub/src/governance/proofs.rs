@@ -6,12 +6,13 @@ use std::sync::Arc;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::{ContentView, Origin};
+use folkmoot_api::reserved::PAYMENT_LIMIT;
 use folkmoot_commons::{Motion, Proof, Refusal};
 use folkmoot_journal::{Group, GroupCache};
 use folkmoot_rules::{Outcome, ProposalId, Status};
 use uuid::Uuid;
 
-use super::content::linked_hash;
+use super::content::{linked_hash, sets_payment_limit};
 use super::motions::Motions;
 use super::settlement::{SettledCost, short_hash};
 use crate::chain::ChainReader;
@@ -37,6 +38,9 @@ impl Proofs {
     /// Finds the decision by which a cooperative adopted a motion: its own, or one between parties in the network.
     pub async fn find(&self, motion: &Motion, cooperative: Uuid) -> Result<Option<Proof>, Refusal> {
         let own = self.store.group_of(cooperative)?;
+        if let Some(height) = self.motions.paid_within_limit(motion, cooperative) {
+            return self.limit_proof(motion, cooperative, height).await;
+        }
         if !motion.payments.is_empty() {
             let Some(paid) = self
                 .motions
@@ -81,6 +85,7 @@ impl Proofs {
                 let costs = SettledCost::all_in(&proposal.content).into_iter();
                 all.extend(costs.map(|cost| cost.short_hash));
             }
+            all.extend(group.paid_costs().iter().map(|cost| cost.reason.clone()));
             all.iter().map(|hash| short_hash(hash).to_owned()).collect()
         };
         let registered = self.store.groups();
@@ -109,10 +114,63 @@ impl Proofs {
                     .await?
             }
         };
+        if let Some((decision, content)) = &found
+            && proof.document_version.is_none()
+            && sets_payment_limit(content)
+            && under_limit(decision.clone(), &proof.sha256, proof.height) == *proof
+            && self.is_paid_within_limit(proof, motion).await?
+        {
+            return Ok(true);
+        }
         Ok(found.is_some_and(|(found, content)| {
             for_cost(found, &content, &proof.sha256) == *proof
                 && motion
                     .is_none_or(|motion| self.motions.fulfils(motion, proof.cooperative, &content))
+        }))
+    }
+
+    /// Returns the proof of a payment without a vote at `height`. It cites the decision that set the limit.
+    async fn limit_proof(
+        &self,
+        motion: &Motion,
+        payer: Uuid,
+        height: u64,
+    ) -> Result<Option<Proof>, Refusal> {
+        let group = self.store.group_of(payer)?;
+        let contract = self.chain.contract(&group);
+        let kind = DocumentKind::Other(PAYMENT_LIMIT.to_owned());
+        let limits = ChainReader::optional(contract.document_versions(&kind)).await?;
+        let limits = limits.unwrap_or_default();
+        let Some(limit) = limits.iter().rfind(|limit| limit.height.0 <= height) else {
+            return Ok(None);
+        };
+        let Some((decision, _)) = self
+            .payment_proof(payer, limit.proposal, &motion.document)
+            .await?
+        else {
+            return Ok(None);
+        };
+        let proof = under_limit(decision, &motion.sha256, height);
+        let is_paid = self.is_paid_within_limit(&proof, Some(motion)).await?;
+        Ok(is_paid.then_some(proof))
+    }
+
+    /// Whether the chain has a payment with the proof's hash and, given a motion, with its payee and amount.
+    async fn is_paid_within_limit(
+        &self,
+        proof: &Proof,
+        motion: Option<&Motion>,
+    ) -> Result<bool, Refusal> {
+        let contract = self.chain.contract(&proof.group);
+        let payments = ChainReader::optional(contract.allowance_spends(PAYMENT_LIMIT)).await?;
+        let mut payments = payments.unwrap_or_default().into_iter();
+        let Some(paid) = payments.find(|paid| paid.reason == proof.sha256) else {
+            return Ok(false);
+        };
+        Ok(motion.is_none_or(|motion| {
+            motion.sha256 == proof.sha256
+                && self.motions.sole_payment(motion, proof.cooperative)
+                    == Some((paid.to, paid.amount))
         }))
     }
 
@@ -225,4 +283,13 @@ fn for_cost(mut proof: Proof, content: &ContentView, sha256: &str) -> Proof {
         sha256.clone_into(&mut proof.sha256);
     }
     proof
+}
+
+/// A payment within a limit has its own terms and height.
+fn under_limit(decision: Proof, sha256: &str, height: u64) -> Proof {
+    Proof {
+        sha256: sha256.to_owned(),
+        height,
+        ..decision
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use folkmoot_api::msg::{ContentView, ProposalSpec};
+use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec};
 use folkmoot_commons::wire::{
     Decision, EventQuery, GovernanceEvents, LoggedGovernanceEvent, NewProposal, NewVote, Results,
     Signing, ToSign,
@@ -80,6 +80,12 @@ impl Hub {
     #[doc(hidden)]
     pub fn settlements(&self, payer: Uuid) -> Vec<Settlement> {
         self.governance.motions.settlements(payer)
+    }
+
+    /// Internal. Returns the message with which a treasurer pays a cost without a vote, if the payer's limit covers it.
+    #[doc(hidden)]
+    pub fn payment_within_limit(&self, head: &Head, payer: Uuid) -> Option<ExecuteMsg> {
+        self.governance.motions.payment_within_limit(head, payer)
     }
 
     /// Lists the proposals of the caller's group after a proposal number, oldest first.

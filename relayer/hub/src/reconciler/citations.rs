@@ -11,6 +11,7 @@ use folkmoot_rules::{ProposalId, Status};
 use uuid::Uuid;
 
 use crate::event_store::{EventStore, PAGE_SIZE};
+use crate::governance::sets_payment_limit;
 
 /// Hashes a proposal's identity and content to 8 bytes. The key is random, so nobody can construct a collision.
 pub(super) fn fingerprint(key: &RandomState, group: &Group, proposal: &Proposal) -> u64 {
@@ -22,14 +23,24 @@ pub(super) fn fingerprint(key: &RandomState, group: &Group, proposal: &Proposal)
     ))
 }
 
-/// Whether the journal has a proof's proposal as executed, with the same content.
+/// Whether the journal has a proof's proposal as executed, with the same content, and any payment within its limit.
 pub(super) fn is_confirmed(model: &Model, proof: &Proof) -> bool {
-    let proposal = model
-        .group(&proof.group)
-        .and_then(|group| group.proposal(ProposalId(proof.proposal)));
-    proposal.is_some_and(|one| {
-        one.view.status == Status::Executed && one.view.content_hash.to_hex() == proof.content_hash
-    })
+    let Some(group) = model.group(&proof.group) else {
+        return false;
+    };
+    group
+        .proposal(ProposalId(proof.proposal))
+        .is_some_and(|one| {
+            let lacks_payment = proof.document_version.is_none()
+                && sets_payment_limit(&one.content)
+                && group
+                    .paid_costs()
+                    .iter()
+                    .all(|cost| cost.reason != proof.sha256);
+            !lacks_payment
+                && one.view.status == Status::Executed
+                && one.view.content_hash.to_hex() == proof.content_hash
+        })
 }
 
 #[derive(Default)]
@@ -67,6 +78,8 @@ impl Citations {
                 .proposals()
                 .filter(|one| one.view.status == Status::Executed);
             executed.extend(own.map(|one| fingerprint(key, group, one)));
+            let costs = group.paid_costs().iter();
+            executed.extend(costs.map(|cost| key.hash_one((group.address(), &cost.reason))));
         }
         if !self.executed.is_subset(&executed) {
             self.position = 0;

@@ -21,6 +21,7 @@ use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
 use crate::model::index_cache::Indexes;
 use crate::model::joint_books::{HolderChange, Settlements};
+use crate::model::paid_cost::PaidCost;
 use crate::model::private_texts::{MissingTexts, PrivateTexts};
 use crate::model::remote::{Proxy, Remote};
 use crate::model::state::State;
@@ -52,6 +53,8 @@ pub struct History {
     /// Appointments to roles and early ends of terms, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) terms: Arc<Vec<TermChange>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) paid_costs: Arc<Vec<PaidCost>>,
     /// The paths of the movement differences that checks have already reported.
     #[serde(rename = "told")]
     pub(crate) reported: BTreeSet<String>,
@@ -279,6 +282,9 @@ impl History {
         if let Some(loss) = AccessLoss::of(event) {
             Arc::make_mut(&mut self.access_losses).push(loss);
         }
+        if let Some(cost) = PaidCost::of(event) {
+            Arc::make_mut(&mut self.paid_costs).push(cost);
+        }
         if let Some(change) = TermChange::of(event) {
             Arc::make_mut(&mut self.terms).push(change);
         }
@@ -419,6 +425,7 @@ impl History {
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         Arc::make_mut(&mut self.settlements).roll_back(to);
+        Arc::make_mut(&mut self.paid_costs).retain(|cost| cost.height <= to);
         self.share_requests.retain(|height| *height <= to);
         self.cancelled_payments.retain(|_, height| *height <= to);
         books::roll_back(Arc::make_mut(&mut self.entries), to);

@@ -11,11 +11,11 @@ use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::meetings::{MeetingsView, Motion};
 use folkmoot_api::msg::{
-    AdmissionView, AskView, BallotView, BooksStep, CharterView, ClaimKey, ClaimView, ConcernView,
-    ContentView, CycleView, DelegationView, DocumentView, GroupQuery, GroupView, HouseView,
-    KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView,
-    QueryMsg, Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView,
-    TreasurySum, TreasuryView, UplinkView, VersionView, WeightView,
+    AdmissionView, AllowanceSpendView, AskView, BallotView, BooksStep, CharterView, ClaimKey,
+    ClaimView, ConcernView, ContentView, CycleView, DelegationView, DocumentView, GroupQuery,
+    GroupView, HouseView, KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView,
+    ProposalId, ProposalView, QueryMsg, Receipt, RoleView, SeatId, SeatView, SeatVoteView,
+    StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, VersionView, WeightView,
 };
 use folkmoot_api::silence::Silence;
 use folkmoot_chain::{ChainError, Page};
@@ -142,6 +142,9 @@ lists! {
     fn documents() -> Vec<DocumentView> = Documents, by |document| document.kind.clone();
     /// Returns every version of a document, oldest first.
     fn document_versions(kind: &DocumentKind) -> Vec<DocumentView> = DocumentVersions, by |document| document.version;
+    /// Internal. Returns the payments from a role's allowance, oldest first.
+    #[doc(hidden)]
+    fn allowance_spends(role: &str) -> Vec<AllowanceSpendView> = AllowanceSpends, by |payment| payment.number;
     /// Returns every seat's delegation.
     fn delegations() -> Vec<DelegationView> = Delegations, by |delegation| delegation.seat;
     /// Returns the recovery plans and pending changes of all seats. Contracts before version 0.4.0 refuse this query.

@@ -118,6 +118,20 @@ pub struct NewVenture {
     /// Whether anybody can read the venture's pages.
     #[serde(default)]
     pub public: bool,
+    /// Makes each group's decision to join also start sharing resources. It has no effect with a partner on another site.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sharing: Option<SharingTerms>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SharingTerms {
+    /// The most that a booking can cost without a vote, in the smallest unit of the books' currency.
+    #[serde(default)]
+    pub limit: Uint128,
+    /// Whether each treasurer can also pay up to the limit every 30 days without a vote.
+    #[serde(default)]
+    pub covers_paying: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

@@ -51,5 +51,28 @@ pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         let path = paths::below(group.address(), "treasury#movements");
         Some(Notice::update(cx, group, key, title, path, movement.at))
     });
+    all.chain(shared_costs(cx, group)).collect()
+}
+
+/// Announces the payments that the treasurer has approved within the group's limit.
+fn shared_costs(cx: Context<'_>, group: &Group) -> Vec<Notice> {
+    let latest = group.paid_costs().iter().enumerate().rev();
+    let recent = latest.take_while(|(_, cost)| RECENT.after(cost.at) > cx.now());
+    let all = recent.filter_map(|(index, cost)| {
+        require_books(cx, group).ok()?;
+        let payee = cx
+            .chain
+            .group(&cost.to)
+            .map_or(cost.to.as_str(), Group::name);
+        let title = say!(
+            cx.words,
+            "update-shared-cost",
+            amount = cx.words.money(&cost.amount),
+            group = cx.words.quoted(payee)
+        );
+        let key = format!("shared-cost/{}/{index}", group.address());
+        let path = paths::below(group.address(), "treasury#movements");
+        Some(Notice::update(cx, group, key, title, path, cost.at))
+    });
     all.collect()
 }

@@ -97,8 +97,12 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
     })
 }
 
-/// Returns the payer's proposals whose payments the payee has yet to confirm. It reveals only what the chain has.
-pub fn unconfirmed_payments(cx: Context<'_>, payer: &str, payee: &str) -> Vec<ProposalId> {
+/// Returns the proposal and the height of each payment that the payee has yet to confirm. The chain shows the same.
+pub fn unconfirmed_payments(
+    cx: Context<'_>,
+    payer: &str,
+    payee: &str,
+) -> Vec<(Option<ProposalId>, u64)> {
     let Some((payer, payee)) = cx.chain.group(payer).zip(cx.chain.group(payee)) else {
         return Vec::new();
     };
@@ -106,7 +110,7 @@ pub fn unconfirmed_payments(cx: Context<'_>, payer: &str, payee: &str) -> Vec<Pr
     positions
         .filter_map(|position| GroupPayment::of(cx, payer, position))
         .filter(|between| between.rest() > 0 && is_running(payee) && !between.is_returned())
-        .filter_map(|between| between.payment.proposal)
+        .map(|between| (between.payment.proposal, between.payment.height))
         .collect()
 }
 

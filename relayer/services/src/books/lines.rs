@@ -162,10 +162,18 @@ pub(super) fn payment<'a>(
             _ if proposal.is_none() && share_budget(group, payee) && group.budget().is_some() => {
                 Some(say!(cx.words, "books-budget-returned"))
             }
+            _ if proposal.is_none() && is_shared_cost(group, &line.movement) => {
+                Some(say!(cx.words, "books-shared-cost"))
+            }
             _ => proposal.map(|proposal| cx.resolver().shown(&proposal.view.title)),
         };
     }
     line
+}
+
+fn is_shared_cost(group: &Group, movement: &Movement) -> bool {
+    let mut costs = group.paid_costs().iter();
+    costs.any(|cost| cost.height == movement.height && cost.to == movement.other)
 }
 
 /// Describes the return of a member's own money like any other payment to them. It has no stored record.

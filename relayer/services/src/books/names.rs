@@ -50,7 +50,8 @@ pub(super) fn named(group: &Group) -> NamedGroup {
 
 /// Names a current or former partner as the joint group does, which tells namesakes apart.
 pub(super) fn partner_named(cx: Context<'_>, joint: &Group, address: &str) -> NamedGroup {
-    let seat = joint.state.seats.last_of(address);
+    let shown = cx.model.group(joint.address()).unwrap_or(joint);
+    let seat = shown.state.seats.last_of(address);
     let name = seat.map(|seat| seat.name.as_str());
     let name = name.or_else(|| cx.chain.group(address).map(Group::name));
     NamedGroup {

@@ -84,7 +84,7 @@ impl PartnerAuthors {
             return Ok(());
         };
         let register = cx.registers.load(cx.db, home.address()).await?;
-        let name = match register.name(&seat.name) {
+        let name = match register.name_of(seat) {
             "" => say!(cx.words, "member-number", seat = author.seat.to_string()),
             name => name.to_owned(),
         };

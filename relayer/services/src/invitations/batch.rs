@@ -174,7 +174,7 @@ impl<'a> BatchView<'a> {
         let address = typed.trim().to_lowercase();
         let mut invitees = Invitee::of_list(self.cx.db, self.group.address(), &list).await?;
         invitees.retain(|invitee| {
-            query.matches(&[&resolver.shown(&invitee.name)])
+            query.matches(&[&self.name_of(&resolver, invitee)])
                 || self.may_send && invitee.email.to_lowercase() == address
         });
         let found: HashSet<u32> = invitees.iter().map(|invitee| invitee.place).collect();
@@ -192,13 +192,21 @@ impl<'a> BatchView<'a> {
         ))
     }
 
+    /// Somebody who has joined appears under their current name.
+    fn name_of(&self, resolver: &crate::register::Resolver, invitee: &Invitee) -> String {
+        let number = self.progress.claims.get(&invitee.place);
+        let number = number.filter(|number| !self.group.successions().contains_key(*number));
+        let seat = number.and_then(|number| self.group.state.seats.get(*number));
+        resolver.shown(seat.map_or(&invitee.name, |seat| &seat.name))
+    }
+
     /// Returns the people at some places, in the same order.
     pub async fn people(&self, places: &[u32]) -> Result<Vec<InvitedPerson>, Error> {
         let invitees = self.invitees(places).await?;
         let resolver = self.cx.resolver();
         let person = |invitee: Invitee| InvitedPerson {
             place: invitee.place,
-            name: resolver.shown(&invitee.name),
+            name: self.name_of(&resolver, &invitee),
             status: self.status(invitee.place),
             seat: self.progress.claims.get(&invitee.place).copied(),
             email: self.may_send.then_some(invitee.email),

@@ -64,7 +64,7 @@ pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error>
     cx.registers.refresh(cx.db).await?;
     let register = cx.registers.load(cx.db, group.address()).await?;
     let inviter = group.state.seats.get(batch.spec.inviter);
-    let inviter = inviter.map_or("", |seat| register.name(&seat.name));
+    let inviter = inviter.map_or("", |seat| register.name_of(seat));
     Ok(Opened {
         cx,
         group,

@@ -99,6 +99,8 @@ table! {
     SignMinutes => anyone_of(&[Observer, Member, Officer, PartnersMember]),
 
     // The register and personal data
+    CorrectOwnName => anyone_of(&[Observer, Member, Officer]),
+    ReadFormerNames => only(Office::Any),
     DownloadRegister => SECRETARY,
     /// Export or import the archive. A joint group without people is moved by those who may move a partner.
     MoveGroup => SECRETARY,

@@ -9,6 +9,7 @@ mod contact;
 mod erase;
 mod export;
 pub mod inventory;
+pub mod names;
 mod notifications;
 mod posts;
 pub mod register;

@@ -4,6 +4,7 @@ use folkmoot_protocol::site_api::{Done, Route};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::names::{FormerNames, OwnName};
 use super::register::RegisterEntry;
 use super::types::OwnData;
 use crate::paging::{PageQuery, Paged};
@@ -13,6 +14,19 @@ pub const REGISTER: Route<PageQuery, Paged<RegisterEntry>> = Route::get(
     "memberRegister",
     "List current and former members with their email addresses",
 );
+
+pub const FORMER_NAMES: Route<PageQuery, Paged<FormerNames>> = Route::get(
+    "/api/v1/groups/{group}/former-names",
+    "formerNames",
+    "List the names that members had before",
+);
+
+pub const CORRECT_NAME: Route<OwnName, Done> = Route::post(
+    "/api/v1/groups/{group}/my-name",
+    "correctOwnName",
+    "Correct your own name in a group",
+)
+.session_only();
 
 pub const EXPORT: Route<(), OwnData> = Route::get(
     "/api/v1/my-data",

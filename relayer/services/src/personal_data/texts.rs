@@ -170,7 +170,7 @@ fn proposed_names(subject: Subject<'_>) -> BTreeSet<&str> {
 }
 
 /// Finds the name under which a decision admitted the member, even if they have since replaced all their keys.
-fn admitted_as(subject: Subject<'_>) -> Option<&str> {
+pub(super) fn admitted_as(subject: Subject<'_>) -> Option<&str> {
     let Subject {
         group,
         seat,
@@ -203,6 +203,20 @@ fn admitted_as(subject: Subject<'_>) -> Option<&str> {
         [name] => Some(name),
         _ => None,
     }
+}
+
+/// Returns the reference to a founding member's first name, which was stored before the seat existed, or else nothing.
+pub(super) async fn founded_as(db: &Database, subject: Subject<'_>) -> sqlx::Result<String> {
+    let name: Option<String> = sqlx::query_scalar(
+        "SELECT 'private:' || hash FROM private_texts WHERE grp = $1 AND seat = $2 AND at <= $3 AND kind = 'name' \
+         ORDER BY version LIMIT 1",
+    )
+    .bind(subject.address())
+    .bind(subject.number())
+    .bind(subject.seat.since.cast_signed())
+    .fetch_optional(db.readers())
+    .await?;
+    Ok(name.unwrap_or_default())
 }
 
 fn was_executed_at(group: &Group, proposal: &Proposal, at: u64) -> bool {

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_journal::{Group, Model};
+use folkmoot_rules::SeatId;
 use folkmoot_words::{Language, Words, say};
 use hashlink::LinkedHashMap;
 
@@ -20,7 +21,7 @@ use super::snapshot::Register;
 use super::store::{self, Profile};
 use crate::database::Database;
 use crate::health::Check;
-use crate::membership::with_partners_at;
+use crate::membership::{renamed_partners, with_partners_at};
 use crate::restrictions::Restrictions;
 
 /// How long a visitor without a session may miss another process's change, in seconds. Until then they see a new group
@@ -93,8 +94,13 @@ pub struct Registers {
     resolved: Mutex<LinkedHashMap<ResolvedKey, Resolved>>,
 }
 
-/// The group, the language, and the groups whose registers were used, each with its time limit.
-type ResolvedKey = (String, &'static str, Vec<(String, Option<u64>)>);
+/// The group, the language, the groups whose registers were used, each with its time limit, and the renamed partners.
+type ResolvedKey = (
+    String,
+    &'static str,
+    Vec<(String, Option<u64>)>,
+    Vec<(SeatId, String)>,
+);
 
 #[derive(Clone)]
 struct Resolved {
@@ -276,7 +282,21 @@ impl Registers {
                 .unwrap_or_default()
         };
         let has_suspensions = self.restrictions.has_suspensions();
-        if !has_suspensions && profiles.values().all(|one| one.privacy == Privacy::Public) {
+        let has_corrections = |group: &str| {
+            readable
+                .get(group)
+                .is_some_and(|register| register.corrected_seats().next().is_some())
+        };
+        let has_new_names = || {
+            chain
+                .groups
+                .values()
+                .any(|group| group.renaming().is_some() || has_corrections(group.address()))
+        };
+        if !has_suspensions
+            && profiles.values().all(|one| one.privacy == Privacy::Public)
+            && !has_new_names()
+        {
             return Arc::clone(chain);
         }
         // Every request needs the public view of each group, so those must all fit.
@@ -295,15 +315,16 @@ impl Registers {
             if readable.with_history.contains(address) {
                 quoted.extend(readable.former.keys().map(String::as_str));
             }
-            quoted.retain(|source| privacy(source).hides_names());
+            quoted.retain(|source| privacy(source).hides_names() || has_corrections(source));
+            let renamed = renamed_partners(chain, group);
             // A group keeps the titles of its votes in joint groups that it has left.
-            if !quoted.is_empty() || group.rolled_up().next().is_some() {
+            if !quoted.is_empty() || !renamed.is_empty() || group.rolled_up().next().is_some() {
                 let sources = quoted.into_iter().filter_map(|source| {
                     let register = readable.current_or_former(source)?;
                     Some((source.to_owned(), Arc::clone(register)))
                 });
                 let sources = sources.collect();
-                *group = self.resolve(group, sources, capacity, language);
+                *group = self.resolve(group, sources, renamed, capacity, language);
             }
             true
         });
@@ -314,6 +335,7 @@ impl Registers {
         &self,
         group: &Arc<Group>,
         sources: Vec<(String, Arc<Register>)>,
+        renamed: Vec<(SeatId, String)>,
         capacity: usize,
         language: Language,
     ) -> Arc<Group> {
@@ -321,7 +343,15 @@ impl Registers {
             .into_iter()
             .map(|(source, register)| ((source, register.until()), register))
             .unzip();
-        let key = (group.address().to_owned(), language.code(), sources);
+        let own = sources
+            .iter()
+            .position(|(source, _)| source == group.address());
+        let key = (
+            group.address().to_owned(),
+            language.code(),
+            sources,
+            renamed.clone(),
+        );
         let versions = Vec::from_iter(registers.iter().map(|register| register.version()));
         let cached = get(&self.resolved, &key).filter(|cached| cached.texts.advance(&registers));
         let resolved = match cached {
@@ -337,7 +367,7 @@ impl Registers {
                 versions,
             },
             None => {
-                let texts = Arc::new(GrowingResolver::new(registers, language));
+                let texts = Arc::new(GrowingResolver::new(registers, own, renamed, language));
                 let mut revealed = group.reveal(Arc::<GrowingResolver>::clone(&texts));
                 self.share_seats(&key, &mut revealed);
                 let group = Arc::new(revealed);
@@ -354,9 +384,14 @@ impl Registers {
     }
 
     /// Keeps one copy of the members for all languages, which differ only in the placeholder for a missing name.
-    fn share_seats(&self, (address, _, sources): &ResolvedKey, revealed: &mut Group) {
+    fn share_seats(&self, (address, _, sources, renamed): &ResolvedKey, revealed: &mut Group) {
         for language in Language::ALL {
-            let key = (address.clone(), language.code(), sources.clone());
+            let key = (
+                address.clone(),
+                language.code(),
+                sources.clone(),
+                renamed.clone(),
+            );
             if let Some(other) = get(&self.resolved, &key)
                 && other.group.state.seats == revealed.state.seats
             {

@@ -6,6 +6,7 @@ use serde_json::Value;
 use sqlx::{AnyConnection, AssertSqlSafe};
 
 use super::author::Author;
+use super::corrections::MARK;
 use super::store;
 use crate::database::Database;
 
@@ -67,7 +68,9 @@ pub(super) async fn expired(db: &Database, group: &str, now: u64) -> sqlx::Resul
 
 /// Returns the visible texts that an earlier release stored, or that came in an archive.
 pub(super) async fn unreviewed(db: &Database, group: &str) -> sqlx::Result<Vec<Row>> {
-    let sql = format!("{SELECT_ROWS} WHERE grp = $1 AND version = 0 AND hidden = 0");
+    let sql = format!(
+        "{SELECT_ROWS} WHERE grp = $1 AND version = 0 AND hidden = 0 AND salt NOT LIKE '{MARK}%'"
+    );
     let query = sqlx::query_as(AssertSqlSafe(sql)).bind(group);
     query.fetch_all(db.readers()).await
 }

@@ -10,6 +10,7 @@ mod access;
 mod allowances;
 mod author;
 mod cache;
+mod corrections;
 mod drafts;
 mod expiry;
 mod hidden;

@@ -63,17 +63,31 @@ impl PrivateTexts for Resolver {
 }
 
 /// The texts of a cached copy of a group. They follow the registers as those gain texts, so that the copy stays in use.
-pub(super) struct GrowingResolver(RwLock<Resolver>);
+pub(super) struct GrowingResolver {
+    texts: RwLock<Resolver>,
+    /// The place of the group's own register, which has its members' corrections.
+    own: Option<usize>,
+    renamed_partners: Vec<(SeatId, String)>,
+}
 
 impl GrowingResolver {
-    pub(super) fn new(registers: Vec<Arc<Register>>, language: Language) -> Self {
-        Self(RwLock::new(Resolver::new(registers, language)))
+    pub(super) fn new(
+        registers: Vec<Arc<Register>>,
+        own: Option<usize>,
+        renamed_partners: Vec<(SeatId, String)>,
+        language: Language,
+    ) -> Self {
+        Self {
+            texts: RwLock::new(Resolver::new(registers, language)),
+            own,
+            renamed_partners,
+        }
     }
 
     /// Moves on to later versions of the same registers. Returns false if a text may have been removed, so that the copy
     /// must be made again.
     pub(super) fn advance(&self, registers: &[Arc<Register>]) -> bool {
-        let mut resolver = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        let mut resolver = self.texts.write().unwrap_or_else(PoisonError::into_inner);
         for (known, register) in resolver.registers.iter_mut().zip(registers) {
             if register.generation() != known.generation() {
                 return false;
@@ -86,7 +100,7 @@ impl GrowingResolver {
     }
 
     fn current(&self) -> RwLockReadGuard<'_, Resolver> {
-        self.0.read().unwrap_or_else(PoisonError::into_inner)
+        self.texts.read().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -96,7 +110,19 @@ impl PrivateTexts for GrowingResolver {
     }
 
     fn name(&self, seat: SeatId, on_chain: &str) -> Option<String> {
-        self.current().name(seat, on_chain)
+        if let Some((_, name)) = self
+            .renamed_partners
+            .iter()
+            .find(|partner| partner.0 == seat)
+        {
+            return Some(name.clone());
+        }
+        let resolver = self.current();
+        let own = self.own.and_then(|place| resolver.registers.get(place));
+        match own.and_then(|register| register.corrected(seat, on_chain)) {
+            Some(name) => Some(name.to_owned()),
+            None => resolver.name(seat, on_chain),
+        }
     }
 
     fn is_missing(&self, on_chain: &str) -> bool {

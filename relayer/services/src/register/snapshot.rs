@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_protocol::reference::Reference;
+use folkmoot_rules::SeatId;
 use serde::de::DeserializeOwned;
 
 use super::author::{Author, Reader};
-use super::private_text::TextKind;
+use super::corrections::{self, Correction};
+use super::private_text::{PrivateText, TextKind};
 
 /// A group's private texts at one version, except for files.
 #[derive(Clone, Default)]
@@ -19,6 +22,8 @@ pub struct Register {
     /// A later layer overrides an earlier one, and is less than half its size. So there are few, and merging is rare.
     layers: Vec<Arc<HashMap<Reference, StoredText>>>,
     hidden_count: usize,
+    /// Each member's corrections of their own name, oldest first.
+    corrections: Arc<BTreeMap<SeatId, Vec<Correction>>>,
     /// The groups in which the authors of hidden texts sign.
     authors_groups: BTreeSet<String>,
     /// The state of each group when it was last searched for references to hidden texts. A generation shares it.
@@ -35,6 +40,7 @@ pub(super) struct StoredText {
     pub(super) at: u64,
     /// Set until the text is signed.
     pub(super) hidden_for: Option<Arc<Author>>,
+    pub(super) correction: Option<Box<Correction>>,
 }
 
 impl Register {
@@ -60,6 +66,13 @@ impl Register {
         };
         for (reference, text) in &texts {
             next.hidden_count -= usize::from(self.author_of_hidden(*reference).is_some());
+            if let Some(correction) = text.correction.as_deref() {
+                let own = Arc::make_mut(&mut next.corrections)
+                    .entry(correction.seat)
+                    .or_default();
+                own.push(correction.clone());
+                own.sort_by_key(|correction| correction.number);
+            }
             if let Some(author) = &text.hidden_for {
                 next.hidden_count += 1;
                 next.authors_groups.insert(author.group.clone());
@@ -143,6 +156,46 @@ impl Register {
             .map_or(on_chain, |name| self.text(None, name).unwrap_or_default())
     }
 
+    /// Like [`Self::name`], with the member's own correction. `seat` must be as the chain has it.
+    pub fn name_of<'a>(&'a self, seat: &'a SeatView) -> &'a str {
+        self.corrected(seat.seat, &seat.name)
+            .unwrap_or_else(|| self.name(&seat.name))
+    }
+
+    pub(super) fn corrected(&self, seat: SeatId, on_chain: &str) -> Option<&str> {
+        let latest = self.corrections.get(&seat)?.last()?;
+        self.text(None, latest.text)
+            .filter(|_| latest.corrects(on_chain))
+    }
+
+    pub(crate) fn corrected_seats(&self) -> impl Iterator<Item = SeatId> {
+        self.corrections.keys().copied()
+    }
+
+    /// Returns the names that a member has given themselves since a Unix time, oldest first.
+    pub(crate) fn corrected_names(&self, seat: SeatId, since: u64) -> Vec<&str> {
+        let own = self.corrections.get(&seat).into_iter().flatten();
+        let texts = own.filter_map(|correction| self.stored(correction.text));
+        texts
+            .filter(|text| text.at >= since)
+            .map(|text| &*text.body)
+            .collect()
+    }
+
+    /// Returns the text to store for a correction. `seat` must be as the chain has it.
+    pub(crate) fn new_correction(&self, seat: &SeatView, name: &str) -> PrivateText {
+        let latest = self.corrections.get(&seat.seat).and_then(|own| own.last());
+        let number = latest.map_or(0, |latest| latest.number + 1);
+        corrections::text(seat.seat, &seat.name, number, name)
+    }
+
+    /// Returns every signed name, including those of invitees and former members.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let texts = self.layers.iter().flat_map(|layer| layer.values());
+        let names = texts.filter(|text| text.kind == TextKind::Name && text.hidden_for.is_none());
+        names.map(|text| &*text.body)
+    }
+
     pub(super) const fn has_hidden(&self) -> bool {
         self.hidden_count > 0
     }
@@ -179,6 +232,7 @@ mod tests {
             body: body.as_str().into(),
             at: 0,
             hidden_for: None,
+            correction: None,
         };
         (Reference::of("salt", &body), text)
     }

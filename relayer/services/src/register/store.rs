@@ -8,6 +8,7 @@ use sqlx::any::AnyRow;
 use sqlx::{AnyConnection, FromRow};
 
 use super::author::Author;
+use super::corrections::{self, Correction};
 use super::privacy::Privacy;
 use super::private_text::{PrivateText, TextKind};
 use super::snapshot::StoredText;
@@ -178,7 +179,7 @@ pub(super) async fn texts_after(
     version: i64,
 ) -> Result<Vec<(Reference, StoredText)>, sqlx::Error> {
     let rows = sqlx::query(
-        "SELECT hash, kind, body, at, hidden, author, author_group, author_seat FROM private_texts \
+        "SELECT hash, kind, salt, seat, body, at, hidden, author, author_group, author_seat FROM private_texts \
          WHERE grp = $1 AND version > $2 AND kind != 'file'",
     );
     let rows = rows.bind(group).bind(version);
@@ -191,6 +192,8 @@ pub(super) async fn texts_after(
 struct TextRow {
     hash: String,
     kind: String,
+    salt: String,
+    seat: u32,
     body: String,
     at: u64,
     hidden: i64,
@@ -199,7 +202,7 @@ struct TextRow {
     author_seat: u32,
 }
 
-from_row!(TextRow { hash, kind, body, at as i64, hidden, author, author_group, author_seat as i64 });
+from_row!(TextRow { hash, kind, salt, seat as i64, body, at as i64, hidden, author, author_group, author_seat as i64 });
 
 impl TextRow {
     fn parse(self) -> Option<(Reference, StoredText)> {
@@ -208,13 +211,15 @@ impl TextRow {
             group: self.author_group,
             seat: self.author_seat,
         };
+        let reference = Reference::from_hex(&self.hash)?;
         let text = StoredText {
+            correction: Correction::parse(self.seat, &self.salt, reference).map(Box::new),
             kind: TextKind::parse(&self.kind),
             body: self.body.into(),
             at: self.at,
             hidden_for: (self.hidden != 0).then(|| Arc::new(author)),
         };
-        Some((Reference::from_hex(&self.hash)?, text))
+        Some((reference, text))
     }
 }
 
@@ -227,9 +232,10 @@ pub(crate) async fn verifiable_texts(
 ) -> Result<Vec<(String, String, String)>, sqlx::Error> {
     let rows = sqlx::query_as(
         "SELECT hash, salt, body FROM private_texts WHERE grp = $1 AND hash > $2 \
-         AND kind IN ('name', 'reason', 'text') AND hidden = 0 ORDER BY hash LIMIT $3",
+         AND kind IN ('name', 'reason', 'text') AND hidden = 0 AND salt NOT LIKE $4 ORDER BY hash LIMIT $3",
     );
     let rows = rows.bind(group).bind(after).bind(limit);
+    let rows = rows.bind(format!("{}%", corrections::MARK));
     rows.fetch_all(db.readers()).await
 }
 

@@ -52,7 +52,7 @@ impl Authors<'_> {
             home.state.seats.get(seat).filter(|_| is_same_person)
         });
         let register = self.registers.load(self.db, address).await?;
-        let name = member.map_or("", |member| register.name(&member.name));
+        let name = member.map_or("", |member| register.name_of(member));
         Ok(name.to_owned())
     }
 }

@@ -116,8 +116,9 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
     about.uplinks.clear();
     about.houses.clear();
     about.reviewed.clear();
+    about.documents = Vec::from_iter(group.renaming().cloned());
     let view = &mut about.group;
-    group.name().clone_into(&mut view.name);
+    group.founding_name().clone_into(&mut view.name);
     group.address().clone_into(&mut view.address);
     view.chain_id.clone_from(&group.state.about.group.chain_id);
     view.electorate = Electorate::default();
@@ -251,7 +252,7 @@ fn about(scope: &Scope<'_>, group: &Group, is_joint: bool) -> About {
         representatives: Vec::new(),
         roles: Vec::new(),
         delegations: Vec::new(),
-        documents: Vec::new(),
+        documents: Vec::from_iter(group.renaming().cloned()),
     };
     about.group.founder.clear();
     about.group.founded_at = Some(founded_at(group));

@@ -8,13 +8,11 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::Entry;
 use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatSpec, SignedOrder, SubgroupSpec, Text};
+use folkmoot_api::reserved;
 use folkmoot_protocol::reference::Reference;
 
 use super::field::{Field, Visitor};
 use super::rules;
-
-/// Starts the name of a document that decides on shared resources. Other groups' servers read those from the chain.
-const MOTION_PREFIX: &str = "icn:";
 
 /// Visits texts that a signature already covers, or that another contract wrote. Nothing can seal those.
 struct Final<'a>(&'a mut dyn Visitor);
@@ -44,6 +42,9 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         | ExecuteMsg::AmendUpstream { group, proposal: _, spec } => visitor.proposal(group, spec),
         ExecuteMsg::Vote { proposal: _, choice: _, reason: Some(reason) }
         | ExecuteMsg::ObjectNomination { role: _, seat: _, reason } => visitor.sealable(own, Field::Reason, reason),
+        // The payee's server looks for the hash of the cost's terms.
+        ExecuteMsg::SpendAllowance { role, to: _, amount: _, reason }
+            if role.as_str() == reserved::PAYMENT_LIMIT && Reference::from_hex(reason.as_str()).is_some() => {}
         ExecuteMsg::SpendAllowance { role: _, to: _, amount: _, reason } => visitor.sealable(own, Field::PaymentReason, reason),
         ExecuteMsg::BallotBox { proposal: _, request } => ballot_box(visitor, own, request),
         ExecuteMsg::RaiseConcern { group, proposal: _, text } => visitor.sealable(group, Field::Concern, text),
@@ -290,9 +291,14 @@ fn document(visitor: &mut dyn Visitor, group: &str, spec: &mut DocumentSpec) {
         sha256: _,
         answers,
     } = spec;
+    if reserved::is_name(kind, title, uri) && answers.is_empty() {
+        return visitor.public(Field::GroupName, title);
+    }
     rules::document_kind(visitor, kind);
+    // The contract and other groups' servers read these from the chain.
+    let is_public = reserved::is_about_sharing(kind);
     match kind {
-        DocumentKind::Other(name) if name.starts_with(MOTION_PREFIX) => {
+        DocumentKind::Other(_) if is_public => {
             visitor.public(Field::DocumentTitle, title);
             visitor.public(Field::DocumentLink, uri);
         }

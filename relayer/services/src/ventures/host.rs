@@ -24,6 +24,11 @@ pub trait Host: Sync {
     /// Whether a partner's link also lets its holder create a group.
     fn lets_partners_found(&self) -> bool;
 
+    /// Whether the partners of any venture can share resources here. A configured network allows only its own.
+    fn lets_ventures_share(&self) -> bool {
+        false
+    }
+
     fn chain(&self) -> Option<&Client>;
 
     /// Reports that a pairing has news, so that the site acts on it without waiting.

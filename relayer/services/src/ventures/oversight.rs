@@ -190,7 +190,7 @@ impl<'m> Sides<'m> {
         let funders = overseer.state.seats.held().filter(is_newcomer);
         let publishes_names = !cx.profile(team).privacy.hides_names();
         let name_of = |funder: &SeatView| {
-            let name = register.name(&funder.name);
+            let name = register.name_of(funder);
             let is_private = Reference::parse(&funder.name).is_some();
             if name.is_empty() || (is_private && publishes_names) {
                 let unnamed = say!(cx.words, "oversight-unnamed-funder");

@@ -4,7 +4,7 @@ use cosmwasm_std::{Coin, Uint128};
 use folkmoot_journal::{Group, Model};
 use folkmoot_protocol::links::{Party, Terms, fingerprint};
 use folkmoot_protocol::site_api::ventures::{
-    OversightSide, PartnerLink, PartnerState, PlanStage, VentureVotes,
+    OversightSide, PartnerLink, PartnerState, PlanStage, SharingTerms, VentureVotes,
 };
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
@@ -40,6 +40,8 @@ pub struct Plan {
     /// Set if this is a copy of a plan on the inviting group's site. `venture` is then the joint group's proxy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub original: Option<Original>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sharing: Option<SharingTerms>,
 }
 
 /// What the inviting site last reported about its plan.

@@ -70,8 +70,16 @@ pub async fn start<H: Host>(
         account_holder: terms.account_holder,
         voting_period: Seconds::days(days).saturating_add(RELAY_TIME),
         is_public: terms.public,
+        sharing: terms.sharing,
         ..new_plan(cx, group, terms.share, terms.partners, key)?
     };
+    if let Some(sharing) = plan.sharing {
+        let what = "the limit in the currency's smallest unit";
+        check_range(what, sharing.limit.u128(), 0, MAX_WEIGHT.into())?;
+        if plan.denom.is_none() || !host.lets_ventures_share() {
+            return Err(Error::conflict("plan-cannot-share").into());
+        }
+    }
     if plan.votes == VentureVotes::Money {
         weigh_by_shares(cx.words, &mut plan)?;
     }
@@ -209,6 +217,7 @@ fn new_plan(
         cancelled_at: None,
         oversight: None,
         original: None,
+        sharing: None,
     })
 }
 

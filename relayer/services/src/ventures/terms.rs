@@ -93,10 +93,23 @@ pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> 
         Some(oversight) => oversight_terms(words, chain, plan, oversight),
         None => venture_terms(words, chain, plan),
     });
+    terms.extend(sharing_terms(words, plan));
     if plan.crosses_sites() {
         terms.extend(site_terms(words, chain, plan));
     }
     terms
+}
+
+fn sharing_terms(words: &Words, plan: &Plan) -> Option<(Topic, String)> {
+    let sharing = plan.sharing?;
+    let limit = words.money(&Coin::new(sharing.limit, plan.denom.as_deref()?));
+    let (topic, key) = match sharing.covers_paying {
+        _ if plan.crosses_sites() => (Topic::Warning, "sharing-terms-other-site"),
+        _ if sharing.limit.is_zero() => (Topic::Money, "sharing-terms-no-limit"),
+        true => (Topic::Money, "sharing-terms-paying"),
+        false => (Topic::Money, "sharing-terms-booking"),
+    };
+    Some((topic, say!(words, key, limit = limit)))
 }
 
 /// Says what the groups trust each other's hosts with, and what happens while a site is offline.

@@ -93,6 +93,7 @@ async fn invite(outdoors: &Club<'_>, swimmers: &Club<'_>) -> StoryResult<(String
         account_holder: INVITER,
         voting_days: None,
         public: false,
+        sharing: None,
     };
     let leader = outdoors.leader().await?;
     let cx = leader.services();

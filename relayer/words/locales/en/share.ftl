@@ -6,7 +6,7 @@ sharing-ask-to-vote = Ask { $group } to vote
 sharing-off = { $group } can lend and borrow vans, rooms and tools. It takes one vote.
 sharing-voting = { $group } is voting on whether to take part.
 sharing-on = { $group } lends and borrows with its partners.
-sharing-what = Lend and borrow vans, rooms and tools, and ask each other for help. { $group } pays a cost only after its own vote.
+sharing-what = Lend and borrow vans, rooms and tools, and ask each other for help. { $group } pays a cost only after its own vote, or within the limit that it sets.
 sharing-who-sees = Only the partners in its joint ventures see what { $group } offers, and only if they take part too. An owner sees the name of the member who books.
 sharing-steward = You will offer the resources of { $group }, and confirm hand-overs. The group can name others later.
 sharing-ask-your-group = Ask your group to share resources
@@ -164,3 +164,33 @@ oversight-concerns = { $count ->
     }
 fault-hours-need-days = Choose the days on which these hours apply.
 share-acting-for = You act for { $name }.
+
+## Sharing as part of a venture's terms, and the limit for paying
+
+sharing-tick = Share resources
+sharing-tick-about = Lend each other vans, rooms and tools. Each group's vote to join covers this too.
+sharing-limit = Most that a booking can cost without a vote ({ $currency })
+sharing-tick-paying = Treasurers can also pay up to this amount every 30 days without a vote
+sharing-terms-no-limit = The groups lend each other resources. Every booking and every payment needs a vote.
+sharing-terms-booking = The groups lend each other resources. A member can book up to { $limit } without a vote, and paying needs one. A group that already shares keeps its limits.
+sharing-terms-paying = The groups lend each other resources. Without a vote, a member can book up to { $limit }, and a treasurer can pay partners up to { $limit } every 30 days. A group keeps any limit that it already has.
+sharing-terms-other-site = The groups won't share resources, because that works only on one site.
+sharing-left-out = This group can't decide all of the terms for sharing here. Only those that are listed as this proposal's effects apply.
+problem-plan-cannot-share = These terms can't include sharing resources. That needs books in your group, and a site on which any joint venture can share.
+page-payment-limit = Limit for paying shared costs
+submit-payment-limit = Put to a vote
+field-paying-limit = Most that the treasurer can pay partners every 30 days without a vote
+hint-paying-limit = While there is no treasurer, any voting member can pay. Leave empty to vote on every payment.
+payment-limit-none = Every payment for a shared resource needs a vote.
+payment-limit-now = The treasurer can pay partners up to { $amount } every { $time } without a vote. { $left } is left.
+payment-limit-title = Pay shared costs of up to { $amount } every 30 days without a vote
+payment-limit-end-title = Vote on every shared cost
+do-set-payment-limit = let the treasurer, or any voting member while there is none, pay the group's partners up to { $amount } every { $time } without a vote
+do-end-payment-limit = end the limit for paying shared costs, so that each needs a vote
+problem-no-payment-limit = This group votes on every payment. A limit needs books of its own, no oversight group, and the current version of Folkmoot.
+problem-not-within-limit = You can't approve this payment. It may have been paid already, or need a vote.
+submit-pay-within-limit = Approve the payment
+share-todo-approve = Approve the payment, which needs no vote
+share-within-limit = The treasurer can approve this without a vote
+books-shared-cost = Shared cost, within the limit
+update-shared-cost = A payment of { $amount } to { $group } was approved within the limit for shared costs

@@ -6,7 +6,7 @@ sharing-ask-to-vote = Pedir a { $group } que vote
 sharing-off = { $group } puede prestar y pedir prestadas furgonetas, salas y herramientas. Basta una votación.
 sharing-voting = { $group } está votando si participa.
 sharing-on = { $group } presta y pide prestado a sus socios.
-sharing-what = Prestad y pedid prestadas furgonetas, salas y herramientas, y pedíos ayuda. { $group } solo paga un coste después de su propia votación.
+sharing-what = Prestad y pedid prestadas furgonetas, salas y herramientas, y pedíos ayuda. { $group } solo paga un coste después de su propia votación, o dentro del límite que fije.
 sharing-who-sees = Solo los socios de sus proyectos conjuntos ven lo que ofrece { $group }, y solo si también participan. El grupo propietario ve el nombre de quien reserva.
 sharing-steward = Tú ofrecerás los recursos de { $group } y confirmarás las entregas. El grupo puede nombrar a otras personas más adelante.
 sharing-ask-your-group = Pide a tu grupo que comparta recursos
@@ -164,3 +164,33 @@ oversight-concerns = { $count ->
     }
 fault-hours-need-days = Elige los días en que se aplica este horario.
 share-acting-for = Actúas en nombre de { $name }.
+
+## Sharing as part of a venture's terms, and the limit for paying
+
+sharing-tick = Compartir recursos
+sharing-tick-about = Para prestarse furgonetas, salas y herramientas. La votación de cada grupo para unirse también lo incluye.
+sharing-limit = Máximo que puede costar una reserva sin votación ({ $currency })
+sharing-tick-paying = Cada tesorería también puede pagar hasta este importe cada 30 días sin votación
+sharing-terms-no-limit = Los grupos se prestan recursos. Cada reserva y cada pago necesitan una votación.
+sharing-terms-booking = Los grupos se prestan recursos. Un miembro puede reservar hasta { $limit } sin votación, y pagar sí la necesita. Un grupo que ya comparte conserva sus límites.
+sharing-terms-paying = Los grupos se prestan recursos. Sin votación, un miembro puede reservar hasta { $limit }, y cada tesorería puede pagar a los socios hasta { $limit } cada 30 días. Un grupo conserva los límites que ya tenga.
+sharing-terms-other-site = Los grupos no compartirán recursos, porque eso solo funciona dentro de un mismo sitio.
+sharing-left-out = Este grupo no puede decidir aquí todas las condiciones para compartir. Solo se aplican las que figuran entre los efectos de esta propuesta.
+problem-plan-cannot-share = Estas condiciones no pueden incluir compartir recursos. Tu grupo necesita llevar cuentas, y el sitio debe permitirlo.
+page-payment-limit = Límite para pagar costes compartidos
+submit-payment-limit = Someter a votación
+field-paying-limit = Máximo que la tesorería puede pagar a los socios cada 30 días sin votación
+hint-paying-limit = Mientras nadie ocupe la tesorería, puede pagar cualquier miembro con voto. Déjalo vacío para votar cada pago.
+payment-limit-none = Cada pago por un recurso compartido necesita una votación.
+payment-limit-now = La tesorería puede pagar a los socios hasta { $amount } cada { $time } sin votación. Quedan { $left }.
+payment-limit-title = Pagar costes compartidos de hasta { $amount } cada 30 días sin votación
+payment-limit-end-title = Votar cada coste compartido
+do-set-payment-limit = permitir que la tesorería, o cualquier miembro con voto mientras esté vacante, pague a los socios del grupo hasta { $amount } cada { $time } sin votación
+do-end-payment-limit = anular el límite para pagar costes compartidos, de modo que cada uno necesite una votación
+problem-no-payment-limit = Este grupo vota cada pago. Un límite requiere cuentas propias, no tener grupo de supervisión y la versión actual de Folkmoot.
+problem-not-within-limit = No puedes aprobar este pago. Puede que ya se haya pagado o que necesite una votación.
+submit-pay-within-limit = Aprobar el pago
+share-todo-approve = Aprueba el pago, que no necesita votación
+share-within-limit = La tesorería puede aprobarlo sin votación
+books-shared-cost = Coste compartido, dentro del límite
+update-shared-cost = Se aprobó un pago de { $amount } a { $group } dentro del límite para costes compartidos

@@ -70,6 +70,7 @@ pub async fn start(args: &StartArgs, output: &mut Output) -> Result<(), CliError
             votes: args.votes,
             voting_days: args.days,
             public: args.public,
+            sharing: None,
         };
         app.call(&ventures::START, &[&args.site.group], &terms)
             .await

@@ -74,17 +74,18 @@ pub(in crate::books) fn of_creditors(
 }
 
 /// Returns the reference for a transfer between two groups. It uses no address, so it is the same on every site.
+/// It has the founding names, so that renaming a group changes no reference.
 pub(in crate::books) fn reference(obligation: &Obligation<'_>) -> Option<String> {
     let [payer, payee] = obligation.sides.as_slice() else {
         return None;
     };
     let key = Key::parse(&obligation.key)?;
     let portable = Key {
-        payee: payee.group.name(),
+        payee: payee.group.founding_name(),
         proposal: key.proposal.map(home_number),
         ..key
     };
-    let mut code = id_of(&format!("{} {portable}", payer.group.name())).to_uppercase();
+    let mut code = id_of(&format!("{} {portable}", payer.group.founding_name())).to_uppercase();
     code.truncate(CODE_LENGTH);
     Some(format!(
         "{} / {} {code}",
@@ -94,6 +95,6 @@ pub(in crate::books) fn reference(obligation: &Obligation<'_>) -> Option<String>
 }
 
 fn short_name(group: &Group) -> String {
-    let name = String::from_iter(group.name().chars().take(MAX_NAME));
+    let name = String::from_iter(group.founding_name().chars().take(MAX_NAME));
     name.trim_end().to_owned()
 }

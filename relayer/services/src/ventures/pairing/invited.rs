@@ -90,6 +90,7 @@ fn copy(cx: Context<'_>, pairing: &Pairing, received: &Received) -> Plan {
         deadline: expires,
         cancelled_at: None,
         oversight: offer.oversight,
+        sharing: None,
         original: Some(Original {
             kind: offer.kind,
             number: offer.number,

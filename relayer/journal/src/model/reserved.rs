@@ -1,0 +1,71 @@
+//! The settings that a group keeps in [reserved documents](folkmoot_api::reserved), and its payments within its limit.
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::charter::Allowance;
+use folkmoot_api::msg::DocumentView;
+use folkmoot_api::reserved::{is_name, is_payment_limit, payment_limit};
+
+use super::history::Group;
+use super::paid_cost::PaidCost;
+
+impl Group {
+    /// Returns the name that ballots and orders sign, which never changes. Internal.
+    #[doc(hidden)]
+    pub fn founding_name(&self) -> &str {
+        &self.state.about.group.name
+    }
+
+    /// Returns the document whose title has replaced the founding name. Internal.
+    #[doc(hidden)]
+    pub fn renaming(&self) -> Option<&DocumentView> {
+        self.state.about.documents.iter().rfind(|document| {
+            is_name(&document.kind, &document.title, &document.uri) && document.parties.is_empty()
+        })
+    }
+
+    /// Whether the group runs contract 0.4.2 or later. Internal.
+    #[doc(hidden)]
+    pub fn knows_reserved_documents(&self) -> bool {
+        let numbers = self.state.about.group.contract.split([' ', '.']);
+        numbers
+            .filter_map(|number| number.parse::<u32>().ok())
+            .ge([0, 4, 2])
+    }
+
+    /// Whether the contract would honour a limit for paying shared costs. Internal.
+    #[doc(hidden)]
+    pub fn can_have_payment_limit(&self) -> bool {
+        self.knows_reserved_documents()
+            && !self.state.about.charter.charter.has_houses()
+            && self.joint_books().is_none()
+            && self.budget().is_none()
+    }
+
+    /// Returns how much the treasurer may pay to partners in each period without a vote. Internal.
+    #[doc(hidden)]
+    pub fn payment_limit(&self) -> Option<Allowance> {
+        let mut documents = self.state.about.documents.iter();
+        let document = documents.rfind(|document| is_payment_limit(&document.kind))?;
+        payment_limit(&document.uri).filter(|_| self.can_have_payment_limit())
+    }
+
+    /// Returns the rest of the payment limit. Periods run back to back from the first payment. Internal.
+    ///
+    /// The contract's figure can differ if a decision has changed the period's length.
+    #[doc(hidden)]
+    pub fn payment_limit_left(&self, now: u64) -> Option<Coin> {
+        let Allowance { amount, period } = self.payment_limit()?;
+        let first = self.paid_costs().first().map_or(now, |cost| cost.at);
+        let since = now - now.saturating_sub(first) % period.0;
+        let latest = self.paid_costs().iter().rev();
+        let current = latest.take_while(|cost| cost.at >= since);
+        let spent: Uint256 = current.map(|cost| cost.amount.amount).sum();
+        Some(Coin::new(amount.amount.saturating_sub(spent), amount.denom))
+    }
+
+    /// Returns the payments that were made within the limit, oldest first. Internal.
+    #[doc(hidden)]
+    pub fn paid_costs(&self) -> &[PaidCost] {
+        &self.history.paid_costs
+    }
+}

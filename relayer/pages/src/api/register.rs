@@ -5,6 +5,7 @@ use folkmoot_services::Error;
 use folkmoot_services::archive::routes::{ArchiveImport, ArchiveStatus};
 use folkmoot_services::archive::{self, Import};
 use folkmoot_services::paging::{PageQuery, Paged};
+use folkmoot_services::personal_data::names::{self, FormerNames, OwnName};
 use folkmoot_services::personal_data::register::{self, RegisterEntry};
 use folkmoot_services::personal_data::routes::{Erased, Erasure};
 use folkmoot_services::personal_data::{self, OwnData};
@@ -19,6 +20,8 @@ use crate::request::RequestContext;
 pub(super) fn operations() -> Vec<Operation> {
     vec![
         operation!(personal_data::routes::REGISTER, member_register),
+        operation!(personal_data::routes::FORMER_NAMES, former_names),
+        operation!(personal_data::routes::CORRECT_NAME, correct_name),
         operation!(personal_data::routes::EXPORT, export_own_data),
         operation!(personal_data::routes::ERASE, erase_own_data),
         operation!(personal_data::routes::DISCARD_UNSIGNED, discard_unsigned),
@@ -43,6 +46,18 @@ async fn member_register(
     query: PageQuery,
 ) -> Result<Paged<RegisterEntry>, Refusal> {
     Ok(register::page(req.services(), req.group()?, &query).await?)
+}
+
+async fn former_names(
+    req: &RequestContext,
+    query: PageQuery,
+) -> Result<Paged<FormerNames>, Refusal> {
+    Ok(names::former(req.services(), req.group()?, &query).await?)
+}
+
+async fn correct_name(req: &RequestContext, input: OwnName) -> Result<Done, Refusal> {
+    names::correct(req.services(), req.group()?, &input.name).await?;
+    Ok(Done {})
 }
 
 async fn export_own_data(req: &RequestContext, (): ()) -> Result<OwnData, Refusal> {

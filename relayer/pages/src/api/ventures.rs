@@ -16,6 +16,7 @@ use tokio::time::sleep;
 
 use super::operation::{Operation, operation};
 use super::prepare::prepare_in;
+use crate::commons::start::add_to_joining;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
@@ -148,7 +149,7 @@ async fn propose(
 ) -> Result<VentureProposal, Refusal> {
     let cx = req.services();
     let group = req.group()?;
-    let spec = ventures::proposal(
+    let mut spec = ventures::proposal(
         cx,
         &*req.site,
         group,
@@ -156,6 +157,8 @@ async fn propose(
         request.representative,
     )
     .await?;
+    let plan = ventures::plan(cx, req.segment("id")).await?;
+    add_to_joining(req, group, &plan, request.representative, &mut spec).await?;
     let act = ExecuteMsg::Propose { proposal: spec };
     let prepared = prepare_in(req, group.address(), act, Mode::Store).await?;
     Ok(VentureProposal {

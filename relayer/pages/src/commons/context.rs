@@ -40,6 +40,7 @@ pub(super) enum FormCommand {
     Reserve(Uuid, Reservation),
     Enrol(Personal),
     Erase(Uuid),
+    PayWithinLimit(Uuid),
     /// Open a proposal in the group with this address.
     Propose(String, ProposalSpec),
 }

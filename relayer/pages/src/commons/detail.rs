@@ -81,7 +81,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         "awaiting" | "lapses" => !is_booked,
         _ => true,
     });
-    let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, motion));
+    let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, head, motion));
     let (steps, disputes) = (steps::build(ctx, one), disputes(ctx, head));
     let (timeline, verify) = audit_trail::build(ctx, one).await?;
     let screen = Screen {
@@ -141,7 +141,7 @@ pub(super) fn disputes(ctx: &mut PageContext<'_>, head: &Head) -> Vec<ProposalCa
 }
 
 /// Lists each cooperative that has to decide, with its proposal once there is one.
-fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
+fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<ProposalCard> {
     let (req, hub) = (ctx.req, ctx.hub);
     let rows = motion.deciders.iter().map(|&id| {
         let payment = motion.payments.iter().find(|payment| payment.from == id);
@@ -157,6 +157,9 @@ fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
                     None => req.say("private-vote"),
                 };
                 (link, Some(vote.view.status))
+            }
+            None if hub.payment_within_limit(head, id).is_some() => {
+                (req.say("share-within-limit"), None)
             }
             None if payment.is_some() => (req.say("commons-payment-not-proposed"), None),
             None => (req.say("commons-not-proposed"), None),

@@ -28,6 +28,10 @@ impl RequestContext {
     pub(super) fn aggregate_link(&self, id: Uuid) -> Text {
         let title = self.read_commons(|state| {
             let one = state.get(id)?;
+            let group = state.group_of(id).and_then(|group| self.chain.group(group));
+            if let Some(renaming) = group.and_then(|group| group.renaming()) {
+                return Some(self.words.foreign(&renaming.title));
+            }
             let seat = || {
                 self.model
                     .group(state.group_of(one.head.home)?)?

@@ -251,6 +251,10 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
     let lists = vec![
         List {
             forms: settle,
+            link: ctx
+                .caller
+                .cooperative()
+                .and_then(|own| super::limit::link(req, own)),
             ..payments(ctx, "owed", owed, nothing_owed)
         },
         List {

@@ -12,6 +12,7 @@ mod display;
 mod fields;
 mod filter;
 mod find;
+pub(crate) mod limit;
 mod lists;
 pub(crate) mod motion;
 mod network;
@@ -161,6 +162,9 @@ async fn execute(
             .erase(caller, member)
             .await
             .map(|()| req.uri.path().to_owned())?,
+        FormCommand::PayWithinLimit(id) => {
+            return Box::pin(limit::pay(req, hub, &hub.aggregate(caller, id)?.head)).await;
+        }
         FormCommand::Propose(group, proposal) => {
             let wallet = req
                 .wallet

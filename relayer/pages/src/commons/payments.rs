@@ -10,10 +10,13 @@ use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Link;
 
+/// A payment's proposal, unless it was within the payer's limit, and its height.
+type Approval = (Option<ProposalId>, u64);
+
 pub(super) struct Transfers<'r> {
     req: &'r RequestContext,
-    /// The proposals whose transfers are unconfirmed, by payer and payee.
-    unconfirmed: HashMap<(Uuid, Uuid), Vec<ProposalId>>,
+    /// The payments whose transfers are unconfirmed, by payer and payee.
+    unconfirmed: HashMap<(Uuid, Uuid), Vec<Approval>>,
 }
 
 impl<'r> Transfers<'r> {
@@ -37,7 +40,11 @@ impl<'r> Transfers<'r> {
                     let payee = req.group_of_cooperative(payment.to).unwrap_or_default();
                     books::unconfirmed_payments(req.services(), &proof.group, &payee)
                 });
-            (*payment, !unconfirmed.contains(&ProposalId(proof.proposal)))
+            let is_this = |(proposal, height): &Approval| match proposal {
+                Some(proposal) => proposal.0 == proof.proposal,
+                None => *height == proof.height,
+            };
+            (*payment, !unconfirmed.iter().any(is_this))
         });
         payments.collect()
     }

@@ -1,19 +1,22 @@
-//! Switches on shared resources for a group, from the page of one of its joint ventures. It takes one vote in that group.
+//! Switches on shared resources for a group, as it joins a venture or later. It takes one vote in that group.
 
 use askama::Template;
+use folkmoot_api::action::Action;
 use folkmoot_api::books;
-use folkmoot_api::msg::SeatView;
+use folkmoot_api::msg::{ProposalSpec, SeatView, Text};
 use folkmoot_commons::{
-    Arrangements, Currency, Fact, GovernanceModel, Head, Kind, Registration, Status, Tender,
+    Arrangements, Currency, Fact, GovernanceModel, Head, Kind, Money, Registration, Status, Tender,
 };
 use folkmoot_hub::Hub;
 use folkmoot_journal::Group;
-use folkmoot_rules::{ProposalId, Rule, Seconds};
+use folkmoot_rules::{ProposalId, Rule, SeatId, Seconds};
 use folkmoot_services::membership::Membership;
 use folkmoot_services::notices::{self, Notice, Picture};
+use folkmoot_services::ventures::Plan;
 use folkmoot_words::say;
 
 use super::context::require_hub;
+use super::limit;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::site::token::id_of;
@@ -207,20 +210,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     ));
     form.preset_money("mandate", Some(tender.currency.cents(USUAL_LIMIT)));
     let mandate = form.optional(|form| form.money("mandate", Some(tender.currency)));
+    let paying = limit::currency(req, group)
+        .and_then(|currency| form.optional(|form| form.money(limit::FIELD, Some(currency))));
     if let Some(mandate) = form.submitted(Some(mandate)) {
-        let registration = Registration {
-            legal_name: group.name().to_owned(),
-            domain: Registration::placeholder_domain(group.address()),
-            governance_model: model_of(group),
-            group: group.address().to_owned(),
-            tender,
-            arrangements: Arrangements {
-                server: req.site.settings.origin.clone(),
-                stewards: vec![seat.seat.0],
-                mandate,
-            },
-        };
-        page.attempt(propose(req, group, registration).await);
+        let registration = registration(req, group, tender, seat.seat, mandate);
+        page.attempt(propose(req, group, registration, paying).await);
     }
     let intro = ["sharing-what", "sharing-who-sees", "sharing-steward"];
     let intro = intro.map(|key| say!(req.words, key, group = name.as_str()));
@@ -228,8 +222,113 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Records the terms, and leads to the page for signing the proposal that adopts them.
-async fn propose(req: &RequestContext, group: &Group, registration: Registration) -> Reply {
+fn registration(
+    req: &RequestContext,
+    group: &Group,
+    tender: Tender,
+    steward: SeatId,
+    mandate: Option<Money>,
+) -> Registration {
+    Registration {
+        legal_name: group.name().to_owned(),
+        domain: Registration::placeholder_domain(group.address()),
+        governance_model: model_of(group),
+        group: group.address().to_owned(),
+        tender,
+        arrangements: Arrangements {
+            server: req.site.settings.origin.clone(),
+            stewards: vec![steward.0],
+            mandate,
+        },
+    }
+}
+
+/// Adds a plan's terms for sharing to a group's proposal to join. Its representative becomes its steward.
+///
+/// A group can still join if it can't decide on sharing at the same time. The proposal then says so.
+pub(crate) async fn add_to_joining(
+    req: &RequestContext,
+    group: &Group,
+    plan: &Plan,
+    representative: Option<SeatId>,
+    joining: &mut ProposalSpec,
+) -> Result<(), Refusal> {
+    let joins = joining
+        .actions
+        .iter()
+        .any(|action| matches!(action, Action::Join { .. }));
+    let Some(terms) = plan.sharing.filter(|_| joins && !plan.crosses_sites()) else {
+        return Ok(());
+    };
+    let tender = tender_of(req, group).filter(|tender| plan.denom.as_ref() == Some(&tender.denom));
+    let own = req
+        .seat_in(group)
+        .map(|own| representative.unwrap_or(own.seat));
+    let mut is_complete = false;
+    if let Some((tender, steward)) = tender.zip(own) {
+        let cents = i64::try_from(terms.limit.u128())
+            .ok()
+            .filter(|cents| *cents > 0);
+        let amount = cents.map(|cents| tender.currency.cents(cents));
+        is_complete = true;
+        if matches!(
+            stage_of(req, group.address()).0,
+            Stage::Off | Stage::Declined
+        ) {
+            let registration = registration(req, group, tender, steward, amount);
+            is_complete = match Box::pin(record(req, registration)).await {
+                Ok(proposal) => add_if_one_decision(group, joining, proposal.actions),
+                Err(refusal) if refusal.status.is_server_error() => return Err(refusal),
+                Err(_) => false,
+            };
+        }
+        if let Some(amount) =
+            amount.filter(|_| terms.covers_paying && group.payment_limit().is_none())
+        {
+            is_complete = is_complete
+                && group.can_have_payment_limit()
+                && add_if_one_decision(group, joining, vec![limit::action(amount)]);
+        }
+    }
+    if !is_complete && let Text::Stored(text) = &mut joining.text {
+        *text = format!("{text}\n\n{}", req.t("sharing-left-out"));
+    }
+    Ok(())
+}
+
+/// Returns false if the rules give the actions to other voters, such as a board.
+fn add_if_one_decision(group: &Group, proposal: &mut ProposalSpec, more: Vec<Action>) -> bool {
+    let actions = [proposal.actions.clone(), more].concat();
+    let fits = match group
+        .state
+        .about
+        .charter
+        .charter
+        .combined_procedure(&actions)
+    {
+        Some(combined) => combined.is_ok() && group.knows_reserved_documents(),
+        None => true,
+    };
+    if fits {
+        proposal.actions = actions;
+    }
+    fits
+}
+
+/// Leads to the page for signing the proposal that starts sharing.
+async fn propose(
+    req: &RequestContext,
+    group: &Group,
+    registration: Registration,
+    paying: Option<Money>,
+) -> Reply {
+    let mut proposal = record(req, registration).await?;
+    proposal.actions.extend(paying.map(limit::action));
+    signing::propose(req, group, proposal).await
+}
+
+/// Records the terms, and returns the proposal that adopts them.
+async fn record(req: &RequestContext, registration: Registration) -> Result<ProposalSpec, Refusal> {
     let wallet = req.signed_in().ok_or_else(Refusal::members_only)?;
     if let Some(commons) = req.site.on_demand.get()
         && let Err(error) = commons.open().await
@@ -243,8 +342,7 @@ async fn propose(req: &RequestContext, group: &Group, registration: Registration
     let key = id_of(&serde_json::json!([period, registration]).to_string());
     let fact = Fact::CooperativeProposed(registration);
     let id = hub.submit(&caller, &key, fact).await?.aggregate_id;
-    let proposal = hub.proposal_for(&hub.aggregate(&caller, id)?.head, id)?;
-    signing::propose(req, group, proposal).await
+    Ok(hub.proposal_for(&hub.aggregate(&caller, id)?.head, id)?)
 }
 
 /// Returns how a group is paid: in its books, or else in the site's coin if that stands for a currency.

@@ -14,6 +14,7 @@ use super::context::{FormCommand, PageContext};
 use super::network::arrangements;
 use crate::ui::{Control, Form};
 
+const PAY: &str = "pay-within-limit";
 const PLAIN: [fn(Nothing) -> Fact; 6] = [
     Fact::BookingConfirmed,
     Fact::BookingHandedOver,
@@ -91,6 +92,10 @@ pub(super) fn build<'v>(ctx: &mut PageContext<'v>, one: &Aggregate) -> Steps<'v>
         ..Steps::default()
     };
     let mut builder = Builder { ctx, steps };
+    let req = builder.ctx.req;
+    if super::limit::payment(req, hub, &one.head).is_some() || Form::new(req, PAY).is_sent() {
+        builder.add(PAY, |_| Some(FormCommand::PayWithinLimit(one.head.id)));
+    }
     let mut unproposed = hub.to_sign(&one.head).into_iter();
     if let Some(own) = unproposed.find(|one| groups.contains(&one.group)) {
         builder.add("put-to-vote", |_| {

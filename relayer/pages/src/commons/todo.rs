@@ -4,14 +4,18 @@ use folkmoot_commons::{
     Aggregate, Caller, Fact, Kind, Nothing, Permission, Return, Status, StepDone, Uuid,
 };
 use folkmoot_hub::{Filter, Hub};
+use folkmoot_rules::Seconds;
 use folkmoot_services::notices::{self, Badge, Notice, Picture};
 
 use super::display::unix;
+use super::limit;
 use super::steps::is_allowed;
 use crate::request::RequestContext;
 
 /// How many of the newest requests for help are considered.
 const MAX_REQUESTS_FOR_HELP: usize = 5;
+/// After this time, the others are asked to put a cost to a vote although the treasurer could approve it.
+const TIME_TO_APPROVE: Seconds = Seconds::days(14);
 
 /// Returns the member's own bookings by their start, after the other tasks.
 pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Notice> {
@@ -24,19 +28,26 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Not
         let is_own = caller.actor == Some(one.head.initiator);
         (is_own && is_current && period.end > now).then(|| unix(period.start))
     };
+    let is_treasurer = limit::is_treasurer(req, own);
+    let is_involved = |one: &Aggregate| {
+        caller.actor == Some(one.head.initiator) || caller.may(Permission::Represent)
+    };
     let concerns = |one: &&Aggregate| {
         let head = &one.head;
         let is_pending = head.awaiting.contains(&own) || head.motion.is_some();
         head.participants.contains(&own)
             && (is_pending || one.is_open_dispute() || start(one).is_some())
-            && (caller.actor == Some(head.initiator) || caller.may(Permission::Represent))
+            && (is_involved(one) || is_treasurer && head.owed().iter().any(|owed| owed.from == own))
     };
     let mut found: Vec<_> = hub.read(|state| state.in_memory().filter(concerns).cloned().collect());
+    found.retain(|one: &Aggregate| {
+        is_involved(one) || limit::payment(req, hub, &one.head).is_some()
+    });
     let open_requests = Filter::Kind(Kind::MutualAid, Some(Status::Open));
     let requests = hub.newest(caller, open_requests, MAX_REQUESTS_FOR_HELP);
     found.extend(requests.unwrap_or_default());
     let tasks = found.iter().filter_map(|one| {
-        let (action, starts_at) = (next_step(hub, caller, own, one), start(one));
+        let (action, starts_at) = (next_step(req, hub, caller, own, one), start(one));
         (action.is_some() || starts_at.is_some()).then(|| Notice {
             until: starts_at,
             ..notice(req, one, action)
@@ -70,7 +81,13 @@ fn notice(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> Notice
 }
 
 /// Names the step that the member can take now. The name completes the message `share-todo-`.
-fn next_step(hub: &Hub, caller: &Caller, own: Uuid, one: &Aggregate) -> Option<&'static str> {
+fn next_step(
+    req: &RequestContext,
+    hub: &Hub,
+    caller: &Caller,
+    own: Uuid,
+    one: &Aggregate,
+) -> Option<&'static str> {
     let head = &one.head;
     if let Some(aid) = one.mutual_aid().filter(|_| head.status == Status::Open) {
         let is_asker = caller.actor == Some(head.initiator) || caller.may(Permission::Represent);
@@ -78,6 +95,14 @@ fn next_step(hub: &Hub, caller: &Caller, own: Uuid, one: &Aggregate) -> Option<&
             true => (is_asker && !aid.offers.is_empty()).then_some("accept-help"),
             false => (!aid.offers.contains_key(&own)).then_some("offer-help"),
         };
+    }
+    if hub.payment_within_limit(head, own).is_some() {
+        if limit::payment(req, hub, head).is_some() {
+            return Some("approve");
+        }
+        if TIME_TO_APPROVE.after(unix(head.motion.as_ref()?.moved_at)) > req.now() {
+            return None;
+        }
     }
     if hub.to_sign(head).iter().any(|it| it.cooperative == own) {
         return Some(if head.owed().is_empty() {

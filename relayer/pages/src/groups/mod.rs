@@ -3,3 +3,4 @@
 pub(crate) mod health;
 pub(crate) mod list;
 pub(crate) mod overview;
+pub(crate) mod rename;

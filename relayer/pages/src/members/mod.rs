@@ -3,5 +3,6 @@
 pub(crate) mod delegations;
 pub(crate) mod holdings;
 pub(crate) mod list;
+pub(crate) mod names;
 pub(crate) mod roles;
 pub(crate) mod seats;

@@ -11,6 +11,7 @@ pub(crate) mod record;
 mod results;
 mod tables;
 mod timeline;
+mod withdrawal;
 
 use askama::Template;
 use folkmoot_api::action::Action;
@@ -242,7 +243,7 @@ fn permission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Optio
 /// Returns the buttons for the proposer and for members who have objected.
 fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
     let (Some(seat), view) = (req.seat_in(group).map(|seat| seat.seat), &proposal.view) else {
-        return Vec::new();
+        return Vec::from_iter(withdrawal::button(req, group, proposal));
     };
     let (id, is_resolving) = (
         view.proposal.to_string(),
@@ -263,6 +264,7 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
             }),
         (is_own && is_undecided && (proposal.is_in_notice() || !must_finish))
             .then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
+        withdrawal::button(req, group, proposal),
         (is_undecided && proposal.has_objection_of(seat))
             .then(|| req.action_link(group, "resolve", &[("proposal", &id)])),
     ];

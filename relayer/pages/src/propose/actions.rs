@@ -305,7 +305,7 @@ fn release(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     Some(Action::Release { seat: seat?, role })
 }
 
-fn withdraw_upstream(form: &mut Form<'_>, own: &Group) -> Option<Action> {
+pub(super) fn withdraw_upstream(form: &mut Form<'_>, own: &Group) -> Option<Action> {
     let req = form.req;
     let groups = own
         .state

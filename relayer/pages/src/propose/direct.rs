@@ -1,5 +1,6 @@
 //! Forms for the actions that a member can take directly, without a vote.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::charter::UPSTREAM;
 use folkmoot_api::limits::{MAX_CONCERN, MAX_REASON};
 use folkmoot_api::msg::{ExecuteMsg as Act, Resolution};
@@ -7,7 +8,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::delegations::{all_votes, scope};
 use folkmoot_words::say;
 
-use super::actions::{notice, proposal};
+use super::actions::{notice, proposal, withdraw_upstream};
 use crate::members::delegations::cap_error;
 use crate::money::treasury::{claimant, is_payable};
 use crate::register::Privacy;
@@ -20,6 +21,7 @@ pub(super) type Kind = (&'static str, fn(&mut Form<'_>, &Group) -> Option<Act>);
 #[rustfmt::skip]
 pub(super) const ORDERS: &[Kind] = &[
     ("withdraw", |form, group| Some(Act::Withdraw { proposal: proposal(form, group, Proposal::is_undecided)? })),
+    ("withdraw-joint", withdraw_joint),
     ("resolve", resolve),
     ("concern", concern),
     ("withdraw-concern", |form, house| notice(form, house).map(|(group, proposal)| Act::WithdrawConcern { group, proposal })),
@@ -59,6 +61,15 @@ fn own_turn(form: &mut Form<'_>, group: &Group) -> Option<String> {
     let roles = group.state.about.roles.iter();
     let own_turns = roles.filter(|view| view.next.is_some() && view.next == own);
     form.name_among("role", own_turns.map(|view| view.role.name.as_str()))
+}
+
+fn withdraw_joint(form: &mut Form<'_>, own: &Group) -> Option<Act> {
+    match withdraw_upstream(form, own)? {
+        Action::WithdrawUpstream { group, proposal } => {
+            Some(Act::WithdrawUpstream { group, proposal })
+        }
+        _ => None,
+    }
 }
 
 fn resolve(form: &mut Form<'_>, group: &Group) -> Option<Act> {

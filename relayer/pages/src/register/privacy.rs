@@ -23,6 +23,7 @@ struct Screen<'a> {
     is_member: bool,
     has_partners: bool,
     keeps_register: bool,
+    reads_former_names: bool,
     may_move: bool,
 }
 
@@ -56,6 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         is_member,
         has_partners: has_partners(group),
         keeps_register,
+        reads_former_names: req.services().may(group, Operation::ReadFormerNames),
         may_move: require_mover(req.services(), group).is_ok(),
     });
     page.finish()

@@ -7,6 +7,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::ventures::{self, Plan, PlanKind, Topic};
 use folkmoot_words::say;
 
+use crate::commons::start::add_to_joining;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
     Chip, Form, Icon, Layout, Link, Live, Page, Progress, ProposalCard, Timeline, Tone,
@@ -123,7 +124,8 @@ pub(super) async fn propose(
     plan: &Plan,
     representative: Option<SeatId>,
 ) -> Reply {
-    let spec =
+    let mut spec =
         ventures::proposal(req.services(), &*req.site, group, &plan.id, representative).await?;
+    add_to_joining(req, group, plan, representative, &mut spec).await?;
     signing::propose(req, group, spec).await
 }

@@ -30,6 +30,10 @@ impl Host for Site {
         partners_may_found(&self.founders())
     }
 
+    fn lets_ventures_share(&self) -> bool {
+        self.hub.is_none() && self.on_demand.get().is_some()
+    }
+
     fn chain(&self) -> Option<&Client> {
         self.intake.chain()
     }

@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use askama::Template;
 use cosmwasm_std::Uint128;
 use folkmoot_input::clean;
-use folkmoot_protocol::site_api::ventures::{NewPartner, NewVenture, VentureVotes};
-use folkmoot_services::ventures::{INVITER, MAX_INVITED, MAX_VOTING_DAYS, name_fault};
+use folkmoot_protocol::site_api::ventures::{NewPartner, NewVenture, SharingTerms, VentureVotes};
+use folkmoot_services::ventures::{Host, INVITER, MAX_INVITED, MAX_VOTING_DAYS, name_fault};
 use folkmoot_words::say;
 
 use crate::mail::public_address;
@@ -132,6 +132,37 @@ pub(super) struct TermsForm {
     pub(super) account_holder: usize,
     pub(super) days: Input,
     pub(super) is_public: bool,
+    pub(super) sharing: Option<Sharing>,
+}
+
+pub(super) struct Sharing {
+    pub(super) is_ticked: bool,
+    pub(super) limit: Input,
+    pub(super) covers_paying: bool,
+}
+
+impl Sharing {
+    /// Returns `None` if the venture couldn't share resources.
+    fn new(req: &RequestContext, denom: &str) -> Option<Self> {
+        if denom.is_empty() || !req.site.lets_ventures_share() {
+            return None;
+        }
+        let label = say!(
+            req.words,
+            "sharing-limit",
+            currency = req.words.denomination(denom)
+        );
+        let mut limit = Input::new(req, "limit".to_owned(), label, "decimal");
+        let is_new = req.posted.is_empty() && req.unsent.is_empty();
+        if is_new {
+            "200".clone_into(&mut limit.value);
+        }
+        Some(Self {
+            is_ticked: !typed(req, "sharing").is_empty(),
+            limit,
+            covers_paying: is_new || !typed(req, "limit-pays").is_empty(),
+        })
+    }
 }
 
 impl TermsForm {
@@ -174,6 +205,7 @@ impl TermsForm {
             account_holder: typed(req, "holder").parse().unwrap_or(INVITER),
             days: Input::new(req, "days".to_owned(), req.t("forming-days"), "numeric"),
             is_public: !typed(req, "public").is_empty(),
+            sharing: Sharing::new(req, denom),
         }
     }
 
@@ -193,6 +225,13 @@ impl TermsForm {
                 account_holder = partners.len();
             }
         }
+        let sharing = match self.sharing.as_mut().filter(|sharing| sharing.is_ticked) {
+            Some(sharing) => Some(SharingTerms {
+                limit: sharing.limit.read_share(req, denom)?,
+                covers_paying: sharing.covers_paying,
+            }),
+            None => None,
+        };
         Some(NewVenture {
             name: name?,
             share: share?,
@@ -201,6 +240,7 @@ impl TermsForm {
             account_holder,
             voting_days: voting_days?,
             public: self.is_public,
+            sharing,
         })
     }
 

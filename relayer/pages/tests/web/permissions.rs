@@ -38,6 +38,8 @@ const TABLE: &str = "
     ChangeLogo               .       .       x       x       x       x      x      .
     CallMeeting              .       .       x       x       x       x      x      .
     SignMinutes              .       .       x       x       x       x      .      .
+    CorrectOwnName           .       .       x       x       x       .      .      .
+    ReadFormerNames          .       .       .       .       x       .      .      .
     DownloadRegister         .       .       .       .       x       .      .      .
     MoveGroup                .       .       .       .       x       .      .      .
     EraseOwnData             .       .       x       x       x       .      .      x
@@ -359,6 +361,10 @@ impl Site {
                 200,
                 "ada@example.org",
             ),
+            Operation::CorrectOwnName => Probe(self.page("my-name"), 200, "form-my-name"),
+            Operation::ReadFormerNames => {
+                Probe(self.page("former-names"), 200, "Only officers see")
+            }
             Operation::MoveGroup => Probe(self.page("move?download=archive"), 200, "Ada Quill"),
             Operation::EraseOwnData => Probe(erase, 200, "has been erased"),
         }
@@ -411,6 +417,12 @@ impl Site {
             Operation::CallMeeting => Probe(self.post("meetings", meeting), 200, "Picnic"),
             Operation::SignMinutes => Probe(self.post(&signatures, unsigned), 403, "signers-only"),
             Operation::DownloadRegister => Probe(self.get("register"), 200, "ada@example.org"),
+            Operation::CorrectOwnName => Probe(
+                self.post("my-name", json!({ "name": "" })),
+                422,
+                "name-invalid",
+            ),
+            Operation::ReadFormerNames => Probe(self.get("former-names"), 200, "items"),
             Operation::MoveGroup => Probe(self.get("archive"), 200, "Ada Quill"),
             Operation::EraseOwnData => {
                 Probe(self.post("my-data/erase", json!({})), 200, "member_numbers")

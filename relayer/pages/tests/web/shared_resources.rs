@@ -10,7 +10,7 @@ use super::venture::{Venture, at};
 use super::{Browser, between};
 
 const DOWNLOAD: &str = "/my-data?format=json";
-const PUT_TO_VOTE: &str = "Put the payment to a vote";
+pub(super) const PUT_TO_VOTE: &str = "Put the payment to a vote";
 
 /// Sends a form of the shared resources, and returns the path of the record that it leads to.
 async fn record(member: &mut Browser, path: &str, form: &str, fields: &[(&str, &str)]) -> String {
@@ -21,7 +21,7 @@ async fn record(member: &mut Browser, path: &str, form: &str, fields: &[(&str, &
     between(&member.path, "", "?").to_owned()
 }
 
-async fn offer(steward: &mut Browser, name: &str) -> String {
+pub(super) async fn offer(steward: &mut Browser, name: &str) -> String {
     let fields = [
         ("name", name),
         ("access", "open"),
@@ -58,18 +58,18 @@ async fn export_and_erase(swimmers: &mut [Browser; 3], owner: &mut Browser, book
 }
 
 impl Venture {
-    fn hub(&self) -> Option<&Hub> {
+    pub(super) fn hub(&self) -> Option<&Hub> {
         let commons = self.club.relay.pages().unwrap().on_demand().unwrap();
         commons.get().map(AsRef::as_ref)
     }
 
     /// The relayer's clock is stopped, so the background jobs don't run by themselves.
-    async fn conclude(&self) {
+    pub(super) async fn conclude(&self) {
         self.wait(1).await;
         self.hub().unwrap().settle().await.unwrap();
     }
 
-    async fn adopt(&self, club: &str, members: &mut [Browser; 3]) {
+    pub(super) async fn adopt(&self, club: &str, members: &mut [Browser; 3]) {
         self.decide(club, members, "yes").await;
         assert_plain(&members[0]);
         self.conclude().await;
@@ -91,7 +91,7 @@ impl Venture {
     }
 
     /// Books the first free hours, and has both sides confirm the hand-over and the return.
-    async fn borrow(
+    pub(super) async fn borrow(
         &self,
         van: &str,
         hours: i64,

@@ -1,0 +1,141 @@
+//! Sharing resources as part of a venture's terms, and paying within the limit.
+
+use folkmoot_commons::Kind;
+use folkmoot_rules::Seconds;
+
+use super::Browser;
+use super::joint_steps::{assert_balance, assert_plain, pay};
+use super::shared_resources::{PUT_TO_VOTE, offer};
+use super::venture::{Venture, at};
+
+const PAY: &str = "pay-within-limit";
+const TASK: &str = "Approve the payment, which needs no vote";
+
+/// Returns a venture whose terms include sharing, with the path of the Hikers' van.
+async fn sharing(limits: &[(&str, &str)]) -> (Venture, [Browser; 3], [Browser; 3], String) {
+    let (mut site, mut hikers, mut swimmers) = Box::pin(Venture::clubs()).await;
+    let mut terms = vec![
+        ("name", "Van Pool"),
+        ("partner-1", "Swimmers"),
+        ("sharing", "on"),
+    ];
+    terms.extend(limits);
+    let plan = site.plan(&mut hikers[0], &site.hikers, &terms).await;
+    swimmers[0]
+        .open(&plan.links[0])
+        .await
+        .shows(200, "lend each other resources");
+    site.agree(&mut swimmers[0], &plan.links[0]).await;
+    site.agree(&mut hikers[0], &plan.page).await;
+    let vote = site.newest(&site.swimmers).await;
+    assert_plain(swimmers[1].open(&vote).await.shows(200, "can book up to"));
+    site.adopt(&site.swimmers, &mut swimmers).await;
+    site.adopt(&site.hikers, &mut hikers).await;
+    site.venture = Venture::started(&mut hikers[0], &plan).await;
+    let van = offer(&mut hikers[0], "Van").await;
+    (site, hikers, swimmers, van)
+}
+
+#[tokio::test]
+async fn two_votes_form_a_venture_share_a_van_and_pay_for_it() {
+    let limits = [("limit", "200"), ("limit-pays", "on")];
+    let (site, mut hikers, mut swimmers, van) = Box::pin(sharing(&limits)).await;
+    let booking = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    hikers[0].open(&booking).await.lacks(PAY);
+    swimmers[0]
+        .open("/")
+        .await
+        .shows(200, TASK)
+        .lacks(PUT_TO_VOTE);
+    site.act(&mut swimmers[0], &booking, PAY, &[]).await;
+    site.conclude().await;
+    swimmers[1]
+        .open(&booking)
+        .await
+        .send(PAY, &[])
+        .await
+        .shows(409, "paid already");
+    swimmers[2]
+        .open("/")
+        .await
+        .shows(200, "within the limit for shared costs");
+    hikers[0].open(&booking).await.shows(200, "being paid");
+    pay(&mut swimmers[0], "$25").await;
+    site.receive(&mut hikers).await;
+    hikers[0]
+        .open(&booking)
+        .await
+        .shows(200, "settled")
+        .lacks("being paid");
+    assert_balance(&mut swimmers[0], &site.swimmers, "$975").await;
+    assert_balance(&mut hikers[0], &site.hikers, "$1,025").await;
+
+    let mut votes = 0;
+    for group in [&site.hikers, &site.swimmers, &site.venture] {
+        votes += site.view(group).await.proposals;
+    }
+    assert_eq!(votes, 2);
+
+    site.conclude().await;
+    let hub = site.hub().unwrap();
+    assert_eq!(hub.read(|state| state.of(Kind::Dispute).count()), 0);
+    let id = booking.rsplit('/').next().unwrap().parse().unwrap();
+    let mut proofs = hub.read(|state| state.get(id).unwrap().head.proofs.clone());
+    let mut payment = proofs.pop().unwrap();
+    assert!(hub.holds(&payment, None).await.unwrap());
+    payment.sha256 = "0".repeat(64);
+    assert!(!hub.holds(&payment, None).await.unwrap());
+}
+
+#[tokio::test]
+async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enough_is_left() {
+    let (site, mut hikers, mut swimmers, van) = Box::pin(sharing(&[("limit", "200")])).await;
+    let first = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    swimmers[1].open("/").await.shows(200, PUT_TO_VOTE);
+    swimmers[0].open(&first).await.lacks(PAY);
+
+    let limit = at(&site.swimmers, "payment-limit");
+    swimmers[0].open("/commons/costs").await.shows(200, &limit);
+    site.act(
+        &mut swimmers[0],
+        &limit,
+        "payment-limit",
+        &[("paying-limit", "40")],
+    )
+    .await;
+    site.adopt(&site.swimmers, &mut swimmers).await;
+    site.act(&mut swimmers[0], &first, PAY, &[]).await;
+    site.conclude().await;
+    swimmers[0].open(&limit).await.shows(200, "$15 is left");
+    let large = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    swimmers[0]
+        .open(&large)
+        .await
+        .shows(200, "put-to-vote")
+        .lacks(PAY);
+
+    let refused = Box::pin(site.borrow(&van, 1, &mut swimmers[1], &mut hikers[0])).await;
+    swimmers[0].open(&refused).await.shows(200, PAY);
+    site.act(&mut swimmers[1], &refused, "put-to-vote", &[])
+        .await;
+    site.decide(&site.swimmers, &mut swimmers, "no").await;
+    site.wait(Seconds::days(30).0).await;
+    for (member, name) in swimmers.iter_mut().zip(["Sam", "Sue", "Sol"]) {
+        *member = site.signed_in(name).await;
+    }
+    swimmers[0]
+        .open(&refused)
+        .await
+        .shows(200, "put-to-vote")
+        .lacks(PAY);
+    swimmers[0].open(&large).await.shows(200, PAY);
+
+    site.act(&mut swimmers[0], &limit, "payment-limit", &[])
+        .await;
+    site.adopt(&site.swimmers, &mut swimmers).await;
+    swimmers[0]
+        .open(&large)
+        .await
+        .shows(200, "put-to-vote")
+        .lacks(PAY);
+}

@@ -25,6 +25,8 @@ pub mod meetings;
 pub mod msg;
 pub mod permission;
 #[doc(hidden)]
+pub mod querying;
+#[doc(hidden)]
 pub mod reserved;
 pub mod silence;
 pub mod wallet;

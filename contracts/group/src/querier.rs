@@ -1,16 +1,14 @@
 //! Queries to the chain and to other groups. Each decodes only the fields that it needs.
 
-use cosmwasm_std::{
-    Addr, Binary, Coin, Env, HexBinary, QuerierWrapper, StdResult, Uint256, WasmQuery,
-};
+use cosmwasm_std::{Addr, Coin, Env, HexBinary, QuerierWrapper, StdResult, Uint256, WasmQuery};
 use folkmoot_api::funding::CycleBudget;
 use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::querying::{ask, smart};
 use folkmoot_rules::{Outcome, Seconds, Status};
 use folkmoot_wire::Tree;
 
 use crate::action::Action;
 use crate::document::DocumentKind;
-use crate::json::binary;
 use crate::msg::{ProposalId, QueryMsg};
 
 /// The chain's metadata for a contract.
@@ -197,16 +195,4 @@ pub(crate) fn ballot_box(
 ) -> StdResult<Tree> {
     let msg = format!(r#"{{"{query}":{{"group":"{group}","proposal":{proposal}}}}}"#);
     smart(querier, ballot_box, msg.into_bytes().into())
-}
-
-fn ask(querier: &QuerierWrapper, group: &str, msg: &QueryMsg) -> StdResult<Tree> {
-    smart(querier, group, binary(msg))
-}
-
-fn smart(querier: &QuerierWrapper, contract: &str, msg: Binary) -> StdResult<Tree> {
-    let query = WasmQuery::Smart {
-        contract_addr: contract.into(),
-        msg,
-    };
-    querier.query(&query.into())
 }

@@ -1,30 +1,26 @@
 //! Recognises a partner's decision against a joint venture, for both the contract and the relayer.
 
-use cosmwasm_std::{QuerierWrapper, StdResult, Uint256, WasmQuery};
+use cosmwasm_std::{QuerierWrapper, StdResult, Uint256};
 use folkmoot_rules::{Outcome, Status};
 use folkmoot_wire::Tree;
 
 use super::Action;
 use crate::joint_books::PartnerShare;
-use crate::json::binary;
 use crate::limits::MAX_PAGE;
 use crate::msg::QueryMsg;
+use crate::querying::ask;
 
 impl PartnerShare {
     /// Internal. Whether one of this partner's latest proposals could still make it join. Rejecting another is then no refusal.
     /// Fails for a proxy, which lists no proposals: the partner's own site checks this before it reports a refusal.
     #[doc(hidden)]
     pub fn may_still_join(&self, querier: &QuerierWrapper, venture: &str) -> StdResult<bool> {
-        let ask = |query: &QueryMsg| {
-            let (contract_addr, msg) = (self.group.clone(), binary(query));
-            querier.query::<Tree>(&WasmQuery::Smart { contract_addr, msg }.into())
-        };
         let latest = QueryMsg::Proposals {
             start_after: None,
             limit: Some(MAX_PAGE),
             newest_first: true,
         };
-        let Tree::List(views) = ask(&latest)? else {
+        let Tree::List(views) = ask(querier, &self.group, &latest)? else {
             return Ok(false);
         };
         for view in &views {
@@ -34,7 +30,8 @@ impl PartnerShare {
                 continue;
             }
             let proposal = view.field("proposal")?;
-            let actions: Vec<Action> = ask(&QueryMsg::Content { proposal })?.field("actions")?;
+            let content = ask(querier, &self.group, &QueryMsg::Content { proposal })?;
+            let actions: Vec<Action> = content.field("actions")?;
             if actions
                 .iter()
                 .any(|action| matches!(action, Action::Join { group, .. } if group == venture))

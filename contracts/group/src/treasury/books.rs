@@ -18,7 +18,6 @@ use crate::proposals::unfinished::unfinished;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::table::Single;
-pub(crate) use crate::treasury::ledger::balance;
 use crate::treasury::{budgets, ledger};
 use crate::ventures::state;
 
@@ -31,7 +30,7 @@ pub(crate) fn pending(storage: &dyn Storage) -> StdResult<Vec<PendingEntry>> {
 /// Fails if the common fund in the books holds less than this amount.
 pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), ContractError> {
     let reserved = ledger::reserved_total(storage, &coin.denom)?;
-    let there = balance(storage, &coin.denom)?.saturating_sub(reserved.into());
+    let there = ledger::balance(storage, &coin.denom)?.saturating_sub(reserved.into());
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
             fund: "the common fund".into(),
@@ -52,7 +51,7 @@ pub(crate) fn unpromised(
     denom: &str,
 ) -> Result<Uint256, ContractError> {
     let reserved = ledger::reserved_total(storage, denom)?;
-    let mut left = balance(storage, denom)?.saturating_sub(reserved.into());
+    let mut left = ledger::balance(storage, denom)?.saturating_sub(reserved.into());
     for (id, outcome) in unfinished(storage, env)? {
         if outcome != Outcome::Passed {
             continue;

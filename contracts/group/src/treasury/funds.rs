@@ -122,7 +122,7 @@ pub(crate) fn common_fund(deps: Deps, env: &Env, denom: &str) -> Result<Uint256,
 /// Returns the group's whole balance in a denomination, in its books or in coins.
 pub(crate) fn held(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
     match currency(denom) {
-        Some(_) => Ok(books::balance(deps.storage, denom)?),
+        Some(_) => Ok(ledger::balance(deps.storage, denom)?),
         None => balance(deps.querier, env, denom),
     }
 }
@@ -332,7 +332,7 @@ pub(crate) fn return_budget(
         return Ok(response);
     };
     let mut rest = budget.received;
-    rest.amount = books::balance(deps.storage, &rest.denom)?.min(limit);
+    rest.amount = ledger::balance(deps.storage, &rest.denom)?.min(limit);
     if rest.amount.is_zero() {
         return Ok(response);
     }

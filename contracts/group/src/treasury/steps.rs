@@ -46,7 +46,7 @@ pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractE
     }
     offer_stakes(storage, &mut earliest)?;
     if let Some(budget) = budgets::own(storage)?
-        && !books::balance(storage, &budget.received.denom)?.is_zero()
+        && !ledger::balance(storage, &budget.received.denom)?.is_zero()
     {
         let end = match has_ended(storage, env)? {
             true => Some(0),

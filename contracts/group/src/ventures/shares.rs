@@ -13,7 +13,7 @@ use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::limits::MAX_WAIT_SECONDS;
 use crate::seats::registry;
-use crate::treasury::{books, budgets};
+use crate::treasury::{books, budgets, ledger};
 use crate::ventures::venture::{Venture, open_accounts};
 use crate::ventures::{handovers, settling, state};
 
@@ -69,7 +69,7 @@ fn new_books(
     books::check_denom(&terms.denom)?;
     // The account holder would otherwise owe money that it has never confirmed.
     let has_books = state::may_load(storage)?.is_some()
-        || !books::balance(storage, &terms.denom)?.is_zero()
+        || !ledger::balance(storage, &terms.denom)?.is_zero()
         || !books::pending(storage)?.is_empty()
         || budgets::own(storage)?.is_some();
     if has_books {

@@ -14,7 +14,7 @@ use crate::events::VentureEvent;
 use crate::reviews::houses;
 use crate::seats::registry;
 use crate::table::Single;
-use crate::treasury::books;
+use crate::treasury::{books, ledger};
 use crate::ventures::{payment_index, state};
 
 const ACCOUNTS: Single<Accounts> = Single::new("(");
@@ -142,7 +142,7 @@ impl Venture {
     }
 
     pub fn balance(&self, storage: &dyn Storage) -> Result<Uint128, ContractError> {
-        let balance = books::balance(storage, &self.books.denom)?;
+        let balance = ledger::balance(storage, &self.books.denom)?;
         Ok(Uint128::try_from(balance).unwrap_or(Uint128::MAX))
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::{Coin, Uint128, Uint256};
 
-use super::{Action, ActionError};
+use super::{Action, ActionError, ActionKind};
 use crate::funding::NEW_SUBGROUP;
 use crate::limits::{MAX_ACTIONS, MAX_COINS};
 use crate::reserved::is_payment_limit;
@@ -34,6 +34,13 @@ impl Action {
     /// A payment limit renews itself, so it is decided like the largest payment.
     pub(super) const fn sets_payment_limit(&self) -> bool {
         matches!(self, Self::AdoptDocument(document) if is_payment_limit(&document.kind))
+    }
+
+    /// Internal. Whether a bylaw for this kind of decision applies to the action.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn counts_as(&self, kind: ActionKind) -> bool {
+        self.kind() == Some(kind) || kind == ActionKind::Spend && self.releases_money()
     }
 
     /// Terms without shares can pass running books to another account holder.

@@ -154,7 +154,7 @@ fn schedule(
 fn covers(kinds: &[ActionKind], actions: &[Action]) -> bool {
     kinds.iter().any(|kind| match actions {
         [] => *kind == ActionKind::Statement,
-        _ => actions.iter().any(|action| action.kind() == Some(*kind)),
+        _ => actions.iter().any(|action| action.counts_as(*kind)),
     })
 }
 

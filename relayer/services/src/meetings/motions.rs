@@ -45,8 +45,10 @@ pub async fn hold_for_meeting(
         let needs_notice = match proposal.actions.as_slice() {
             [] => bylaws.notice_for.contains(&ActionKind::Statement),
             [Action::Elect(_)] => true,
-            actions => (actions.iter().filter_map(Action::kind))
-                .any(|kind| bylaws.notice_for.contains(&kind)),
+            actions => bylaws
+                .notice_for
+                .iter()
+                .any(|kind| actions.iter().any(|action| action.counts_as(*kind))),
         };
         if needs_notice && bylaws.notice.after(cx.now()) > meeting.opens_at {
             return Err(Error::conflict("motion-too-late"));

@@ -1,5 +1,7 @@
 //! Notice, secrecy on demand, the cap on proxies, and recusal.
 
+use cosmwasm_std::coin;
+use folkmoot_api::books::{Cancellation, Entry};
 use folkmoot_group::charter::{Basis, Round};
 use folkmoot_rules::{Choice, Fallback, Resolving, Rule};
 
@@ -219,4 +221,44 @@ fn a_group_cannot_adopt_bylaws_that_leave_it_unable_to_vote() {
     coop.member(5).leaves(&coop.group).ok();
     coop.passes_if_possible(&proposal, &coop.people[..4], &[]);
     assert!(proposal.view().failure.unwrap().contains("unable to vote"));
+}
+
+#[test]
+fn cancelling_a_payment_has_the_notice_and_secrecy_of_payments() {
+    let coop = Coop::new(9, |bylaws| {
+        bylaws.notice_for = vec![ActionKind::Spend];
+        bylaws.secret_for = vec![ActionKind::Spend];
+    })
+    .with_tellers();
+    let amount = coin(500, "books~USD");
+    let entry = Entry {
+        amount: amount.clone(),
+        reference: "Dues".into(),
+        reversal: false,
+    };
+    coop.member(1)
+        .sends(&coop.group, &ExecuteMsg::RecordEntry(entry.clone()))
+        .ok();
+    coop.member(2)
+        .sends(&coop.group, &ExecuteMsg::ConfirmEntry(entry))
+        .ok();
+    let payment = Action::Spend {
+        to: coop.world.account("landlord").into(),
+        amount: vec![amount.clone()],
+        cycle: None,
+    };
+    let cancellation = Cancellation::new("rent".into(), amount, None);
+    for action in [payment, Action::CancelPayment(cancellation.into())] {
+        let proposal = coop.proposes(vec![action]);
+        // Ten days of notice, three of voting and two of counting.
+        assert_eq!(
+            proposal.deadline(),
+            Seconds::days(15).after(proposal.view().opened_at)
+        );
+        coop.starts_voting(&proposal);
+        coop.votes_in_secret(&proposal, &[YES; 5]);
+        coop.counts(&proposal);
+        proposal.executes();
+    }
+    assert!(Action::CloseVenture {}.counts_as(ActionKind::Spend));
 }

@@ -50,6 +50,11 @@ pub enum VentureEvent<'a> {
     },
     /// The new account holder has received the money.
     HandoverAccepted { reference: &'a str },
+    /// Only this amount of a handover has arrived, and the rest is still owed. It follows `handover_accepted`.
+    HandoverReduced {
+        reference: &'a str,
+        amount: &'a Coin,
+    },
     /// The last partners have shared out this amount.
     VentureClosed { amount: &'a Coin },
     /// The partners have changed, so the accounts start a new period.

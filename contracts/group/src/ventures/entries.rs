@@ -133,7 +133,7 @@ impl Venture {
         }
         let period = &mut self.accounts.current;
         if period.shared_out.is_some() {
-            if entry.reversal {
+            if entry.reversal && state::share_for(storage, &entry)?.is_some() {
                 return Err(VentureError::Ended.into());
             }
             if period.entries.is_empty() {
@@ -171,6 +171,11 @@ impl Venture {
     ) -> Result<(), ContractError> {
         let index = self.unlist(entry);
         if entry.reversal {
+            // Closed books have no money left. Sites turn a late cost into the account holder's claims on the others.
+            if self.accounts.current.shared_out.is_some() {
+                self.announce_discard(seat, entry);
+                return Ok(());
+            }
             self.check_reversal(storage, index, entry)?;
         }
         let mut counted = entry.clone();

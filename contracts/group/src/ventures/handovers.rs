@@ -116,8 +116,13 @@ impl Venture {
         });
         let owed = &mut found.ok_or(BooksError::NotPending)?.entry.amount.amount;
         *owed = owed.saturating_sub(entry.amount.amount);
+        let is_partial = !owed.is_zero();
         self.books.drop_paid_debts();
         self.emit(VentureEvent::HandoverAccepted { reference });
+        if is_partial {
+            let amount = &entry.amount;
+            self.emit(VentureEvent::HandoverReduced { reference, amount });
+        }
         Ok(())
     }
 }

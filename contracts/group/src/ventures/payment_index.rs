@@ -4,10 +4,12 @@ use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::Outcome;
 
 use crate::error::{ContractError, SeatError};
-use crate::limits::MAX_UNFINISHED_PAYMENTS;
-use crate::msg::ProposalId;
+use crate::limits::{MAX_PARTNERS_AT_ONCE, MAX_UNFINISHED_PAYMENTS};
+use crate::msg::{ProposalId, SeatId};
 use crate::proposals::book;
+use crate::proposals::proposal::StoredOrigin;
 use crate::proposals::unfinished::{unfinished, unfinished_among};
+use crate::seats::registry;
 use crate::table::Single;
 
 /// The proposals that may still pay from the joint books, newest first. No number of other proposals can hide them.
@@ -22,15 +24,37 @@ pub(super) fn add(
     if index.contains(&id) {
         return Ok(());
     }
-    if index.len() >= MAX_UNFINISHED_PAYMENTS {
-        return Err(SeatError::TooMany {
-            limit: MAX_UNFINISHED_PAYMENTS,
-            what: "unfinished payments",
-        }
-        .into());
+    // Each partner has its own share of the places, so that none can keep the others from proposing.
+    let voters = u64::from(registry::totals(storage)?.all.seats);
+    let sharing = usize::try_from(voters.clamp(2, MAX_PARTNERS_AT_ONCE)).unwrap_or_default();
+    let share = MAX_UNFINISHED_PAYMENTS
+        .checked_div(sharing)
+        .unwrap_or_default();
+    let own = proposer(storage, id)?;
+    let mut used = 0_usize;
+    for other in &index {
+        used = used.saturating_add((proposer(storage, *other)? == own).into());
     }
+    check_room(used, share, "unfinished payments from one proposer")?;
+    check_room(index.len(), MAX_UNFINISHED_PAYMENTS, "unfinished payments")?;
     index.insert(0, id);
     INDEX.save(storage, &index);
+    Ok(())
+}
+
+/// Returns `None` for everybody without a seat, who therefore count as one proposer.
+#[inline(never)]
+fn proposer(storage: &dyn Storage, id: ProposalId) -> Result<Option<SeatId>, ContractError> {
+    Ok(match book::load(storage, id)?.origin() {
+        StoredOrigin::Own { seat, .. } => Some(*seat),
+        _ => None,
+    })
+}
+
+const fn check_room(used: usize, limit: usize, what: &'static str) -> Result<(), SeatError> {
+    if used >= limit {
+        return Err(SeatError::TooMany { limit, what });
+    }
     Ok(())
 }
 

@@ -82,7 +82,7 @@ pub(crate) fn next_step(
     env: &Env,
 ) -> Result<Option<BooksStep>, ContractError> {
     let Some(venture) = Venture::read(storage, env)? else {
-        return Ok(None);
+        return next_farewell(storage);
     };
     let ends_at = match venture.is_closed() {
         false => Group::load(storage)?.sunset,
@@ -95,6 +95,21 @@ pub(crate) fn next_step(
         denom: venture.books.denom.clone(),
     };
     Ok(at.map(|at| BooksStep::new(at, message)))
+}
+
+/// Returns when a group without joint books must give up its next seat: at once if it has no voter left, or at a joint
+/// group's end date.
+fn next_farewell(storage: &dyn Storage) -> Result<Option<BooksStep>, ContractError> {
+    let Some((group, _)) = uplinks::all(storage)?.pop() else {
+        return Ok(None);
+    };
+    let totals = registry::totals(storage)?;
+    let at = match (totals.all.seats, totals.groups.seats) {
+        (0, _) => Some(0),
+        (_, 0) => None,
+        _ => Group::load(storage)?.sunset,
+    };
+    Ok(at.map(|at| BooksStep::new(at, ExecuteMsg::LetGo { group })))
 }
 
 /// Gives up an ended joint group's seats in other groups, where it could never vote again.

@@ -159,9 +159,6 @@ fn a_closed_venture_leaves_its_federation_and_shares_the_refund() {
     );
 
     venture.waits(100);
-    venture
-        .enters(0, Record, &charge(3, "Fee"))
-        .refused("has ended");
     venture.enters(0, Record, &income(30, "Deposit")).ok();
     assert!(venture.waits(29).is_empty());
     assert_eq!(venture.refunds(&venture.waits(1)), [20, 10]);
@@ -183,7 +180,7 @@ fn a_decision_changes_the_account_holder_once_no_entry_waits() {
 }
 
 #[test]
-fn at_most_a_hundred_payments_are_unfinished() {
+fn a_partner_fills_only_its_own_share_of_the_unfinished_payments() {
     let venture = with_delay(7);
     let club = &venture.clubs[1];
     let message = ExecuteMsg::ProposeUpstream {
@@ -191,10 +188,11 @@ fn at_most_a_hundred_payments_are_unfinished() {
         proposal: spec("Noise", vec![venture.pay_caterer(1)]),
     };
     let proposes = || club.people[0].sends(&club.group, &message);
-    for _ in 0..100 {
+    for _ in 0..50 {
         proposes().ok();
     }
-    proposes().refused("unfinished payments");
+    proposes().refused("50 unfinished payments from one proposer");
+    venture.passes(vec![venture.pay_caterer(100)]);
     venture.waits(41);
     proposes().ok();
 }
@@ -239,4 +237,48 @@ fn a_sole_partner_that_closes_has_its_waiting_entries_counted_at_once() {
     }
     // One of the large costs isn't covered, and must not stop the closing.
     assert_eq!(venture.closes(), [127, 0]);
+}
+
+#[test]
+fn a_cost_in_closed_books_is_recorded_and_changes_no_refund() {
+    let venture = Venture::funded(&[400, 200]);
+    venture.closes();
+    let bill = charge(90, "Late bill");
+    venture.enters(0, Record, &bill).ok();
+    venture.enters(0, Confirm, &bill).refused("another partner");
+    let confirmed = venture.enters(1, Confirm, &bill).ok().events;
+    assert_eq!(venture.refunds(&confirmed), [0, 0]);
+    assert_eq!(venture.next_step(), None);
+
+    venture.enters(0, Record, &charge(3, "Ignored fee")).ok();
+    venture.enters(0, Record, &income(30, "Deposit")).ok();
+    assert_eq!(venture.refunds(&venture.waits(30)), [20, 10]);
+    assert_eq!(balance(&venture.group), 0);
+}
+
+#[test]
+fn a_joint_group_without_books_leaves_its_federation_when_it_ends() {
+    for has_end_date in [true, false] {
+        let world = World::new();
+        let rules = joint_charter().with(|charter| {
+            charter.sunset = has_end_date.then(|| Seconds::days(200).after(world.now()));
+            charter.heir = Some(world.account("heir").into());
+        });
+        let venture = Venture::between(Venture::clubs(&world, 2), &[], &rules).agreed(&[0, 0]);
+        let lead = Seconds::days(40);
+        let period = Seconds::days(50);
+        let rules = charter()
+            .decides(Rule::majority(), period)
+            .upstream(Rule::majority(), period);
+        let founding = world.group("Federation").charter(&rules);
+        let federation = founding.group_seat(&venture.group, lead).found();
+        venture.decides(vec![actions::join(&federation, lead)]);
+        venture.waits(199);
+        assert_eq!(federation.seat(1_u32).left_at, None);
+        if !has_end_date {
+            venture.decides(vec![venture.removal(0), venture.removal(1)]);
+        }
+        venture.waits(1);
+        assert!(federation.seat(1_u32).left_at.is_some());
+    }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::error::ProxyError;
 use crate::msg::{InstantiateMsg, Position, ProxyMsg, ProxyQuery, Stage};
 use crate::state::{CONFIG, Config, Context, STATE, State, Usage};
-use crate::{compact, delivery, link, outgoing, profiles, replies, unread, upkeep};
+use crate::{compact, delivery, link, outgoing, profiles, replies, turnout, unread, upkeep};
 
 pub const CONTRACT_NAME: &str = "folkmoot-proxy";
 pub const CONTRACT_VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -72,6 +72,9 @@ pub fn execute(
         ProxyMsg::Clear { proposal } => upkeep::clear(&mut cx, proposal),
         ProxyMsg::ResendNotice { proposal } => upkeep::resend_notice(&mut cx, proposal),
         ProxyMsg::ReportDeclined { proposal } => upkeep::report_declined(&mut cx, proposal),
+        ProxyMsg::ReportTurnout { question, mirror } => {
+            turnout::report(&mut cx, &info.sender, &question, mirror)
+        }
         ProxyMsg::StartEpoch {} => upkeep::start_epoch(&mut cx, &info.sender),
         ProxyMsg::Revoke { signatures } => link::revoke(&mut cx, &signatures),
         ProxyMsg::ReturnCoins { denom } => upkeep::return_coins(&mut cx, denom),

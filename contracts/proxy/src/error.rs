@@ -45,7 +45,7 @@ pub enum ProxyError {
     Halted { epoch: u64 },
     #[error("the link was completed in this block: deliver the question in the next one")]
     NextBlock,
-    #[error("only one of the group's accounts can start an epoch")]
+    #[error("only one of the group's accounts can start an epoch or report a turnout")]
     NotGroupAccount,
     #[error("the epoch is already {epoch}, and the time is {now}")]
     EpochNotLater { epoch: u64, now: u64 },

@@ -12,6 +12,8 @@
 mod compact;
 pub mod contract;
 mod delivery;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod downgrade;
 mod error;
 pub mod events;
 mod evidence;

@@ -31,6 +31,12 @@ pub enum ProxyMsg {
     ResendNotice { proposal: ProposalId },
     /// Reports that the group turned down this proposal to join.
     ReportDeclined { proposal: ProposalId },
+    /// Reports that members of a 0.1.1 partner took part in a vote that missed its quorum, as that vote's record shows.
+    /// Only one of the group's accounts can send it.
+    ReportTurnout {
+        question: HexBinary,
+        mirror: ProposalId,
+    },
     /// Starts an epoch at the current time, after a restore or a conflict. Only one of the group's accounts can send it.
     StartEpoch {},
     /// Ends the link, with signatures by keys that the partner replaced in the last 7 days.

@@ -1,14 +1,14 @@
 //! Reports whether any member voted, where the group's vote suggests the opposite. One ballot ends a group's silence.
 
-use cosmwasm_std::{HexBinary, StdResult, Storage};
+use cosmwasm_std::{Addr, HexBinary, StdResult, Storage};
 use cw_storage_plus::Item;
-use folkmoot_api::msg::{GroupQuery, ProposalId, SignalSpec};
+use folkmoot_api::msg::{ExecuteMsg, GroupQuery, ProposalId, SignalSpec};
 use folkmoot_rules::Signal;
 
 use crate::error::ProxyError;
-use crate::outbox;
-use crate::state::{Context, STATE};
+use crate::state::{Context, FIRST_VOTES, STATE};
 use crate::statement::{Answer, Body};
+use crate::{group, outbox};
 
 /// The partner's latest report, with its epoch, because a restored group reuses the numbers of its mirrors.
 const REPORTED: Item<(u64, ProposalId, bool)> = Item::new("turnout");
@@ -49,6 +49,37 @@ pub(crate) fn receive(
     let epoch = cx.state.position.accepted.epoch;
     REPORTED.save(cx.deps.storage, &(epoch, mirror, has_ballots))?;
     Ok(Answer::Done {})
+}
+
+/// Takes this site's word for a partner that sends no reports. The counted vote is repeated, so that the group asks again.
+pub(crate) fn report(
+    cx: &mut Context,
+    sender: &Addr,
+    question: &HexBinary,
+    mirror: ProposalId,
+) -> Result<(), ProxyError> {
+    if !group::charter(cx)?
+        .group_accounts
+        .contains(&sender.to_string())
+    {
+        return Err(ProxyError::NotGroupAccount);
+    }
+    let no_vote = || ProxyError::NotReported("such vote");
+    let sent = outbox::find(cx.storage(), Some(question))?.ok_or_else(no_vote)?;
+    let ballot = FIRST_VOTES.may_load(cx.storage(), sent.number)?;
+    let (Some(ExecuteMsg::OpenMirror(asked)), Some(ballot)) = (sent.message()?, ballot) else {
+        return Err(no_vote());
+    };
+    receive(cx, mirror, true)?;
+    let vote = SignalSpec {
+        proposal: asked.proposal,
+        version: asked.version,
+        fallback: asked.fallback,
+        mirror,
+        ballot,
+        by_group_account: false,
+    };
+    Ok(group::notify(cx, &ExecuteMsg::CountSignal(vote))?)
 }
 
 pub(crate) fn reported(storage: &dyn Storage, wanted: ProposalId) -> Result<bool, ProxyError> {

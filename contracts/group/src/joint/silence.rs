@@ -27,9 +27,15 @@ pub(crate) fn note_vote(
     seat: SeatId,
     proposal: &Proposal,
     vote: &SignalSpec,
+    is_repeat: bool,
 ) -> StdResult<Response> {
     let has_ballots = had_voters(deps.as_ref(), group, &vote.ballot, vote.mirror);
-    if !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())? {
+    let changes_nothing = match is_repeat {
+        // A proxy repeats a vote that wasn't cast once it learns that somebody took part.
+        true => !has_ballots || vote.ballot.signal() != Signal::NotCast,
+        false => !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())?,
+    };
+    if changes_nothing {
         return Ok(Response::new());
     }
     note(deps.storage, seat, proposal, has_ballots)

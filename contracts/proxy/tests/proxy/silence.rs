@@ -1,9 +1,12 @@
 //! Removing a partner on another site that has gone silent.
 
+use cosmwasm_std::Addr;
 use folkmoot_api::silence::{SILENCE, Silence};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::GroupQuery;
+use folkmoot_proxy::downgrade::key_to_omit;
 use folkmoot_proxy::msg::{ProxyMsg, Stage};
+use folkmoot_proxy::statement::Body;
 use folkmoot_rules::{Seconds, Signal, Status};
 
 use crate::venture::Venture;
@@ -58,4 +61,69 @@ fn one_ballot_below_the_quorum_ends_the_silence_across_sites() {
     removal.execution().ok();
     assert!(removal.view().failure.unwrap().contains("no longer silent"));
     assert_eq!(venture.joint.group.view().core_seats, 2);
+}
+
+/// Returns a venture in which one of three farmers has voted. The report of that and the vote have yet to be delivered.
+fn with_missed_quorum() -> Venture {
+    let venture = Venture::new();
+    let newcomer = venture.farm.world.cosmos("a third farmer");
+    venture.farm_decides(vec![actions::admit(newcomer.seat())]);
+    venture.open(venture.payment(5));
+    venture.sync();
+    let mirror = venture.farm.group.newest();
+    mirror.is_voted([], &venture.farmers[..1]);
+    venture.wait(Seconds::days(4));
+    mirror.roll_up().ok();
+    venture
+}
+
+#[test]
+fn the_joint_groups_site_reports_the_ballots_of_a_partner_that_cannot() {
+    let Venture { joint, farm, .. } = &with_missed_quorum();
+    let silent = || -> Vec<Silence> { joint.group.ask(&GroupQuery::SilentGroups {}) };
+    let vote = farm.newest().parse().unwrap();
+    let report = ProxyMsg::ReportTurnout {
+        question: vote.reply_to.clone().unwrap(),
+        mirror: farm.group.newest().id,
+    };
+    let account = Addr::unchecked(&joint.keys[0].address);
+    let reports = || {
+        joint
+            .world
+            .attempt_raw(&account, &joint.proxy.address, &report, &[])
+    };
+    reports().refused("no such vote");
+    // Release 0.1.1 sends only the vote.
+    farm.forge(joint, vote.reply_to, vote.body);
+    assert_eq!(silent().len(), 1);
+    let counted = joint.group.newest().weights();
+
+    joint
+        .run(&report)
+        .refused("only one of the group's accounts");
+    reports().ok();
+    assert_eq!(silent(), []);
+    assert_eq!(joint.group.newest().weights(), counted);
+}
+
+#[test]
+fn after_a_move_no_result_makes_the_proxy_parse_a_report() {
+    let venture = with_missed_quorum();
+    let farm = &venture.farm;
+    let vote = farm.newest().number;
+    assert!(matches!(
+        farm.sent(vote - 1).parse().unwrap().body,
+        Body::Turnout { .. }
+    ));
+    farm.world.app(|app| {
+        for (key, value) in app.dump_wasm_raw(&farm.proxy.address) {
+            if let Some(omitted) = key_to_omit(&key, &value) {
+                app.contract_storage_mut(&farm.proxy.address)
+                    .remove(&omitted);
+            }
+        }
+    });
+    venture.sync();
+    assert_eq!(farm.sent(vote - 1).answer, None);
+    assert!(farm.sent(vote).answer.is_some());
 }

@@ -6,6 +6,7 @@ use folkmoot_protocol::links::{
     FederationPolicy, LinkError, LinkStatus, Links, Party, Progress, Signature, SignedStatement,
     Subject, Terms,
 };
+use folkmoot_rules::ProposalId;
 use serde_json::Value;
 
 use super::error::local;
@@ -87,6 +88,15 @@ impl Links for Transport {
         let upkeep = link.run_upkeep().await;
         link.converse().await?;
         upkeep.map(|()| link.status())
+    }
+
+    async fn report_turnout(
+        &self,
+        proxy: &str,
+        question: HexBinary,
+        mirror: ProposalId,
+    ) -> Result<(), LinkError> {
+        self.link(proxy)?.report_turnout(question, mirror).await
     }
 
     async fn start_epoch(&self, proxy: &str) -> Result<LinkStatus, LinkError> {

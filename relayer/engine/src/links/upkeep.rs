@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{ExecuteMsg, LinkSide};
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{Event, Node, SimulationCheck, WriteError};
@@ -283,6 +284,17 @@ impl Link {
         Ok(())
     }
 
+    /// Sends nothing unless the partner counts as silent.
+    pub(super) async fn report_turnout(
+        &self,
+        question: HexBinary,
+        mirror: ProposalId,
+    ) -> Result<(), LinkError> {
+        let message = ProxyMsg::ReportTurnout { question, mirror };
+        let check = emits(&self.own().group, "silence_changed");
+        self.offer_unless(&self.own().proxy, message, check).await
+    }
+
     /// Sends a message, unless the contract would refuse it or wouldn't emit this event.
     async fn offer<M: Serialize + Send + Sync>(
         &self,
@@ -290,8 +302,20 @@ impl Link {
         message: M,
         event: &str,
     ) -> Result<(), LinkError> {
-        let check = Some(emits(contract, event));
-        match self.write(contract, &[message], LINK_FEES, check).await? {
+        self.offer_unless(contract, message, emits(contract, event))
+            .await
+    }
+
+    async fn offer_unless<M: Serialize + Send + Sync>(
+        &self,
+        contract: &str,
+        message: M,
+        check: SimulationCheck,
+    ) -> Result<(), LinkError> {
+        match self
+            .write(contract, &[message], LINK_FEES, Some(check))
+            .await?
+        {
             Ok(()) | Err(WriteError::Foreseen(_)) => Ok(()),
             Err(error @ WriteError::Simulated(_)) if !error.is_retry() => Ok(()),
             Err(error) => Err(local(error)),

@@ -1,5 +1,8 @@
 //! Removing a partner that ignores joint votes, or whose site has gone.
 
+use folkmoot_protocol::links::Subject;
+use folkmoot_rules::ProposalId;
+
 use super::DAY;
 use super::partners::BARBECUE;
 use super::remote_steps::save_page;
@@ -108,4 +111,28 @@ async fn a_partner_whose_site_has_gone_is_removed_and_can_be_invited_again() {
         .await;
     sites.wait(3 * DAY).await;
     assert_eq!(town.view(&town.venture).await.core_seats, 2);
+}
+
+#[tokio::test]
+async fn the_ventures_site_can_report_ballots_that_a_partner_has_not() {
+    let (sites, (mut hikers, _)) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    sites.wait(8 * DAY).await;
+    sites.wait(7 * DAY).await;
+    hikers[0].open("/").await.shows(200, SILENT);
+
+    let proxy = town.link().own().proxy.clone();
+    let asked = town
+        .links()
+        .progress(&proxy, Subject::Question(ProposalId(number)));
+    let question = asked.await.unwrap().unwrap().statement;
+    let mirror = ProposalId(country.view(&country.swimmers).await.proposals);
+    town.links()
+        .report_turnout(&proxy, question, mirror)
+        .await
+        .unwrap();
+    sites.wait(1).await;
+    hikers[0].open("/").await.lacks(SILENT);
 }

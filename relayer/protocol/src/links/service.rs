@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use async_trait::async_trait;
 use cosmwasm_std::HexBinary;
+use folkmoot_api::msg::ProposalId;
 use folkmoot_proxy::msg::Subject;
 use folkmoot_proxy::statement::{Answer, Signature, SignedStatement};
 use folkmoot_proxy::terms::{Party, Terms};
@@ -64,6 +65,14 @@ pub trait Links: Send + Sync {
 
     /// Does the link's upkeep, and exchanges messages until neither site has anything new, without waiting for a back-off.
     async fn sync_now(&self, proxy: &str) -> Result<LinkStatus, LinkError>;
+
+    /// Ends a partner's silence, because the record of its vote on this question has ballots that missed the quorum.
+    async fn report_turnout(
+        &self,
+        proxy: &str,
+        question: HexBinary,
+        mirror: ProposalId,
+    ) -> Result<(), LinkError>;
 
     /// Starts a new epoch, which ends a conflict that this site caused.
     async fn start_epoch(&self, proxy: &str) -> Result<LinkStatus, LinkError>;

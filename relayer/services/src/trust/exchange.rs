@@ -166,7 +166,7 @@ async fn read(
         note_votes(env, link).await?;
         for item in items {
             if let Item::VoteRecord(piece) = item {
-                records_in::accept(store, link, piece, now).await?;
+                records_in::accept(env, store, link, piece).await?;
             }
         }
     }

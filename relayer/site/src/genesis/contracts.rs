@@ -1,5 +1,7 @@
 //! Codes and contracts.
 
+use std::collections::BTreeSet;
+
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
@@ -8,6 +10,7 @@ use cosmos_sdk_proto::cosmwasm::wasm::v1::{
 use folkmoot_daemon::relay::PROXY_WASM;
 use folkmoot_localnet::ChainFile;
 use folkmoot_protocol::links::proxy::contract::CONTRACT_NAME as PROXY_NAME;
+use folkmoot_protocol::links::proxy::downgrade::key_to_omit;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -65,7 +68,16 @@ pub(super) fn write(
     ]);
     let accounts: Vec<&str> = validators.iter().map(|one| one.account.as_str()).collect();
     let uploaders = json!({"permission": "AnyOfAddresses", "addresses": accounts});
-    let records = contracts.iter().map(|one| contract(chain, one));
+    let current_proxy = Sha256::digest(PROXY_WASM).to_vec();
+    let mut old_proxies = BTreeSet::new();
+    for (id, info) in chain.codes() {
+        if Kind::of(chain, built_in, id) == Kind::Proxy && info.code_hash != current_proxy {
+            old_proxies.insert(id);
+        }
+    }
+    let records = contracts
+        .iter()
+        .map(|(address, info)| contract(chain, address, info, old_proxies.contains(&info.code_id)));
     template.set_all([
         ("wasm/params/code_upload_access", uploaders),
         ("wasm/codes", codes.into()),
@@ -124,8 +136,16 @@ fn code(id: u64, creator: &str, wasm: &[u8]) -> Value {
     })
 }
 
-fn contract(chain: &ChainFile, (address, info): &(String, ContractInfo)) -> Value {
-    let state = chain.contract_state(address).map(
+fn contract(chain: &ChainFile, address: &str, info: &ContractInfo, is_old_proxy: bool) -> Value {
+    let mut omitted = BTreeSet::new();
+    if is_old_proxy {
+        let entries = chain.contract_state(address);
+        omitted.extend(entries.filter_map(|(key, value)| key_to_omit(&key, &value)));
+    }
+    let kept = chain
+        .contract_state(address)
+        .filter(|(key, _)| !omitted.contains(key));
+    let state = kept.map(
         |(key, value)| json!({"key": hex::encode(key), "value": BASE64_STANDARD.encode(value)}),
     );
     let history = chain.contract_history(address);

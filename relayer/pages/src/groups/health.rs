@@ -316,7 +316,8 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
             stakes.collect(),
         ));
         let paid = group.history.movements.iter().filter(|one| {
-            one.coin.denom == *denom && (one.proposal.is_some() || one.cause == "allowance_spent")
+            // A payment from an allowance has no proposal.
+            one.coin.denom == *denom && (one.proposal.is_some() || one.cause == "coins_paid")
         });
         let paid =
             largest(paid.filter_map(|one| {

@@ -122,6 +122,9 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
     eve.open(&club.at("treasury?table=budgets&format=csv"))
         .await
         .shows(200, "20.00,12.00,8.00");
+    eve.open(&club.at("health?table=concentration&format=csv"))
+        .await
+        .shows(200, "Payments received in");
     eve.open(&form)
         .await
         .send("review", &paid)

@@ -47,8 +47,9 @@ pub use model::freeze::freezes_seat;
 pub use model::history::{History, Movement, Step, Timeline};
 #[doc(hidden)]
 pub use model::joint_books::{
-    DirectDebt, DirectDebtKind, HolderChange, LateClaim, SettledPeriod, Settlements,
+    DirectDebt, DirectDebtKind, HandoverPart, HolderChange, LateClaim, SettledPeriod, Settlements,
 };
+/// Internal.
 #[doc(hidden)]
 pub use model::paid_cost::PaidCost;
 pub use model::private::reveal_proposal;

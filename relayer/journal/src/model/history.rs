@@ -322,6 +322,7 @@ impl History {
             }
             "period_ended"
             | "handover_accepted"
+            | "handover_reduced"
             | "period_settled"
             | "share_overpaid"
             | Movement::DEBT_ASSIGNED => {

@@ -45,9 +45,22 @@ pub struct Settlements {
     pub ended_heights: Vec<u64>,
     /// The reference of each accepted handover, and the height of its acceptance.
     pub accepted: Vec<(String, u64)>,
+    /// The acceptances that left some of a handover owed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub handover_parts: Vec<HandoverPart>,
 }
 
-/// One partner's claim on another, for money of a period that was settled without it. Internal.
+/// Part of a handover, which the account holder at that height has received. Internal.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HandoverPart {
+    pub reference: String,
+    pub amount: Coin,
+    pub height: u64,
+}
+
+/// One partner's claim on another, for money of a period that was settled without it. If both are the same, it is a cost
+/// that the account holder must enter in its own books. Internal.
 #[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LateClaim {
@@ -112,6 +125,7 @@ impl Settlements {
             "handover_accepted" => self
                 .accepted
                 .push((event.text("reference").to_owned(), event.height)),
+            "handover_reduced" => self.handover_parts.extend(HandoverPart::of(event)),
             "period_settled" => self.periods.extend(SettledPeriod::of(event)),
             _ => self.debts.extend(DirectDebt::of(event, movements_before)),
         }
@@ -120,8 +134,19 @@ impl Settlements {
     pub(super) fn roll_back(&mut self, to: u64) {
         self.periods.retain(|period| period.height <= to);
         self.accepted.retain(|(_, height)| *height <= to);
+        self.handover_parts.retain(|part| part.height <= to);
         self.debts.retain(|debt| debt.height <= to);
         self.ended_heights.retain(|height| *height <= to);
+    }
+}
+
+impl HandoverPart {
+    fn of(event: &Event) -> Option<Self> {
+        Some(Self {
+            reference: event.text("reference").to_owned(),
+            amount: event.number("amount")?,
+            height: event.height,
+        })
     }
 }
 

@@ -46,6 +46,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let denom = books::require_running(req.services(), group)?;
     let own = req.proposer_in(group)?;
     let mut page = Page::new(req, req.t("money-request"));
+    if books::awaits_holder(group) {
+        page.warning(req.t("parts-awaits-holder"));
+    }
     let is_chosen = |kind: &PayeeKind| kind.as_str() == req.query_param("payee");
     let chosen = PayeeKind::ALL.into_iter().find(is_chosen);
     let kind = chosen.unwrap_or(match own.is_direct() {

@@ -22,7 +22,9 @@ struct Screen<'a> {
     /// Whether the visitor belongs to a partner of a running group.
     may_act: bool,
     is_running: bool,
-    /// Closed books still take income.
+    /// False while payments wait for a former account holder's settlement.
+    takes_payments: bool,
+    /// Closed books still take income and late costs.
     may_record: bool,
     /// The label, amount and note of each total.
     tiles: Vec<(String, String, String)>,
@@ -92,6 +94,7 @@ pub(super) async fn show(
         base: paths::group(group.address()),
         may_act: is_running && own.is_some(),
         is_running,
+        takes_payments: !books::awaits_holder(group),
         may_record: status.as_ref().is_some_and(|status| status.may_record),
         tiles: tiles(req, group, &joint, status.as_ref()),
         work,

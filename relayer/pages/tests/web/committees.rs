@@ -6,7 +6,7 @@ use folkmoot_group::msg::SubgroupView;
 use super::joint_updates::is_told;
 use super::plain_words::crawl;
 use super::venture::{Venture, at};
-use super::{Browser, DAY};
+use super::{Browser, DAY, between};
 
 impl Venture {
     /// Waits until the site serves a group's newest committee, and returns its address.
@@ -127,8 +127,8 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .shows(200, "Timber Yard");
 }
 
-#[tokio::test]
-async fn a_committee_is_funded_from_a_round_and_its_rest_is_owed_to_the_funders() {
+/// Returns a committee's address. It has $1,000 from a round of $7,000, and has approved a payment of $120.
+async fn funded_from_a_round() -> (Venture, [Browser; 3], String) {
     let (site, mut hikers, _) = Venture::clubs().await;
     let club = site.hikers.as_str();
     for (funder, amount) in hikers[1..].iter_mut().zip(["5000", "2000"]) {
@@ -175,6 +175,56 @@ async fn a_committee_is_funded_from_a_round_and_its_rest_is_owed_to_the_funders(
     .await;
     site.wait(1).await;
     site.decide(&trails, &mut hikers[1..], "yes").await;
+    (site, hikers, trails)
+}
+
+async fn end_round(site: &Venture, committee: &str) {
+    let query = serde_json::json!({ "cycle_budget": { "committee": committee } });
+    let world = &site.club.world;
+    let budget: CycleBudget = world.client.smart(&site.hikers, &query).await.unwrap();
+    for seconds in [budget.returns_at - world.now().await, 60, 600, 60] {
+        site.wait(seconds).await;
+    }
+}
+
+#[tokio::test]
+async fn a_committees_cancelled_payment_returns_to_the_funders() {
+    let (site, mut hikers, trails) = Box::pin(funded_from_a_round()).await;
+    let club = site.hikers.as_str();
+    let hugo = hikers[1].open(&at(&trails, "books")).await;
+    let cancel = format!(
+        "payments/cancel?{}",
+        between(&hugo.html, "payments/cancel?", "\"")
+    );
+    site.act(hugo, &at(&trails, &cancel), "vote-on-cancelling", &[])
+        .await;
+    site.wait(1).await;
+    site.decide(&trails, &mut hikers[1..], "yes").await;
+
+    let hana = hikers[0].open(&at(club, "books")).await;
+    hana.shows(200, "it takes a vote")
+        .lacks("form-return-payment");
+    site.act(hana, &at(club, &cancel), "vote-on-cancelling", &[])
+        .await;
+    site.wait(1).await;
+    hana.open(&site.newest(club).await)
+        .await
+        .shows(200, "Timber Yard")
+        .lacks("counted twice");
+    site.decide(club, &mut hikers, "yes").await;
+    end_round(&site, &trails).await;
+    hikers[0]
+        .open(&at(club, "books"))
+        .await
+        .shows(200, "Pay $5,000 to Hugo")
+        .shows(200, "Pay $2,000 to Hedy")
+        .lacks("Signposts");
+}
+
+#[tokio::test]
+async fn a_committee_is_funded_from_a_round_and_its_rest_is_owed_to_the_funders() {
+    let (site, mut hikers, trails) = Box::pin(funded_from_a_round()).await;
+    let club = site.hikers.as_str();
     let overview = format!("/groups/{club}");
     hikers[0].open(&overview).await.shows(
         200,
@@ -182,12 +232,7 @@ async fn a_committee_is_funded_from_a_round_and_its_rest_is_owed_to_the_funders(
     );
     assert_eq!(crawl(&mut hikers[0]).await.1, [""; 0]);
 
-    let query = serde_json::json!({ "cycle_budget": { "committee": trails } });
-    let world = &site.club.world;
-    let budget: CycleBudget = world.client.smart(club, &query).await.unwrap();
-    for seconds in [budget.returns_at - world.now().await, 60, 600, 60] {
-        site.wait(seconds).await;
-    }
+    end_round(&site, &trails).await;
     hikers[0]
         .open(&overview)
         .await

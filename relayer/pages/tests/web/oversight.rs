@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::joint_updates::is_told;
 use super::plain_words::crawl;
+use super::remote_steps::save_page;
 use super::setup::Setup;
 use super::venture::{Planned, Venture, at};
 use super::{Browser, DAY, between};
@@ -200,6 +201,14 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
     site.act(&mut funders[0], &pay_in, "review", &partly).await;
     site.act(&mut funders[1], &pay_in, "review", &[("amount", "3000")])
         .await;
+    let money = at(&site.hikers, "treasury");
+    save_page(
+        team[0]
+            .open(&money)
+            .await
+            .shows(200, "once a vote accepts it"),
+        "overseen-stake",
+    );
     let round = at(&site.hikers, "funding/round");
     site.act(&mut team[0], &round, "review", &[("ends-on", "2026-06-30")])
         .await;

@@ -118,10 +118,20 @@ async fn a_group_that_leaves_a_vanished_venture_keeps_its_copy_of_the_books() {
     let (sites, (_, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
     town.set_connected(false).await;
+    let statement = at(&country.venture, "propose/statement");
+    country
+        .act(&mut swimmers[0], &statement, "review", &BARBECUE)
+        .await;
     country
         .leave(&country.swimmers, &mut swimmers, "$200")
         .await;
     sites.wait(1).await;
+    let overview = format!("/groups/{}", country.swimmers);
+    swimmers[0]
+        .open(&overview)
+        .await
+        .shows(200, "Swimmers")
+        .lacks("private or erased");
     let sol = open_copy(country, &mut swimmers[2]).await;
     sol.shows(200, "400.00").shows(200, "200.00");
     save_page(sol, "former-books");

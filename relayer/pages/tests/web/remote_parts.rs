@@ -1,6 +1,5 @@
 //! Settlements between partners on two sites.
 
-use super::DAY;
 use super::bank_transfers::DIFFERENCE;
 use super::books::form;
 use super::joint_steps::{
@@ -11,6 +10,7 @@ use super::payments_to_check::{confirm_twice, record_fee};
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
 use super::venture::at;
+use super::{DAY, between};
 
 #[tokio::test]
 async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
@@ -164,4 +164,95 @@ async fn a_holder_that_leaves_a_vanished_venture_takes_its_own_part() {
     sam.open(&at(&country.swimmers, "books"))
         .await
         .shows(200, "also holds $400");
+}
+
+#[tokio::test]
+async fn payments_wait_for_a_leaving_holder_and_its_short_handover_is_accepted_once() {
+    const ACCEPT: &str = "Confirm that a venture&#39;s money has arrived";
+    let (sites, (mut hikers, [mut sam, ..])) = Box::pin(TwoSites::with_funded_venture()).await;
+    let TwoSites { town, country } = &sites;
+    town.record_tickets(&mut hikers[0], &town.venture, "30")
+        .await;
+    let leave = at(
+        &town.hikers,
+        &format!("books/leave?venture={}", town.venture),
+    );
+    save_page(
+        hikers[0].open(&leave).await.shows(200, "Tickets"),
+        "leaving",
+    );
+    Box::pin(town.leave(&town.hikers, &mut hikers, "$400")).await;
+    sites.wait(1).await;
+    let money = at(&country.venture, "treasury");
+    sam.open(&money)
+        .await
+        .shows(200, "payments must wait")
+        .lacks("payments/new");
+    country.complete(&mut sam, CONFIRM, "confirm-entry").await;
+    sites.wait(1).await;
+    sam.open(&money).await.shows(200, "payments/new");
+
+    let day = today(&mut sam, &country.swimmers).await;
+    let query = between(
+        &follow(&mut sam, ACCEPT).await.html,
+        "payments/transfers?id=",
+        "\"",
+    )
+    .to_owned();
+    sam.open(&at(
+        &country.swimmers,
+        &format!("payments/transfers?id={query}"),
+    ))
+    .await;
+    let id = form(&sam, "transfer-arrived");
+    sam.send(&id, &[("amount", "60"), ("date", &day)]).await;
+    save_page(
+        follow(&mut sam, ACCEPT)
+            .await
+            .shows(200, "can spend $60 more"),
+        "short-handover",
+    );
+    country.set_connected(false).await;
+    country.complete(&mut sam, ACCEPT, "accept-handover").await;
+    sam.open("/").await.lacks(ACCEPT);
+    country.set_connected(true).await;
+    sites.wait(1).await;
+    sam.open("/").await.lacks(ACCEPT);
+    let id = form(
+        follow(&mut sam, DIFFERENCE).await.shows(200, "$150"),
+        "transfer-arrived",
+    );
+    sam.send(&id, &[("amount", "50"), ("date", &day)]).await;
+    follow(&mut sam, ACCEPT)
+        .await
+        .shows(200, "can spend $50 more");
+}
+
+#[tokio::test]
+async fn a_holder_on_another_site_shares_a_bill_that_comes_after_closing() {
+    let (sites, mut members) = Box::pin(funded()).await;
+    let TwoSites { town, country } = &sites;
+    town.act(
+        &mut members.0[0],
+        &at(&town.venture, "books/close"),
+        "review",
+        &[],
+    )
+    .await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    let ([hana, ..], [sam, sue, _]) = &mut members;
+    Box::pin(record_fee(country, sam, "90")).await;
+    sites.wait(1).await;
+    town.complete(hana, CONFIRM, "confirm-entry").await;
+    sites.wait(1).await;
+    follow(hana, DIFFERENCE)
+        .await
+        .shows(200, "to $60 from “Hikers”");
+    sam.open("/").await.lacks("discarded");
+    let books = at(&country.swimmers, "books");
+    save_page(
+        sue.open(&books).await.shows(200, "A joint cost of $90"),
+        "late-cost",
+    );
 }

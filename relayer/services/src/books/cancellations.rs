@@ -9,9 +9,9 @@ use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
 use super::key::{PaymentPosition, key};
-use super::lines;
 use super::movements::{find_payment, is_cancellable};
 use super::records::{EntryKind, Income};
+use super::{committee_returns, lines};
 use crate::context::Context;
 
 /// Returns the action's content that cancels a payment.
@@ -111,15 +111,21 @@ pub(super) fn key_in(id: &str) -> Option<&str> {
 }
 
 /// Says which payment an action cancels.
-pub(super) fn describe(cx: Context<'_>, payer: &Group, cancellation: &Cancellation) -> String {
+pub(super) fn describe(cx: Context<'_>, books: &Group, cancellation: &Cancellation) -> String {
     let words = cx.words;
-    let Some(position) = target(cx, payer, cancellation) else {
+    let own = target(cx, books, cancellation).map(|position| (books, position));
+    // A committee's payment must have been cancelled there, which `cancellation_notices` checks.
+    let of_committee = committee_returns::find(cx, books, &cancellation.payment).filter(
+        |(committee, position)| {
+            committee_returns::of(cx, committee, *position).contains(cancellation)
+        },
+    );
+    let Some((payer, position)) = own.or(of_committee) else {
         return say!(words, "cancel-unknown-payment");
     };
     let payment = &payer.history.movements[position.index];
-    // Only in a group's own books does a decision return money, and only there is a payment's ID its key.
     let id = cancellation.payment.as_str();
-    if has_return_entry(cx, payer, id, &payment.coin, payment.height) {
+    if has_return_entry(cx, books, id, &payment.coin, payment.height) {
         return say!(words, "cancel-already-returned");
     }
     let line = lines::payment(cx, payer, position);

@@ -5,12 +5,13 @@
 //! a committee's, where only the group with the bank account can vouch that no transfer was made.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::books::Cancellation;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use super::access::{
-    belongs_to, has_own_account, is_running, recorder, require_books, takes_late_income,
+    belongs_to, has_own_account, is_running, payment_id, recorder, require_books, takes_late_income,
 };
 use super::amounts::units;
 use super::custody::{NOW, holders, is_same, with_held};
@@ -18,7 +19,7 @@ use super::decisions::{proposal_of, propose};
 use super::input::date_of;
 use super::key::PaymentPosition;
 use super::movements::{is_cancellable, is_cancelled};
-use super::obligation::{Obligation, payment_id};
+use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::payment_selection::Selection;
 use super::payments::{self, Due};
@@ -26,7 +27,7 @@ use super::records::{EntryKind, Income, IncomeItem};
 use super::transfer_cache::transfers_of;
 use super::transfers::{self, TransferKind};
 use super::types::{DraftEntry, Order, PaymentToReturn};
-use super::{cancellations, income, lines, obligations};
+use super::{cancellations, committee_returns, income, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::preflight::require_proposer;
@@ -78,23 +79,27 @@ pub async fn propose_cancellation(
 ) -> Result<Order, Error> {
     require_books(cx, group)?;
     let list = obligations::open(cx, group).await?;
-    let (payer, position) = match Due::find(group, &list, id) {
+    let (payer, position, decider, parts) = match Due::find(group, &list, id) {
         Some(payment) if payment.can_be_cancelled(cx) => {
             require_first_attempt(cx, &payment)?;
-            (payment.payer, payment.position)
+            let whole = cancellations::of(payment.payer, payment.position);
+            (payment.payer, payment.position, payment.payer, vec![whole])
         }
         Some(_) => return Err(Error::conflict("not-cancellable")),
         None => {
             let cancelled = find_cancelled(cx, group, id).await?;
-            if !cancelled.needs_decision() {
-                return Err(Error::missing("not-waiting"));
-            }
-            (cancelled.payer, cancelled.position)
+            (
+                cancelled.payer,
+                cancelled.position,
+                cancelled.books,
+                cancelled.to_round(cx),
+            )
         }
     };
-    require_proposer(cx, payer)?;
-    let cancellation = cancellations::of(payer, position);
-    if cancellations::is_proposed(payer, &cancellation.payment) {
+    let mut parts = parts.into_iter();
+    let first = parts.next().ok_or_else(|| Error::missing("not-waiting"))?;
+    require_proposer(cx, decider)?;
+    if cancellations::is_proposed(decider, &first.payment) {
         return Err(Error::conflict("cancellation-proposed"));
     }
     let description = lines::payment(cx, payer, position).description;
@@ -103,11 +108,10 @@ pub async fn propose_cancellation(
         "books-title-cancel",
         title = description.unwrap_or_default()
     );
-    propose(
-        cx,
-        payer,
-        proposal_of(&title, Action::CancelPayment(cancellation.into())),
-    )
+    let action = |part: Cancellation| Action::CancelPayment(part.into());
+    let mut spec = proposal_of(&title, action(first));
+    spec.actions.extend(parts.map(action));
+    propose(cx, decider, spec)
 }
 
 /// A cancelled payment whose money hasn't returned.
@@ -124,17 +128,26 @@ impl Cancelled<'_> {
         payment_id(self.payer, &self.key)
     }
 
+    /// Returns the actions that give the money back to its funding round, if it came from one.
+    fn to_round(&self, cx: Context<'_>) -> Vec<Cancellation> {
+        let own = cancellations::of(self.payer, self.position);
+        match own.cycle {
+            Some(_) => vec![own],
+            None => committee_returns::of(cx, self.payer, self.position),
+        }
+    }
+
     /// An entry would give the funders' money to the common fund.
-    fn needs_decision(&self) -> bool {
-        cancellations::of(self.payer, self.position).cycle.is_some()
+    fn needs_decision(&self, cx: Context<'_>) -> bool {
+        !self.to_round(cx).is_empty()
     }
 
     /// Whether an entry or a decision has returned the money, or is about to.
     fn is_returned(&self, cx: Context<'_>) -> bool {
         let payment = &self.payer.history.movements[self.position.index];
-        let is_decided = self.payer.history.is_cancelled(&self.key)
-            || cancellations::is_proposed(self.payer, &self.key);
-        if is_decided && has_own_account(self.payer) {
+        let is_decided = self.books.history.is_cancelled(&self.id())
+            || cancellations::is_proposed(self.books, &self.id());
+        if is_decided && has_own_account(self.books) {
             return true;
         }
         cancellations::has_return_entry(cx, self.books, &self.id(), &payment.coin, payment.height)
@@ -209,7 +222,7 @@ pub(super) async fn to_return(
             ),
             money: (&line.movement.coin).into(),
             books: payment.books.address().to_owned(),
-            needs_decision: payment.needs_decision(),
+            needs_decision: payment.needs_decision(cx),
             may_return: recorder(cx, payment.books).is_some(),
         }
     });
@@ -224,7 +237,7 @@ pub async fn return_payment(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     let payment = find_cancelled(cx, group, id).await?;
-    if payment.needs_decision() {
+    if payment.needs_decision(cx) {
         return Err(Error::conflict("return-needs-decision"));
     }
     let line = lines::payment(cx, payment.payer, payment.position);
@@ -271,6 +284,15 @@ pub async fn cancellation_notices(
                 .words
                 .money(&group.history.movements[position.index].coin);
             notices.push(say!(cx.words, "payment-was-cancelled", amount = amount));
+        }
+    }
+    for id in &targets {
+        if let Some((committee, position)) = committee_returns::find(cx, group, id) {
+            let transfers = transfers_of(cx, committee).await?;
+            if !Obligation::of_payment(cx, committee, position, &transfers).is_cancelled {
+                notices.push(say!(cx.words, "parts-not-cancelled-by-committee"));
+                break;
+            }
         }
     }
     if targets.iter().any(|key| transfers.paid(key) > 0) {

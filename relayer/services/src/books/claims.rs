@@ -49,7 +49,9 @@ fn to_late_money<'a>(
         claim.amount.clone(),
         claim.at,
     );
+    let is_own_cost = claim.debtor == claim.creditor;
     let message = match claim.is_disputed {
+        _ if is_own_cost => "parts-cost-of-holder",
         true => "parts-claim-disputed",
         false => "parts-claim-late",
     };
@@ -71,6 +73,14 @@ fn to_late_money<'a>(
         };
         let mut side = Side::new(cx, role, (group, bank), units(&claim.amount), stored);
         side.booked = 0;
+        if is_own_cost {
+            // Nobody is owed anything. The books need only follow the bank, unless the treasurer takes the line back.
+            side.imply(venture, &new.key, side.due, claim.at);
+            side.due = side.paid();
+            side.is_ended = true;
+            new.sides.push(side);
+            break;
+        }
         new.sides.push(side);
     }
     new

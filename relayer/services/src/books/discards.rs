@@ -6,7 +6,6 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::access::acts_for;
-use super::entries;
 use super::input::check_line;
 use super::key::{DISCARD, Key};
 use super::movements::was_confirmed;
@@ -14,6 +13,7 @@ use super::names::member_name;
 use super::transfer_cache::transfers_of;
 use super::transfers::{self, MAX_ROWS, Transfer, TransferKind};
 use super::types::Order;
+use super::{entries, periods};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::group_in_seat;
@@ -106,6 +106,10 @@ pub(super) async fn notices(
         let note = rows
             .filter(|row| in_partner.is_some() || row.seat == i64::from(seat.0))
             .max_by_key(|row| row.at);
+        // The chain reports a confirmed late cost as discarded, but only a real discard leaves a note.
+        if note.is_none() && periods::of_late_cost(books, recorded).is_some() {
+            continue;
+        }
         let at = note.map_or(recorded.at, |row| row.at);
         if RECENT.after(at) > cx.now() {
             let title = say!(

@@ -5,6 +5,7 @@ use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::payment_reference;
 use folkmoot_journal::{DirectDebtKind, Group, HolderChange, Model};
 
+use super::amounts::{total, units};
 use super::custody::{bank_at, holders, is_same, with_held};
 use super::key::{HANDOVER, Key};
 use super::movements::was_confirmed;
@@ -24,6 +25,8 @@ pub(super) struct Handover<'a> {
     /// The entry that the successor has yet to accept.
     pub(super) waiting: Option<&'a Entry>,
     pub(super) is_accepted: bool,
+    /// The parts that reached earlier successors, each with its bank account. Their own handovers pass those on.
+    pub(super) earlier_parts: Vec<(&'a Group, i64)>,
 }
 
 impl<'a> Handover<'a> {
@@ -65,11 +68,13 @@ impl<'a> Handover<'a> {
             amount: change.amount.amount,
             suffix: Some(HANDOVER),
         };
+        let to_bank = bank_at(chain, successor, last.height);
         Some(Self {
+            earlier_parts: parts_elsewhere(chain, joint, &reference, to_bank),
             joint,
             successor,
             from_bank: bank_at(chain, chain.group(&change.from)?, change.height),
-            to_bank: bank_at(chain, successor, last.height),
+            to_bank,
             amount: Coin::new(own.saturating_add(held), denom),
             at: change.at,
             key: key.to_string(),
@@ -78,6 +83,31 @@ impl<'a> Handover<'a> {
             waiting: waiting.map(|waiting| &waiting.entry),
         })
     }
+
+    /// Sums the parts that reached an earlier successor's bank account.
+    pub(super) fn received_by(&self, bank: &str) -> i64 {
+        let own = self
+            .earlier_parts
+            .iter()
+            .filter(|(other, _)| other.address() == bank);
+        total(own.map(|(_, amount)| *amount))
+    }
+}
+
+fn parts_elsewhere<'a>(
+    chain: &'a Model,
+    joint: &'a Group,
+    reference: &str,
+    to_bank: &Group,
+) -> Vec<(&'a Group, i64)> {
+    let mut all = Vec::new();
+    for part in &joint.history.settlements().handover_parts {
+        let bank = bank_at(chain, joint, part.height);
+        if part.reference == reference && !is_same(bank, to_bank) {
+            all.push((bank, units(&part.amount)));
+        }
+    }
+    all
 }
 
 /// Sums the balances of the federations whose money a joint group held at a height.

@@ -173,13 +173,14 @@ fn confirmations(copy: &Group, sent: &Entry) -> usize {
         .and_then(|(payer, rest)| Some(format!("{}/{rest}", copy.remote()?.addresses.get(payer)?)));
     let reference = translated.as_ref().unwrap_or(&sent.reference);
     let movements = copy.history.movements.iter();
-    movements
-        .filter(|movement| {
-            movement.other == *reference
-                && movement.coin == sent.amount
-                && movement.is_incoming != sent.reversal
-        })
-        .count()
+    let entries = movements.filter(|movement| {
+        movement.other == *reference
+            && movement.coin == sent.amount
+            && movement.is_incoming != sent.reversal
+    });
+    // A handover can arrive in equal parts too, and moves nothing in the books.
+    let accepted = copy.history.settlements().accepted.iter();
+    entries.count() + accepted.filter(|(other, _)| other == reference).count()
 }
 
 fn end_of_path<'a>(cx: Context<'a>, copy: &Group, path: &[String]) -> Option<&'a Group> {

@@ -12,11 +12,11 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::access::{denom, record_order, require_books, require_recorder, require_running};
+use super::access::{denom, is_account_holder, record_order, require_books, require_recorder};
 use super::input::{check_amount, check_line, checked_date, date_of, invalid};
 use super::lines::{Source, latest_entry_lines};
 use super::payer::by_reference;
-use super::periods::spendable;
+use super::periods::{is_shared_out, spendable};
 use super::position::LinePosition;
 use super::records::{EntryKind, Income, IncomeItem, ItemId};
 use super::types::{DraftEntry, NewCharge, NewIncome, ReversibleIncome};
@@ -33,12 +33,13 @@ pub(super) async fn draft(
     income: &Income,
     key: &str,
 ) -> Result<DraftEntry, Error> {
-    let denom = match income.lowers_balance() {
-        true => require_running(cx, group)?,
-        false => require_books(cx, group)?,
-    };
+    let denom = require_books(cx, group)?;
     let recorder = require_recorder(cx, group)?;
-    if income.kind == EntryKind::Charge && income.lowers_balance() {
+    if is_shared_out(group) {
+        if income.lowers_balance() && !is_account_holder(group, recorder.address()) {
+            return Err(Error::conflict("late-cost-of-holder"));
+        }
+    } else if income.kind == EntryKind::Charge && income.lowers_balance() {
         check_covered(cx, group, &Coin::new(income.total(), &denom))?;
     }
     let secret = format!("{key} {}", group.history.entries().len());

@@ -93,6 +93,7 @@ pub(crate) async fn claims(
             .find(|later| !repeats.contains(later) && history.repeats(recorded, &entries[*later]))
         else {
             all.extend(disputed);
+            all.extend(history.holders_cost(index, period));
             continue;
         };
         repeats.push(repeat);
@@ -188,7 +189,36 @@ impl History<'_> {
                 && (ends.get(*period).is_none_or(|end| *end <= height)
                     || self.is_leavers_income(recorded, *period))
         };
+        if let Some(last) = periods::of_late_cost(self.joint, recorded) {
+            let stands = dropped.is_some() || seat != recorded.seat;
+            return self
+                .holders_account(recorded, last)
+                .and(stands.then_some(last));
+        }
         dropped.or_else(|| self.period_at(recorded.at).filter(is_contested))
+    }
+
+    /// Returns the account of a period's account holder, if that partner recorded the entry.
+    fn holders_account(&self, recorded: &RecordedEntry, period: usize) -> Option<&Account> {
+        let settled = &self.settled()[period];
+        let holder = settled.period.partner(&settled.account_holder);
+        holder.filter(|holder| holder.seat == recorded.seat)
+    }
+
+    /// A cost that never counted has left the holder's bank account all the same, so its own books must take it.
+    fn holders_cost(&self, index: usize, period: usize) -> Option<LateClaim> {
+        let recorded = &self.joint.history.entries()[index];
+        let holder = self.holders_account(recorded, period)?;
+        recorded.entry.reversal.then(|| LateClaim {
+            debtor: holder.group.clone(),
+            creditor: holder.group.clone(),
+            amount: recorded.entry.amount.clone(),
+            whole: recorded.entry.amount.clone(),
+            is_disputed: true,
+            at: recorded.at,
+            height: recorded.height,
+            suffix: format!("{CLAIM}.{}.{index}.{period}", holder.seat.0),
+        })
     }
 
     /// Whether a partner recorded this income shortly before it left. A discard may then have come too late to answer.
@@ -270,7 +300,8 @@ impl History<'_> {
         Source {
             id: index.to_string(),
             amount: recorded.entry.amount.clone(),
-            is_disputed: !was_confirmed(self.joint, recorded),
+            is_disputed: !was_confirmed(self.joint, recorded)
+                && periods::of_late_cost(self.joint, recorded).is_none(),
             at: recorded.at,
             height: recorded.height,
         }

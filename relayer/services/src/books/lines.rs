@@ -10,6 +10,7 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::committee_returns;
 use super::custody::share_budget;
 use super::key::PaymentPosition;
 use super::movements::{find_payment, is_payment, positioned};
@@ -243,7 +244,9 @@ fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPositi
 
 /// Returns what a cancelled payment was for.
 fn cancelled_description(cx: Context<'_>, group: &Group, key: &str) -> String {
-    let found = find_payment(group, key).map(|position| payment(cx, group, position));
+    let own = find_payment(group, key).map(|position| (group, position));
+    let found = own.or_else(|| committee_returns::find(cx, group, key));
+    let found = found.map(|(payer, position)| payment(cx, payer, position));
     found.and_then(|line| line.description).unwrap_or_default()
 }
 

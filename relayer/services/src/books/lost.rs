@@ -37,7 +37,13 @@ pub(super) fn beside<'a>(
             .map_or("", |side| side.bank.address());
         let strays = sides(&obligation.key)
             .filter(|rows| !["", receiver].contains(&rows[0].receiver.as_str()));
-        found.extend(strays.filter_map(|rows| of_side(cx, payer, rows, false)));
+        for mut stray in strays.filter_map(|rows| of_side(cx, payer, rows, false)) {
+            if let (Some(handover), [side]) = (&obligation.handover, stray.sides.as_mut_slice()) {
+                side.due = handover.received_by(side.bank.address());
+                side.booked = side.due;
+            }
+            found.push(stray);
+        }
     }
     found
 }

@@ -16,6 +16,7 @@ pub mod bank_ledger;
 mod cancellations;
 mod cancelling;
 mod claims;
+mod committee_returns;
 mod confirmation;
 mod custody;
 pub(crate) mod dated;
@@ -109,6 +110,7 @@ pub use obligation_views::{obligation_path, obligation_view, obligations_page};
 pub use parts::joint_summary;
 pub(crate) use payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
+pub use periods::awaits_holder;
 pub use previews::consequences;
 pub use records::Payment;
 pub use report::{

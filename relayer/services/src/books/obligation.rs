@@ -8,10 +8,11 @@ use folkmoot_api::books::Entry;
 use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
 
-use super::access::{has_own_account, is_running, takes_late_income};
-use super::amounts::units;
+use super::access::{has_own_account, is_running, payment_id, takes_late_income};
+use super::amounts::{total, units};
 use super::bank_account::PayTo;
 use super::cancellations::has_return_entry;
+use super::committee_returns;
 use super::confirmation::Check;
 use super::custody::{NOW, bank_for, bank_of, holders, is_same};
 use super::group_payment::{GroupPayment, has_earlier_entry};
@@ -52,14 +53,6 @@ pub(super) struct Obligation<'a> {
     pub(super) pay_to: Option<PayTo>,
     /// The payer's side comes first.
     pub(super) sides: Vec<Side<'a>>,
-}
-
-/// Returns a payment's ID in `to_pay`. That list can have several groups' payments.
-pub(super) fn payment_id(payer: &Group, key: &str) -> String {
-    match has_own_account(payer) {
-        true => key.to_owned(),
-        false => format!("{key}-{}", payer.address()),
-    }
 }
 
 impl<'a> Obligation<'a> {
@@ -185,6 +178,7 @@ impl<'a> Obligation<'a> {
         let id = self.payment_id();
         has_own_account(self.payer)
             || transfers.paid(&self.key) == 0
+            || committee_returns::is_decided(cx, self.payer, &self.key)
             || holders(cx.chain, self.payer, NOW)
                 .any(|books| has_return_entry(cx, books, &id, &payment.coin, payment.height))
     }
@@ -255,8 +249,9 @@ impl<'a> Obligation<'a> {
             handover.amount.clone(),
             handover.at,
         );
-        let due = match is_same(handover.from_bank, handover.to_bank) {
-            true => 0,
+        let earlier = total(handover.earlier_parts.iter().map(|(_, amount)| *amount));
+        let whole = match is_same(handover.from_bank, handover.to_bank) {
+            true => earlier,
             false => units(&handover.amount),
         };
         for (role, group, bank, receiver) in [
@@ -268,6 +263,10 @@ impl<'a> Obligation<'a> {
                 handover.to_bank.address(),
             ),
         ] {
+            let due = match role {
+                Role::Payer => whole,
+                Role::Payee => whole.saturating_sub(earlier),
+            };
             new.sides.push(Side::new(
                 cx,
                 role,
@@ -286,7 +285,7 @@ impl<'a> Obligation<'a> {
                 side.booked = 0;
             }
             if handover.is_accepted && is_whole {
-                side.imply(joint, &new.key, due, handover.at);
+                side.imply(joint, &new.key, side.due, handover.at);
             }
         }
         new.handover = Some(handover);

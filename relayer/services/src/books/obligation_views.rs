@@ -60,6 +60,9 @@ pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
     say!(
         words,
         match obligation.kind {
+            ObligationKind::Claim
+                if obligation.debtor().address() == obligation.payee_address() =>
+                "parts-cost-heading",
             ObligationKind::Claim => "parts-claim-heading",
             _ => "transfer-heading",
         },

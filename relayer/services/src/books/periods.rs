@@ -1,9 +1,9 @@
 //! Looks up a joint group's periods, and the debts that their settlements left.
 
 use cosmwasm_std::Uint256;
-use folkmoot_api::accounts::{Period, unaccepted};
+use folkmoot_api::accounts::{Account, Period, unaccepted};
 use folkmoot_api::action::Action;
-use folkmoot_journal::{DirectDebt, DirectDebtKind, Group};
+use folkmoot_journal::{DirectDebt, DirectDebtKind, Group, RecordedEntry};
 
 use super::amounts::{total, units};
 
@@ -26,8 +26,25 @@ pub(super) fn of_entry<'g>(joint: &'g Group, reference: &str) -> Option<&'g Peri
     })
 }
 
+/// Whether the books are closed, and the last partners' refunds are final.
+pub(super) fn is_shared_out(joint: &Group) -> bool {
+    joint
+        .accounts()
+        .is_some_and(|accounts| accounts.current.shared_out.is_some())
+}
+
+/// If an entry is a cost from after the last refunds, returns the position of their period. Such a cost never changes
+/// the balance, even if another partner confirms it.
+pub(super) fn of_late_cost(joint: &Group, recorded: &RecordedEntry) -> Option<usize> {
+    let mut all = joint.history.settlements().periods.iter();
+    let last = all.rposition(|settled| {
+        settled.height < recorded.height && !settled.period.accounts.iter().any(Account::stays)
+    });
+    last.filter(|_| recorded.entry.reversal && is_shared_out(joint))
+}
+
 /// Whether the account holder has left and hasn't been settled with. New entries and payments must wait for that.
-pub(super) fn awaits_holder(joint: &Group) -> bool {
+pub fn awaits_holder(joint: &Group) -> bool {
     let Some((books, accounts)) = joint.joint_books().zip(joint.accounts()) else {
         return false;
     };

@@ -8,13 +8,13 @@ use folkmoot_api::limits::MAX_PARTNERS_AT_ONCE;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::access::is_running;
+use super::access::{is_running, require_books};
 use super::amounts::total;
 use super::funding::proposals;
 use super::names::partner_named;
 use super::records::Income;
 use super::shares::partners;
-use super::{cancellations, parts, periods, repeats, settlement_notes};
+use super::{cancellations, entries, parts, periods, repeats, settlement_notes};
 use crate::context::Context;
 
 /// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
@@ -179,8 +179,37 @@ fn refunds(
         || periods::live(joint).any(|period| !period.payments.is_empty());
     if is_waiting && joint.accounts().is_some() {
         all.push(say!(words, "parts-would-wait"));
+        all.extend(waiting(cx, joint));
     }
     all.extend(settlement_notes::rule(cx, joint).filter(|_| exit != Exit::Closed));
     all.extend(hands_over.then(|| say!(words, "books-would-hand-over")));
     Some(all)
+}
+
+/// Names the entries and payments that a refund would wait for, if the caller may read the books.
+fn waiting(cx: Context<'_>, joint: &Group) -> Vec<String> {
+    let words = cx.words;
+    let joint = cx.model.group(joint.address()).unwrap_or(joint);
+    let Ok(denom) = require_books(cx, joint) else {
+        return Vec::new();
+    };
+    let mut all = Vec::new();
+    for entry in entries::list(cx, joint, &[]) {
+        let entry = match entry.details.as_slice() {
+            [only] => format!("{} ({only})", entry.heading),
+            _ => entry.heading,
+        };
+        all.push(say!(words, "parts-waiting-entry", entry = entry));
+    }
+    for payment in periods::live(joint).flat_map(|period| &period.payments) {
+        if let Some(proposal) = joint.proposal(payment.proposal) {
+            all.push(say!(
+                words,
+                "parts-waiting-payment",
+                amount = words.money(&Coin::new(payment.amount, &denom)),
+                title = words.quoted(&cx.resolver().shown(&proposal.view.title))
+            ));
+        }
+    }
+    all
 }

@@ -13,8 +13,8 @@ use super::payments::Due;
 use super::records::payer_of;
 use super::types::DebtStep;
 use super::{
-    accounts, bank_account, bank_details, cancelling, debts, entries, obligations, shares,
-    to_check, transfers,
+    accounts, bank_account, bank_details, cancelling, debts, entries, handover_steps, obligations,
+    shares, to_check, transfers,
 };
 use crate::context::Context;
 use crate::error::Error;
@@ -223,6 +223,12 @@ impl Tasks<'_> {
             .iter()
             .filter(|side| is_same(side.bank, home))
         {
+            if side.role == Role::Payee
+                && let Some(part) = handover_steps::arrived_part(self.cx, obligation)
+            {
+                let id = format!("{}-{}", obligation.id(), side.paid());
+                self.add("accept-handover", home, &id, &part.amount);
+            }
             // A debtor hears of a claim even if its own figures say that it has paid.
             let claimed = obligation
                 .sides

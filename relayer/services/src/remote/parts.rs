@@ -71,6 +71,9 @@ impl SharedParts {
         settlements
             .accepted
             .retain(|(reference, _)| reference.starts_with(partner));
+        settlements
+            .handover_parts
+            .retain(|part| part.reference.starts_with(partner));
         let shown = movements_for(joint, partner, scope.until);
         settlements.debts.retain_mut(|debt| {
             debt.refund = debt

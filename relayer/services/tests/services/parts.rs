@@ -91,7 +91,10 @@ async fn a_refund_waits_for_income_that_was_recorded_before_leaving() {
     let both @ [_, swimmers] = founders(&venture);
     spend(&both, 50_000).await;
     swimmers.record(30_000, None).await;
-    assert_says(&swimmers.leave().await, "waits up to 30 days");
+    let preview = swimmers.leave().await;
+    for wanted in ["waits up to 30 days", "recorded $300 of income", "Tickets"] {
+        assert_says(&preview, wanted);
+    }
     assert_says(
         &swimmers.books(swimmers.address).await.settlements.concat(),
         "$33.33",
@@ -149,7 +152,7 @@ async fn a_charge_that_a_leaver_discards_stays_the_holders_claim() {
     let status = swimmers.books(swimmers.address).await;
     assert_eq!(swimmers.owed(&status.debts[0].id).await, [20_000, 20_000]);
     assert_eq!(hikers.owed(&status.differences[0].id).await, [100, 100]);
-    assert_eq!(finish(&both).await, [60_100, 99_900]);
+    assert_eq!(finish(&both).await, [59_800, 99_900]);
 }
 
 #[tokio::test]
@@ -357,4 +360,67 @@ async fn discarding_income_just_before_its_recorder_leaves_gains_nothing() {
     hikers.discard(&venture.address).await;
     swimmers.leave().await;
     assert_eq!(finish(&both).await, [50_000, 110_000]);
+}
+
+#[tokio::test]
+async fn a_charge_that_lapses_at_closing_reaches_both_clubs_books() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, _] = founders(&venture);
+    hikers.record(-300, None).await;
+    hikers.propose(&venture.address, Decision::Close {}).await;
+    pass(&both).await;
+    venture.site.wait(30 * DAY).await;
+    assert_eq!(finish(&both).await, [99_800, 99_900]);
+    assert_eq!(hikers.expected_at_bank().await, 99_800);
+}
+
+#[tokio::test]
+async fn a_bill_after_closing_is_shared_unless_its_recorder_withdraws_it() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, _] = founders(&venture);
+    hikers.propose(&venture.address, Decision::Close {}).await;
+    pass(&both).await;
+    hikers.record(-90_000, None).await;
+    hikers.discard(&venture.address).await;
+    hikers.record(-9_000, None).await;
+    assert_eq!(finish(&both).await, [94_000, 97_000]);
+
+    // Nobody confirms this one.
+    hikers.record(-300, None).await;
+    venture.site.wait(30 * DAY).await;
+    assert_eq!(finish(&both).await, [93_800, 96_900]);
+    assert_eq!(hikers.expected_at_bank().await, 93_800);
+
+    let visit = venture.site.visit("Sam").await;
+    let (cx, joint) = visit.in_group(&venture.address);
+    let bill = input(json!({ "amount": 500, "description": "Ice" }));
+    let refusal = books::record_charge(cx, joint, bill, "key")
+        .await
+        .err()
+        .unwrap();
+    assert_eq!(refusal.code, "late-cost-of-holder");
+}
+
+#[tokio::test]
+async fn a_successor_that_leaves_passes_on_the_part_that_it_has_received() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    let all = [hikers, swimmers, paddlers];
+    finish(&all).await;
+    hikers.leave().await;
+    let id = paddlers.books(&third).await.handovers.remove(0).id;
+    hikers.transfer(&id, 10_000).await;
+    paddlers.transfer(&id, 10_000).await;
+    assert!(paddlers.work(&third).await);
+    paddlers.leave().await;
+    venture.site.wait(30 * DAY).await;
+    // Of the missing $400, $240 is now owed to the Paddlers directly.
+    assert_eq!(hikers.owed(&id).await, [16_000, 16_000]);
+    assert_eq!(finish(&all).await, [100_000, 80_000, 100_000]);
+    for club in all {
+        assert_eq!(club.expected_at_bank().await, 100_000, "{:?}", club.members);
+    }
 }

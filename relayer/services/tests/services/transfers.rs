@@ -258,7 +258,7 @@ async fn a_higher_invoice_takes_one_joint_vote_and_tickets_go_to_the_venture() {
 }
 
 #[tokio::test]
-async fn a_handover_can_be_accepted_only_once_all_its_parts_have_arrived() {
+async fn each_part_of_a_handover_is_accepted_once() {
     let Venture {
         site,
         hikers,
@@ -282,10 +282,18 @@ async fn a_handover_can_be_accepted_only_once_all_its_parts_have_arrived() {
         let visit = site.visit("Sam").await;
         let (cx, club) = visit.in_group(&swimmers);
         let order = books::accept_handover(cx, club, &id).await;
-        match rest {
-            0 => sign(&site, "Sam", order.unwrap()).await,
-            _ => assert_eq!(order.unwrap_err().code, "transfers-incomplete"),
-        }
+        sign(&site, "Sam", order.unwrap()).await;
+        let visit = site.visit("Sam").await;
+        let (cx, club) = visit.in_group(&swimmers);
+        let repeat = books::accept_handover(cx, club, &id).await.unwrap_err();
+        assert_eq!(
+            repeat.code,
+            if rest > 0 {
+                "transfers-incomplete"
+            } else {
+                "not-waiting"
+            }
+        );
     }
     assert!(!former.view().await.is_open);
     assert!(site.tasks("Sam", &swimmers).await.is_empty());

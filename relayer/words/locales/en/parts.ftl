@@ -46,3 +46,13 @@ offer-pay-claim = The claim is right
 about-pay-claim = Your members vote on paying it. If it is wrong, mark it as settled and give your reason.
 submit-pay-claim = Propose paying it
 problem-claim-needs-vote = Your members must first vote to pay this claim.
+
+## Late costs, short handovers and waiting items
+
+parts-waiting-entry = Not confirmed yet: { $entry }.
+parts-waiting-payment = Approved, but not final yet: { $amount } for { $title }.
+parts-handover-in-part = The venture can spend { $amount } more once the new account holder confirms that it has arrived. The rest stays owed.
+parts-cost-heading = A joint cost of { $amount } that { $payer } has paid
+parts-cost-of-holder = The refunds from { $venture } didn't count this cost of { $amount }, so it belongs in the account holder's own books. What the other partners owe for it is listed separately. If the bank never paid it, take the line back.
+parts-not-cancelled-by-committee = The committee hasn't cancelled this payment, so its money would be counted twice.
+problem-late-cost-of-holder = This venture has closed, so only its account holder's treasurer can record a cost. Send the bill to that group.

@@ -46,3 +46,13 @@ offer-pay-claim = La reclamación es correcta
 about-pay-claim = Vuestros miembros votan si se paga. Si no es correcta, márcala como saldada y explica el motivo.
 submit-pay-claim = Proponer pagarla
 problem-claim-needs-vote = Vuestros miembros deben votar primero el pago de esta reclamación.
+
+## Late costs, short handovers and waiting items
+
+parts-waiting-entry = Aún sin confirmar: { $entry }.
+parts-waiting-payment = Aprobado, pero aún no definitivo: { $amount } para { $title }.
+parts-handover-in-part = El proyecto podrá gastar { $amount } más cuando el nuevo titular de la cuenta confirme que ha llegado. El resto se sigue debiendo.
+parts-cost-heading = Un gasto conjunto de { $amount } que ha pagado { $payer }
+parts-cost-of-holder = Los reembolsos de { $venture } no incluyeron este gasto de { $amount }, así que va en la contabilidad del titular de la cuenta. Lo que deben por él los demás socios aparece por separado. Si el banco nunca lo pagó, retira la línea.
+parts-not-cancelled-by-committee = El comité no ha anulado este pago, así que su dinero se contaría dos veces.
+problem-late-cost-of-holder = Este proyecto se ha cerrado, así que solo la tesorería del titular de la cuenta puede registrar un gasto. Envía la factura a ese grupo.

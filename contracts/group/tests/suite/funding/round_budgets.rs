@@ -135,3 +135,13 @@ fn nobody_returns_a_budget_early_or_funds_a_committee_without_naming_it() {
     );
     assert_eq!(parts(&committee)[0], 1_000);
 }
+
+#[test]
+fn the_group_returns_a_committees_cancelled_payment_to_the_funders() {
+    let (team, committee) = funded(1_000);
+    spends(&team, &committee, 700);
+    team.decides(vec![cancel("posters", 700, Some(1))]);
+    team.world.advance(Seconds::days(90));
+    assert_eq!(repaid(&[&committee, &team.group]), [5_000, 2_000]);
+    assert_eq!(parts(&team.group), [0; 5]);
+}

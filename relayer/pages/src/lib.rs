@@ -24,7 +24,6 @@ mod groups;
 mod home;
 mod host_page;
 mod invitations;
-mod mail;
 mod meetings;
 mod members;
 mod money;
@@ -54,6 +53,10 @@ pub use compat::*;
 pub use demo::member::DemoMember;
 pub use discussion::files::Upload;
 pub use error::Refusal;
+pub use folkmoot_mail::{Mail, MailError};
+/// Internal.
+#[doc(hidden)]
+pub use folkmoot_mail::{MailSecurity, MailServer};
 pub use folkmoot_protocol::intake::Call;
 /// Internal.
 #[doc(hidden)]
@@ -62,10 +65,6 @@ use folkmoot_services::query;
 /// Internal.
 #[doc(hidden)]
 pub use host_page::describe_size;
-pub use mail::{Mail, MailError};
-/// Internal.
-#[doc(hidden)]
-pub use mail::{MailSecurity, MailServer};
 pub use site::ANYBODY;
 pub use site::client_addr::ClientAddr;
 /// Internal.

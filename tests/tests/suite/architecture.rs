@@ -159,8 +159,21 @@ const ARROWS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "folkmoot-mail",
+        &[
+            "folkmoot-api",
+            "folkmoot-chain",
+            "folkmoot-journal",
+            "folkmoot-protocol",
+            "folkmoot-rules",
+            "folkmoot-services",
+            "folkmoot-words",
+        ],
+    ),
+    (
         "folkmoot-pages",
         &[
+            "folkmoot-mail",
             "folkmoot-services",
             "folkmoot-http",
             "folkmoot-audit",
@@ -330,6 +343,7 @@ const ARROWS: &[(&str, &[&str])] = &[
 
 /// Forbidden dependencies, which would bring in storage, a clock, a network or a runtime.
 const KEPT_OUT: &[(&str, &[&str])] = &[
+    ("folkmoot-mail", &["askama", "axum", "sqlx"]),
     ("folkmoot-services", &["askama", "axum"]),
     (
         "folkmoot-rules",

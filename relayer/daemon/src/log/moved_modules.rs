@@ -76,10 +76,11 @@ const MOVED_ELSEWHERE: &[(&str, &str)] = &[
     ),
     ("folkmoot_journal::reading", "folkmoot_journal::reader"),
     ("folkmoot_pages::talk::store", "folkmoot_pages::database"),
-    ("folkmoot_pages::told::mail", "folkmoot_pages::mail::outbox"),
+    ("folkmoot_pages::mail::outbox", "folkmoot_mail::outbox"),
+    ("folkmoot_pages::told::mail", "folkmoot_mail::outbox"),
     (
         "folkmoot_pages::notifications::smtp",
-        "folkmoot_pages::mail::outbox",
+        "folkmoot_mail::outbox",
     ),
 ];
 
@@ -130,10 +131,7 @@ mod tests {
             ("folkmoot_daemon", "folkmoot_engine,"),
             ("folkmoot_daemon[duty]=info", "folkmoot_engine[duty]=info,"),
             ("folkmoot_daemon::peers=off", "folkmoot_engine::peers=off,"),
-            (
-                "folkmoot_pages::told=off",
-                "folkmoot_pages::mail::outbox=off,",
-            ),
+            ("folkmoot_pages::told=off", "folkmoot_mail::outbox=off,"),
             ("warn,folkmoot=info,folkmoot_hub=debug", ""),
             ("", ""),
         ] {

@@ -1,6 +1,7 @@
 //! Creates a members-only group.
 
 use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_mail::public_address;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::founding::{
     CHECK_FOUNDER, CREATE, CreatedGroup, FounderCheck, GroupRequest,
@@ -11,7 +12,6 @@ use folkmoot_services::founding::{NewGroup, Person, links};
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
 use crate::founding::creation;
-use crate::mail::public_address;
 use crate::register::{Privacy, Profile};
 use crate::request::RequestContext;
 

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use folkmoot_database::Source;
 use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
+use folkmoot_mail::{Mail, Outbox, health};
 use folkmoot_services::backups::Backups;
 use folkmoot_services::discussion::anchors::anchor_older_posts;
 use folkmoot_services::health::Checks;
@@ -16,7 +17,6 @@ use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_services::{api_tokens, restores};
 use tokio::sync::{Mutex, Notify, mpsc, watch};
 
-use crate::mail::{self, Mail, Outbox};
 use crate::notifications::EditedGroups;
 use crate::site::database::{Database, DatabaseError};
 use crate::site::host::Host;
@@ -80,7 +80,7 @@ impl Pages {
         let outbox = Outbox::new(settings.mail.clone(), &settings.origin, intake.clock());
         let outbox = Arc::new(outbox);
         let watched = Arc::clone(&outbox);
-        checks.watch(mail::health::NAME, move || mail::health::check(&watched));
+        checks.watch(health::NAME, move || health::check(&watched));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(&db),

@@ -6,13 +6,13 @@ use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::has_email;
+use folkmoot_mail::public_address;
 use folkmoot_presets::{Adjustment, Setting, deciding};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_services::founding::{NewGroup, Person};
 use folkmoot_words::{Language, Words, say};
 use iso_currency::Currency;
 
-use crate::mail::public_address;
 use crate::register::{Privacy, Profile};
 use crate::rules::charter::{JOINT_PRESETS, preset};
 use crate::rules::joint_rule::JointRule;

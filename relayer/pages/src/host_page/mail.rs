@@ -3,7 +3,7 @@
 use askama::Template;
 
 use super::access::admit;
-use crate::mail::settings::{self, Section};
+use super::mail_settings::{self, Section};
 use crate::request::{Reply, RequestContext};
 use crate::ui::Page;
 
@@ -19,7 +19,7 @@ struct Screen<'v> {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "host-mail");
     if admit(&mut page).await? {
-        let mail = settings::section(&mut page).await;
+        let mail = mail_settings::section(&mut page).await;
         page.screen(&Screen { req, mail });
     }
     page.finish()

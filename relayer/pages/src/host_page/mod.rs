@@ -7,6 +7,7 @@ pub(crate) mod federation;
 mod founders;
 mod groups;
 mod mail;
+mod mail_settings;
 mod overview;
 pub(crate) mod setup;
 mod sizes;

@@ -42,7 +42,7 @@ impl CheckRow {
             title: check.title(&req.words),
             found: report.found,
             remedy: report.remedy,
-            settings: (check.name == crate::mail::health::NAME).then_some(super::mail::PATH),
+            settings: (check.name == folkmoot_mail::health::NAME).then_some(super::mail::PATH),
             level: match check.level {
                 Level::Ok => Chip::new(req.t("host-level-ok"), Tone::Good),
                 Level::Warning => Chip::new(req.t("host-level-warning"), Tone::Warn),

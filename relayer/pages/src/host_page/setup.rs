@@ -6,7 +6,6 @@ use folkmoot_services::hosting;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::mail;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::host::Host;
@@ -36,7 +35,7 @@ pub(crate) async fn address(req: &RequestContext) -> Reply {
         let url = host.read_address(typed);
         url.ok_or_else(|| say!(words, "fault-public-url"))
     });
-    let mail = mail::settings::read(&mut form).await;
+    let mail = super::mail_settings::read(&mut form).await;
     let closing = (!host.is_chain_closed())
         .then(|| ((), "close".to_owned(), req.t("submit-close-chain"), false));
     let closes_chain = !form.checkboxes("chain", closing).is_empty();

@@ -1,5 +1,6 @@
 //! Prepares the order that mails, prints or revokes links, for the batch's page and for programs.
 
+use folkmoot_mail::public_address;
 use folkmoot_services::Error;
 use folkmoot_services::invitations::routes::{LinkAction, LinkRequest};
 use folkmoot_services::invitations::{self, BatchView, Draft, Invitee, Medium, Seed};
@@ -7,7 +8,6 @@ use folkmoot_words::say;
 
 use super::mail::send_once_issued;
 use crate::error::Refusal;
-use crate::mail::public_address;
 use crate::request::{Answer, Reply, RequestContext, SEED_COOKIE};
 use crate::signing;
 

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use folkmoot_mail::{Letter, Round};
 use folkmoot_rules::Seconds;
 use folkmoot_services::invitations::{self, Opened};
 use folkmoot_words::{Language, Words, say};
 use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
-use crate::mail::{Letter, Round};
 use crate::request::RequestContext;
 use crate::site::Site;
 use crate::site::client_addr::ClientAddr;

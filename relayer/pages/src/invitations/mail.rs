@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_journal::Model;
+use folkmoot_mail::{Failure, Letter, Priority};
 use folkmoot_rules::Seconds;
 use folkmoot_services::invitations::{
     BatchView, Draft, Invitee, Outcome, Registration, SIGNING_TIMEOUT, Seed, is_usable,
@@ -13,7 +14,6 @@ use folkmoot_services::invitations::{
 };
 use folkmoot_words::{Words, say};
 
-use crate::mail::{Failure, Letter, Priority};
 use crate::request::RequestContext;
 use crate::site::Site;
 use crate::site::token::random_token;

@@ -2,13 +2,13 @@
 
 use askama::Template;
 use axum::http::StatusCode;
+use folkmoot_mail::public_address;
 use folkmoot_rules::Seconds;
 use folkmoot_services::invitations::requests;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
-use crate::mail::public_address;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::site::token::Expiring;
 use crate::ui::{Avatar, Control, Form, Page};

@@ -1,6 +1,7 @@
 //! Writes the subject and the body of a mail that is due.
 
 use folkmoot_journal::Group;
+use folkmoot_mail::Letter;
 use folkmoot_services::discussion::{PartnerAuthors, threads};
 use folkmoot_services::meetings::MeetingRecord;
 use folkmoot_services::notices::FullText;
@@ -9,7 +10,6 @@ use folkmoot_services::subscriptions::mail::Subscription;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::mail::Letter;
 use crate::meetings::notice;
 use crate::request::RequestContext;
 

@@ -1,11 +1,11 @@
 //! Sends confirmation links, and composes the mail to a subscriber.
 
 use axum::http::StatusCode;
+use folkmoot_mail::{Failure, Letter};
 use folkmoot_services::subscriptions::mail::{self, Subscription, reserve_confirmation};
 use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
-use crate::mail::{Failure, Letter};
 use crate::site::Site;
 
 impl Site {

@@ -5,6 +5,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use folkmoot_mail::Round;
 use folkmoot_services::notices::changes::Snapshot;
 use folkmoot_services::notices::mailing::{self, MAX_NEWS_AGE};
 use folkmoot_services::notices::news;
@@ -15,7 +16,6 @@ use folkmoot_words::Words;
 use super::up_to_date::UpToDate;
 use super::{inbox, letters};
 use crate::error::Refusal;
-use crate::mail::Round;
 use crate::request::RequestContext;
 use crate::site::{Pages, Site};
 

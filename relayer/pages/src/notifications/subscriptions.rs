@@ -3,12 +3,12 @@
 use askama::Template;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
+use folkmoot_mail::public_address;
 use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::{self, links};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::mail::public_address;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;

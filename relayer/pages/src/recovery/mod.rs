@@ -12,6 +12,7 @@ pub(crate) mod short_code;
 
 use std::sync::Arc;
 
+use folkmoot_mail::{Letter, Round};
 use folkmoot_services::subscriptions::mailed::Mailed;
 use folkmoot_words::{Words, say};
 
@@ -19,7 +20,6 @@ pub(crate) use short_code::{has_code_of, short_code};
 
 use crate::error::Refusal;
 use crate::invitations::Invitee;
-use crate::mail::{Letter, Round};
 use crate::paths;
 use crate::site::Site;
 use crate::site::token::random_token;

@@ -22,6 +22,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Node;
 use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
+use folkmoot_mail::{Mail, Outbox};
 use folkmoot_rules::Seconds;
 use folkmoot_services::backups::Backups;
 use folkmoot_services::health::Checks;
@@ -42,7 +43,6 @@ use self::renderer::Renderer;
 use self::seat_summary::SeatSummaries;
 use self::stream_limits::StreamLimits;
 use self::token::Tokens;
-use crate::mail::{Mail, Outbox};
 use crate::notifications::{EditedGroups, UpToDate};
 
 /// An entry in the list of founders that lets every wallet create groups.

@@ -9,12 +9,12 @@ use folkmoot_input::members::{
     Fault, ListFileError, Member, MemberList, decode_list, split_wallets,
 };
 use folkmoot_input::{DecodeError, WorkbookError};
+use folkmoot_mail::public_address;
 use folkmoot_services::founding::Person;
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
 
 use super::{AnsweredList, Form, LIST_ANSWER, Layout, ListQuestions, Page};
-use crate::mail::public_address;
 use crate::request::{RequestContext, Submission};
 
 const FIELD: &str = "members";

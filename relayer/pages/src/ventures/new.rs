@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
+use folkmoot_mail::{Handover, Letter};
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PlanStage, VentureVotes};
 use folkmoot_services::ventures::{self, Issued, MAX_INVITED, Plan, PlanKind};
 use folkmoot_words::say;
@@ -11,7 +12,6 @@ use super::components::{self, group_choice, steps};
 use super::status;
 use super::terms_form::{TermsForm, typed};
 use crate::error::Refusal;
-use crate::mail::{Handover, Letter};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::token::random_token;

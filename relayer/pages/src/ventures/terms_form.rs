@@ -5,11 +5,11 @@ use std::ops::RangeInclusive;
 use askama::Template;
 use cosmwasm_std::Uint128;
 use folkmoot_input::clean;
+use folkmoot_mail::public_address;
 use folkmoot_protocol::site_api::ventures::{NewPartner, NewVenture, SharingTerms, VentureVotes};
 use folkmoot_services::ventures::{Host, INVITER, MAX_INVITED, MAX_VOTING_DAYS, name_fault};
 use folkmoot_words::say;
 
-use crate::mail::public_address;
 use crate::request::{RequestContext, value};
 
 #[derive(Template)]

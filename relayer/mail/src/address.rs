@@ -18,7 +18,7 @@ const PRIVATE: [&str; 10] = [
 ];
 
 /// Most servers take an international domain only in its ASCII form. Returns `None` for an IP address.
-pub(super) fn with_ascii_domain(address: &Address) -> Option<Address> {
+pub(crate) fn with_ascii_domain(address: &Address) -> Option<Address> {
     match Host::parse(address.domain()).ok()? {
         Host::Domain(domain) => Address::new(address.user(), domain).ok(),
         Host::Ipv4(_) | Host::Ipv6(_) => None,
@@ -26,7 +26,7 @@ pub(super) fn with_ascii_domain(address: &Address) -> Option<Address> {
 }
 
 /// Parses a recipient into the form that is sent. Refuses IP addresses and names in private networks.
-pub(crate) fn public_address(text: &str) -> Option<Address> {
+pub fn public_address(text: &str) -> Option<Address> {
     let address = with_ascii_domain(&text.parse().ok()?)?;
     let (_, top) = address.domain().rsplit_once('.')?;
     let is_a_name = top.starts_with(|first: char| first.is_ascii_alphabetic());

@@ -3,10 +3,10 @@
 use folkmoot_services::mail::Cause;
 use folkmoot_words::{Words, say};
 
-use super::config::Mail;
-use super::letter::Letter;
-use super::replies::{Problem, SendError};
-use super::smtp::Client;
+use crate::config::Mail;
+use crate::letter::Letter;
+use crate::replies::{Problem, SendError};
+use crate::smtp::Client;
 
 impl Mail {
     /// Internal. Logs in and names the sender, without sending anything. Blocks until the server has answered.
@@ -32,7 +32,7 @@ impl Mail {
         sent.map_err(|error| explain(words, &error))
     }
 
-    pub(super) fn trial(&self, origin: &str) -> Result<(), SendError> {
+    fn trial(&self, origin: &str) -> Result<(), SendError> {
         let mut client = Client::new(self.clone(), origin);
         let checked = client.check_with_recipient();
         client.close();
@@ -44,16 +44,25 @@ impl Mail {
     }
 }
 
-pub(super) fn explain(words: &Words, error: &SendError) -> String {
-    let cause = match error.problem {
+/// Like [`Mail::try_out`], but the error also has its cause.
+pub fn diagnose(mail: &Mail, words: &Words, origin: &str) -> Result<(), (Option<Cause>, String)> {
+    mail.trial(origin)
+        .map_err(|error| (cause_of(&error), explain(words, &error)))
+}
+
+const fn cause_of(error: &SendError) -> Option<Cause> {
+    match error.problem {
         Problem::Server(cause) => Some(cause),
         Problem::Deferred | Problem::NeedsUtf8 | Problem::Rejected => None,
-    };
-    with_detail(words, cause, &error.detail)
+    }
+}
+
+fn explain(words: &Words, error: &SendError) -> String {
+    with_detail(words, cause_of(error), &error.detail)
 }
 
 /// Without a cause, the server refused just one message.
-pub(super) fn with_detail(words: &Words, cause: Option<Cause>, detail: &str) -> String {
+pub fn with_detail(words: &Words, cause: Option<Cause>, detail: &str) -> String {
     let sentence = match cause {
         Some(cause) => cause.sentence(words),
         None => say!(words, "outbox-message-refused"),

@@ -8,20 +8,20 @@ use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, SinglePart};
 use lettre::{Address, Message};
 
-use super::address::public_address;
+use crate::address::public_address;
 
 /// A plain-text message to one recipient.
-pub(crate) struct Letter {
-    pub(super) to: String,
+pub struct Letter {
+    pub(crate) to: String,
     /// The start of the Message-ID.
-    pub(super) id: String,
+    pub(crate) id: String,
     subject: String,
     body: String,
     unsubscribe_url: Option<String>,
 }
 
 impl Letter {
-    pub(crate) fn new(to: &str, subject: String, body: String) -> Self {
+    pub fn new(to: &str, subject: String, body: String) -> Self {
         Self {
             to: to.to_owned(),
             id: random_token(),
@@ -32,25 +32,25 @@ impl Letter {
     }
 
     /// The message with which a host checks the settings.
-    pub(super) fn test(words: &Words, origin: &str, to: &str) -> Self {
+    pub fn test(words: &Words, origin: &str, to: &str) -> Self {
         let body = format!("{}\n{origin}\n", say!(words, "mail-test-body"));
         Self::new(to, say!(words, "mail-test-subject"), body)
     }
 
     /// Every attempt at one message should have the same ID, so that mail clients can detect duplicates.
-    pub(crate) fn with_id(mut self, id: &str) -> Self {
+    pub fn with_id(mut self, id: &str) -> Self {
         id.clone_into(&mut self.id);
         self
     }
 
     /// Adds the headers for unsubscribing in one click (RFC 8058).
-    pub(crate) fn with_unsubscribe_url(mut self, url: String) -> Self {
+    pub fn with_unsubscribe_url(mut self, url: String) -> Self {
         self.unsubscribe_url = Some(url);
         self
     }
 
     /// Returns the recipient and the message, or `None` if the site may not send to that address.
-    pub(super) fn encode(&self, from: &Mailbox) -> Option<(Address, Vec<u8>)> {
+    pub(crate) fn encode(&self, from: &Mailbox) -> Option<(Address, Vec<u8>)> {
         let to = public_address(&self.to)?;
         let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
         let mut message = Message::builder().raw_header(subject_header(&self.subject));

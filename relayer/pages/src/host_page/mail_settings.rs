@@ -3,17 +3,14 @@
 use std::num::NonZeroU32;
 
 use askama::Template;
+use folkmoot_mail::{
+    Failure, Letter, Mail, MailError, MailSecurity, MailServer, Priority, health, public_address,
+    trial,
+};
 use folkmoot_services::health::{Level, Report};
 use folkmoot_services::mail::Cause;
 use folkmoot_words::say;
 
-use super::address::public_address;
-use super::config::{Mail, MailError};
-use super::letter::Letter;
-use super::replies::Problem;
-use super::schedule::{Failure, Priority};
-use super::server::{MailSecurity, MailServer};
-use super::{health, trial};
 use crate::error::Refusal;
 use crate::site::host::MailSettings;
 use crate::ui::{Control, Form, Page};
@@ -86,7 +83,7 @@ async fn test_form<'a>(page: &mut Page<'a>) -> Form<'a> {
     if let Some(to) = form.submitted(to) {
         let letter = Letter::test(words, &outbox.origin, &to);
         let sent = outbox.send(&letter, Priority::Requested).await;
-        let explain = |cause| trial::with_detail(words, cause, &outbox.schedule().detail);
+        let explain = |cause| trial::with_detail(words, cause, &outbox.last_error());
         match sent {
             Ok(()) => page.success(say!(words, "mail-test-sent", address = to)),
             Err(Failure::Paused(pause)) if pause.cause == Cause::Pace => {
@@ -141,9 +138,11 @@ async fn read_fields(form: &mut Form<'_>, place: Place) -> Option<MailSettings> 
         Err(MailError::Sender) => ("mail-from", req.t("fault-mail-from")),
         Ok(mail) => {
             let origin = req.site.outbox.origin.clone();
-            match tokio::task::spawn_blocking(move || mail.trial(&origin)).await {
+            let words = req.words.clone();
+            match tokio::task::spawn_blocking(move || trial::diagnose(&mail, &words, &origin)).await
+            {
                 Ok(Ok(())) => return Some(settings),
-                Ok(Err(error)) => (field_of(error.problem), trial::explain(&req.words, &error)),
+                Ok(Err((cause, error))) => (field_of(cause), error),
                 Err(_) => ("mail-server", Cause::Unreachable.sentence(&req.words)),
             }
         }
@@ -152,11 +151,11 @@ async fn read_fields(form: &mut Form<'_>, place: Place) -> Option<MailSettings> 
     None
 }
 
-const fn field_of(problem: Problem) -> &'static str {
-    match problem {
-        Problem::Server(Cause::Password) => "mail-password",
-        Problem::Server(Cause::Sender) => "mail-from",
-        Problem::Server(Cause::NoEncryption) => "mail-security",
+const fn field_of(cause: Option<Cause>) -> &'static str {
+    match cause {
+        Some(Cause::Password) => "mail-password",
+        Some(Cause::Sender) => "mail-from",
+        Some(Cause::NoEncryption) => "mail-security",
         _ => "mail-server",
     }
 }

@@ -8,12 +8,12 @@ use std::ops::RangeInclusive;
 
 use folkmoot_services::mail::{Cause, Pause};
 
-use super::replies::{Problem, SendError, Step};
-use super::server::MailServer;
+use crate::replies::{Problem, SendError, Step};
+use crate::server::MailServer;
 
 const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
-pub(super) const DAY: u64 = 24 * HOUR;
+pub(crate) const DAY: u64 = 24 * HOUR;
 /// Below the default rate of Amazon SES, which is 14 a second.
 const DEFAULT_PER_MINUTE: u32 = 600;
 /// Short enough that a reminder still arrives before its deadline.
@@ -24,7 +24,7 @@ const NOTICES_FIRST_FOR: u64 = 15 * MINUTE;
 const MAX_LIMITS_IN_A_ROW: u32 = 2;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Priority {
+pub enum Priority {
     /// Somebody is waiting for the answer, so it is tried even if the last attempt failed.
     Requested,
     Notice,
@@ -34,7 +34,7 @@ pub(crate) enum Priority {
 
 /// Why a message was not sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Failure {
+pub enum Failure {
     /// All mail is waiting.
     Paused(Pause),
     /// This recipient's mail is waiting.
@@ -81,9 +81,9 @@ const fn waits(cause: Cause) -> RangeInclusive<u64> {
 
 /// A reason for which the server last took no mail.
 #[derive(Clone)]
-pub(super) struct Outage {
-    pub(super) cause: Cause,
-    pub(super) since: u64,
+pub(crate) struct Outage {
+    pub(crate) cause: Cause,
+    pub(crate) since: u64,
     backoff: Backoff,
 }
 
@@ -95,27 +95,27 @@ struct Recipient {
 }
 
 #[derive(Default)]
-pub(super) struct Schedule {
-    pub(super) outage: Option<Outage>,
+pub(crate) struct Schedule {
+    pub(crate) outage: Option<Outage>,
     /// The [detail](SendError::detail) of the last error.
-    pub(super) detail: String,
+    pub(crate) detail: String,
     /// How many messages the server has refused one by one, since it last accepted any.
-    pub(super) refused_in_a_row: usize,
+    pub(crate) refused_in_a_row: usize,
     /// Whether any of those refusals [blamed the sender](SendError::blames_sender).
-    pub(super) is_sender_blamed: bool,
+    pub(crate) is_sender_blamed: bool,
     /// How many notices the last round couldn't send during a pause.
-    pub(super) held_notices: usize,
+    pub(crate) held_notices: usize,
     held_at: u64,
     is_checked: bool,
     /// The addresses whose last mail failed.
     recipients: HashMap<String, Recipient>,
     /// When each message of the last day was accepted, oldest first.
-    pub(super) sent: VecDeque<u64>,
+    pub(crate) sent: VecDeque<u64>,
 }
 
 impl Schedule {
     /// Says whether a message may be tried now.
-    pub(super) fn admit(
+    pub(crate) fn admit(
         &self,
         server: &MailServer,
         to: &str,
@@ -137,7 +137,7 @@ impl Schedule {
         }
     }
 
-    pub(super) fn pause(&self, server: &MailServer, priority: Priority, now: u64) -> Option<Pause> {
+    pub(crate) fn pause(&self, server: &MailServer, priority: Priority, now: u64) -> Option<Pause> {
         if let Some(outage) = &self.outage
             && let Some(until) = outage.backoff.until(now)
             && !(outage.cause.is_fault() && priority == Priority::Requested)
@@ -176,7 +176,7 @@ impl Schedule {
         (sent_at..until).contains(&now).then_some(until)
     }
 
-    pub(super) fn record_sent(&mut self, to: &str, now: u64) {
+    pub(crate) fn record_sent(&mut self, to: &str, now: u64) {
         self.is_checked = true;
         self.outage = None;
         self.refused_in_a_row = 0;
@@ -188,7 +188,7 @@ impl Schedule {
         }
     }
 
-    pub(super) fn record_error(&mut self, to: &str, error: &SendError, now: u64) -> Failure {
+    pub(crate) fn record_error(&mut self, to: &str, error: &SendError, now: u64) -> Failure {
         self.detail.clone_from(&error.detail);
         let mut problem = error.problem;
         if error.step >= Step::Recipient
@@ -219,7 +219,7 @@ impl Schedule {
         }
     }
 
-    pub(super) fn begin_pause(&mut self, cause: Cause, now: u64) -> Pause {
+    pub(crate) fn begin_pause(&mut self, cause: Cause, now: u64) -> Pause {
         self.is_checked = true;
         let same = self.outage.take().filter(|outage| outage.cause == cause);
         let outage = self.outage.insert(same.unwrap_or(Outage {
@@ -232,20 +232,20 @@ impl Schedule {
     }
 
     /// Records that the server accepted the login and the sender. That doesn't show that a limit has passed.
-    pub(super) fn record_working(&mut self) {
+    pub(crate) fn record_working(&mut self) {
         self.is_checked = true;
         self.outage.take_if(|outage| outage.cause.is_fault());
     }
 
     /// Whether the settings are untried, or a fault is due for another attempt.
-    pub(super) fn needs_check(&self, now: u64) -> bool {
+    pub(crate) fn needs_check(&self, now: u64) -> bool {
         let is_due =
             |outage: &Outage| outage.cause.is_fault() && outage.backoff.until(now).is_none();
         !self.is_checked || self.outage.as_ref().is_some_and(is_due)
     }
 
     /// Ends the waits after faults, but not those for limits.
-    pub(super) fn retry_now(&mut self) {
+    pub(crate) fn retry_now(&mut self) {
         if let Some(outage) = &mut self.outage
             && outage.cause.is_fault()
         {
@@ -255,14 +255,14 @@ impl Schedule {
     }
 
     /// Keeps only what counts towards the configured limits.
-    pub(super) fn reset(&mut self) {
+    pub(crate) fn reset(&mut self) {
         *self = Self {
             sent: std::mem::take(&mut self.sent),
             ..Self::default()
         };
     }
 
-    pub(super) fn finish_round(&mut self, held_notices: usize, now: u64) {
+    pub(crate) fn finish_round(&mut self, held_notices: usize, now: u64) {
         self.held_notices = held_notices;
         self.held_at = now;
         self.recipients.retain(|_, recipient| {

@@ -4,35 +4,35 @@ use folkmoot_services::Error;
 use folkmoot_services::database::Database;
 use folkmoot_services::subscriptions::mailed;
 
-use super::letter::Letter;
-use super::outbox::Outbox;
-use super::schedule::{Failure, Priority};
+use crate::letter::Letter;
+use crate::outbox::Outbox;
+use crate::schedule::{Failure, Priority};
 
 /// Counts the notices that a pause holds up.
-pub(crate) struct Round<'a> {
+pub struct Round<'a> {
     outbox: &'a Outbox,
     held: usize,
 }
 
 impl<'a> Round<'a> {
-    pub(crate) const fn new(outbox: &'a Outbox) -> Self {
+    pub const fn new(outbox: &'a Outbox) -> Self {
         Self { outbox, held: 0 }
     }
 
     /// Whether a notice to this address can be tried now. If not, it must be offered again in the next round.
-    pub(crate) fn admits(&mut self, to: &str) -> bool {
+    pub fn admits(&mut self, to: &str) -> bool {
         let admitted = self.outbox.admit(to, Priority::Notice);
         self.held += usize::from(matches!(admitted, Err(Failure::Paused(_))));
         admitted.is_ok()
     }
 
     /// Returns false if the notice must be offered again in the next round.
-    pub(crate) async fn send(&mut self, letter: &Letter) -> bool {
+    pub async fn send(&mut self, letter: &Letter) -> bool {
         matches!(self.attempt(letter).await, Ok(()) | Err(Failure::Rejected))
     }
 
     /// Like [`Self::send`], and records `keys` as mailed to `recipient` at the block time `now`.
-    pub(crate) async fn send_and_record(
+    pub async fn send_and_record(
         &mut self,
         db: &Database,
         letter: &Letter,
@@ -62,7 +62,7 @@ impl<'a> Round<'a> {
         sent
     }
 
-    pub(crate) fn finish(self) {
+    pub fn finish(self) {
         self.outbox.finish_round(self.held);
     }
 }

@@ -34,7 +34,7 @@ const LIMIT_WORDS: [&str; 6] = [
 
 /// The steps of sending, in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Step {
+pub(crate) enum Step {
     Connect,
     Encrypt,
     Login,
@@ -44,7 +44,7 @@ pub(super) enum Step {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Problem {
+pub(crate) enum Problem {
     /// Any other message would fail too.
     Server(Cause),
     /// This recipient's mail may be accepted later.
@@ -56,19 +56,19 @@ pub(super) enum Problem {
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct SendError {
-    pub(super) step: Step,
-    pub(super) problem: Problem,
-    pub(super) code: Option<u16>,
+pub(crate) struct SendError {
+    pub(crate) step: Step,
+    pub(crate) problem: Problem,
+    pub(crate) code: Option<u16>,
     /// Whether the reply permanently refuses the sender, or refuses to relay. That may still apply to only one recipient.
-    pub(super) blames_sender: bool,
+    pub(crate) blames_sender: bool,
     /// For the host and the log. It never has a member's address.
-    pub(super) detail: String,
+    pub(crate) detail: String,
 }
 
 impl SendError {
     /// An error that didn't come from the server.
-    pub(super) fn local(step: Step, problem: Problem, detail: &str) -> Self {
+    pub(crate) fn local(step: Step, problem: Problem, detail: &str) -> Self {
         Self {
             step,
             problem,
@@ -79,7 +79,7 @@ impl SendError {
     }
 
     /// For `map_err`.
-    pub(super) fn at(step: Step) -> impl Fn(SmtpError) -> Self {
+    pub(crate) fn at(step: Step) -> impl Fn(SmtpError) -> Self {
         move |error| {
             let whole = error.to_string();
             let text = whole.split_once(": ").map_or(&*whole, |(_, text)| text);

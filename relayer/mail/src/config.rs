@@ -5,14 +5,14 @@ use std::fmt;
 use lettre::message::Mailbox;
 use url::Url;
 
-use super::address::with_ascii_domain;
-use super::server::MailServer;
+use crate::address::with_ascii_domain;
+use crate::server::MailServer;
 
 /// An SMTP server and the sender address to use with it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Mail {
-    pub(super) server: MailServer,
-    pub(super) from: Mailbox,
+    pub(crate) server: MailServer,
+    pub(crate) from: Mailbox,
 }
 
 impl fmt::Debug for Mail {
@@ -64,7 +64,7 @@ impl Mail {
 
     /// The name for `EHLO`: the path of the server's URL, the site's public name, or else the sender's domain. Some
     /// providers refuse `localhost` and IP addresses.
-    pub(super) fn greeting_name(&self, origin: &str) -> String {
+    pub(crate) fn greeting_name(&self, origin: &str) -> String {
         let site = Url::parse(origin).ok();
         let public = site.as_ref().and_then(Url::domain);
         (self.server.greeting.as_deref())

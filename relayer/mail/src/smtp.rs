@@ -9,9 +9,9 @@ use lettre::transport::smtp::client::{SmtpConnection, TlsParameters};
 use lettre::transport::smtp::commands::{self, Data, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 
-use super::config::Mail;
-use super::replies::{Problem, SendError, Step};
-use super::server::MailSecurity;
+use crate::config::Mail;
+use crate::replies::{Problem, SendError, Step};
+use crate::server::MailSecurity;
 
 /// The timeout for each SMTP command.
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -21,8 +21,8 @@ const TRUSTED_IDLE: Duration = Duration::from_secs(5);
 const MAX_IDLE: Duration = Duration::from_secs(4 * 60);
 
 /// Logs in when it first needs to, and then keeps the connection. Some providers block frequent logins.
-pub(super) struct Client {
-    pub(super) mail: Mail,
+pub(crate) struct Client {
+    pub(crate) mail: Mail,
     greeting: ClientId,
     /// With the time of its last use.
     idle: Option<(SmtpConnection, Instant)>,
@@ -30,7 +30,7 @@ pub(super) struct Client {
 
 impl Client {
     /// `origin` is the site's public address.
-    pub(super) fn new(mail: Mail, origin: &str) -> Self {
+    pub(crate) fn new(mail: Mail, origin: &str) -> Self {
         Self {
             greeting: ClientId::Domain(mail.greeting_name(origin)),
             mail,
@@ -39,7 +39,7 @@ impl Client {
     }
 
     /// Checks that the server accepts the login and the sender.
-    pub(super) fn check(&mut self) -> Result<(), SendError> {
+    pub(crate) fn check(&mut self) -> Result<(), SendError> {
         let from = self.mail.from.email.clone();
         self.with_connection(|connection| {
             begin(connection, &from, false)?;
@@ -49,7 +49,7 @@ impl Client {
     }
 
     /// Like [`Self::check`], but also names the sender as a recipient, because some servers judge the sender only then.
-    pub(super) fn check_with_recipient(&mut self) -> Result<(), SendError> {
+    pub(crate) fn check_with_recipient(&mut self) -> Result<(), SendError> {
         let from = self.mail.from.email.clone();
         let checked = self.with_connection(|connection| {
             begin(connection, &from, false)?;
@@ -71,7 +71,7 @@ impl Client {
         }
     }
 
-    pub(super) fn send(&mut self, to: &Address, message: &[u8]) -> Result<(), SendError> {
+    pub(crate) fn send(&mut self, to: &Address, message: &[u8]) -> Result<(), SendError> {
         let from = self.mail.from.email.clone();
         self.with_connection(|connection| {
             begin(connection, &from, !to.user().is_ascii())?;
@@ -84,13 +84,13 @@ impl Client {
         })
     }
 
-    pub(super) fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         if let Some((mut connection, _)) = self.idle.take() {
             connection.abort();
         }
     }
 
-    pub(super) fn close_if_unused(&mut self) {
+    pub(crate) fn close_if_unused(&mut self) {
         let last_use = self.idle.as_ref().map(|(_, at)| at.elapsed());
         if last_use > Some(MAX_IDLE) {
             self.close();

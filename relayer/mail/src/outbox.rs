@@ -9,20 +9,20 @@ use folkmoot_services::mail::Pause;
 use tokio::sync::watch;
 use tracing::{info, warn};
 
-use super::config::Mail;
-use super::letter::Letter;
-use super::replies::{Problem, SendError, Step};
-use super::schedule::{DAY, Failure, Priority, Schedule};
-use super::smtp::Client;
+use crate::config::Mail;
+use crate::letter::Letter;
+use crate::replies::{Problem, SendError, Step};
+use crate::schedule::{DAY, Failure, Priority, Schedule};
+use crate::smtp::Client;
 
 /// A waiting sender looks at the clock at least this often, in seconds, in case the clock was changed.
 const LONGEST_SLEEP: u64 = 60;
 /// How long a [requested](Outbox::send_or_queue) message is kept, in seconds.
 const LONGEST_QUEUED: u64 = 2 * DAY;
 
-pub(crate) struct Outbox {
+pub struct Outbox {
     /// The site's public address.
-    pub(super) origin: String,
+    pub origin: String,
     clock: Arc<dyn Clock>,
     mail: Mutex<Option<Mail>>,
     schedule: Mutex<Schedule>,
@@ -36,21 +36,21 @@ pub(crate) struct Outbox {
 
 /// What became of a message that somebody is waiting for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Handover {
+pub enum Handover {
     Sent,
     /// It leaves once a limit has passed, unless the site restarts first.
     Queued(Pause),
 }
 
 /// A sender's messages in memory. They count as waiting until this is dropped.
-pub(crate) struct Backlog<'a> {
+pub struct Backlog<'a> {
     outbox: &'a Outbox,
     count: usize,
     wake: watch::Receiver<bool>,
 }
 
 impl Outbox {
-    pub(crate) fn new(mail: Option<Mail>, origin: &str, clock: Arc<dyn Clock>) -> Self {
+    pub fn new(mail: Option<Mail>, origin: &str, clock: Arc<dyn Clock>) -> Self {
         Self {
             origin: origin.to_owned(),
             clock,
@@ -62,50 +62,50 @@ impl Outbox {
         }
     }
 
-    pub(crate) fn mail(&self) -> Option<Mail> {
+    pub fn mail(&self) -> Option<Mail> {
         let mail = self.mail.lock().unwrap_or_else(PoisonError::into_inner);
         mail.clone()
     }
 
     /// Whether the site has a mail server.
-    pub(crate) fn is_enabled(&self) -> bool {
+    pub fn is_enabled(&self) -> bool {
         self.mail().is_some()
     }
 
     /// Uses other settings from the next message on, and ends every wait.
-    pub(crate) fn configure(&self, mail: Option<Mail>) {
+    pub fn configure(&self, mail: Option<Mail>) {
         *self.mail.lock().unwrap_or_else(PoisonError::into_inner) = mail;
         self.schedule().reset();
         self.wake_senders();
     }
 
     /// Ends the wait after a fault.
-    pub(crate) fn retry_now(&self) {
+    pub fn retry_now(&self) {
         self.schedule().retry_now();
         self.wake_senders();
     }
 
     /// Discards the messages that are queued in memory.
-    pub(crate) fn stop(&self) {
+    pub fn stop(&self) {
         self.wake.send_replace(true);
     }
 
     /// Says whether [`Self::send`] would try a message now, which saves composing one in vain.
-    pub(crate) fn admit(&self, to: &str, priority: Priority) -> Result<(), Failure> {
+    pub fn admit(&self, to: &str, priority: Priority) -> Result<(), Failure> {
         let mail = self.mail().ok_or(Failure::Rejected)?;
         self.schedule()
             .admit(&mail.server, to, priority, self.now())
     }
 
     /// Returns why a notice couldn't leave now.
-    pub(crate) fn pause(&self) -> Option<Pause> {
+    pub fn pause(&self) -> Option<Pause> {
         let mail = self.mail()?;
         self.schedule()
             .pause(&mail.server, Priority::Notice, self.now())
     }
 
     /// Makes at most one attempt, and doesn't wait for a pause to end.
-    pub(crate) async fn send(&self, letter: &Letter, priority: Priority) -> Result<(), Failure> {
+    pub async fn send(&self, letter: &Letter, priority: Priority) -> Result<(), Failure> {
         let mut client = self.client.lock().await;
         self.admit(&letter.to, priority)?;
         let mail = self.mail().ok_or(Failure::Rejected)?;
@@ -128,10 +128,7 @@ impl Outbox {
     }
 
     /// Sends a message that somebody is waiting for. If a limit is in the way, it is sent later.
-    pub(crate) async fn send_or_queue(
-        self: &Arc<Self>,
-        letter: Letter,
-    ) -> Result<Handover, Failure> {
+    pub async fn send_or_queue(self: &Arc<Self>, letter: Letter) -> Result<Handover, Failure> {
         match self.send(&letter, Priority::Requested).await {
             Err(Failure::Paused(pause)) if !pause.cause.is_fault() => {
                 tokio::spawn(Arc::clone(self).send_eventually(letter));
@@ -156,7 +153,7 @@ impl Outbox {
 
     /// Tries the settings if they are new or have been failing, so that the health check is right without any mail to
     /// send. Also closes a connection that is no longer used.
-    pub(crate) async fn check(&self) {
+    pub async fn check(&self) {
         let mut client = self.client.lock().await;
         let Some(mail) = self.mail() else {
             *client = None;
@@ -185,7 +182,7 @@ impl Outbox {
     }
 
     /// Records how many notices a round had to leave because of a pause. Invitations wait until a round leaves none.
-    pub(super) fn finish_round(&self, held_notices: usize) {
+    pub(crate) fn finish_round(&self, held_notices: usize) {
         let were_held = self.schedule().held_notices > 0;
         self.schedule().finish_round(held_notices, self.now());
         if were_held {
@@ -193,7 +190,7 @@ impl Outbox {
         }
     }
 
-    pub(crate) fn backlog(&self, count: usize) -> Backlog<'_> {
+    pub fn backlog(&self, count: usize) -> Backlog<'_> {
         self.backlog.fetch_add(count, Ordering::Relaxed);
         Backlog {
             outbox: self,
@@ -203,15 +200,20 @@ impl Outbox {
     }
 
     /// Counts the messages in memory, and the notices that a pause holds up.
-    pub(super) fn waiting(&self) -> usize {
+    pub(crate) fn waiting(&self) -> usize {
         self.backlog.load(Ordering::Relaxed) + self.schedule().held_notices
     }
 
-    pub(crate) fn now(&self) -> u64 {
+    /// Describes the last error for the host. It never has a member's address.
+    pub fn last_error(&self) -> String {
+        self.schedule().detail.clone()
+    }
+
+    pub fn now(&self) -> u64 {
         self.clock.now()
     }
 
-    pub(super) fn schedule(&self) -> MutexGuard<'_, Schedule> {
+    pub(crate) fn schedule(&self) -> MutexGuard<'_, Schedule> {
         self.schedule.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -252,13 +254,13 @@ fn log(error: &SendError) {
 }
 
 impl Backlog<'_> {
-    pub(crate) fn remove_one(&mut self) {
+    pub fn remove_one(&mut self) {
         self.count -= 1;
         self.outbox.backlog.fetch_sub(1, Ordering::Relaxed);
     }
 
     /// Sleeps until a time in Unix seconds. It may return sooner, so the caller must ask the outbox again.
-    pub(crate) async fn wait_until(&mut self, until: u64) {
+    pub async fn wait_until(&mut self, until: u64) {
         let seconds = until.saturating_sub(self.outbox.now()).min(LONGEST_SLEEP);
         tokio::select! {
             () = self.outbox.clock.sleep(Duration::from_secs(seconds)) => {}

@@ -4,15 +4,15 @@ use folkmoot_services::health::Check;
 use folkmoot_services::mail::Cause;
 use folkmoot_words::{Words, say};
 
-use super::outbox::Outbox;
+use crate::outbox::Outbox;
 
-pub(crate) const NAME: &str = "mail";
+pub const NAME: &str = "mail";
 /// A few refusals in a row are typing errors. More suggest a problem with the account.
 const MAX_REFUSED_IN_A_ROW: usize = 5;
 /// A rate limit that lets nothing through for longer than this many seconds needs a look.
 const MAX_LIMITED: u64 = 2 * 60 * 60;
 
-pub(crate) fn check(outbox: &Outbox) -> Check {
+pub fn check(outbox: &Outbox) -> Check {
     if !outbox.is_enabled() {
         return Check::ok(NAME, |words| say!(words, "outbox-off"));
     }

@@ -56,7 +56,8 @@ step('the venture joins a federation, and votes there', async () => {
 leaveVenture(clubs);
 
 step('founders and members got the news, and nobody met an address, a denomination or a block', async (t) => {
-  for (const member of [maya, kim]) await mail.mailTo(member.email, /./, `Your joint venture has started: ${VENTURE}`);
+  await host.skip(1);
+  for (const member of [maya, kim]) await mail.mailTo(member.email, /^News/, `Your joint venture has started: ${VENTURE}`);
   for (const { subject, text } of mail.received) noteJargon('a mail', `${subject}\n${text.replace(/http\S+/g, '')}`);
   t.diagnostic(`${log.screens} screens and ${mail.received.length} mails`);
   assert.deepEqual([...log.jargon], []);

@@ -12,8 +12,8 @@ const NEIGHBOURS = 'Hill Circle';
 const FEDERATION = 'Valley Fellowship';
 const ROUND = 'How was your month?';
 const QUESTION = 'Hold a gathering in June';
-/** How long before a handover the story looks for its notices. */
-const NOTICE_DAYS = 6;
+/** How long before a handover the story looks for its notices, which wait for a daily summary. */
+const NOTICE_DAYS = 4;
 
 const host = await hosted();
 after(host.stop);

@@ -115,7 +115,9 @@ step('oversight starts with one link, and one decision in each group', async () 
   await wait(8);
   await vote(`Accept oversight by ${FUNDERS}`, 'yes', majority);
   await wait(14);
-  await mail.mailTo(val.email, /./, 'Reviews have started');
+  // The news comes in the next day's summary.
+  await wait(1);
+  await mail.mailTo(val.email, /^News/, 'Reviews have started');
 });
 
 step('the funders commit $7,000', async () => {

@@ -4,8 +4,8 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_services::secret::random_token;
 use folkmoot_words::{Words, say};
-use lettre::message::header::{HeaderName, HeaderValue};
-use lettre::message::{Mailbox, SinglePart};
+use lettre::message::header::{ContentType, HeaderName, HeaderValue};
+use lettre::message::{Attachment, Mailbox, MultiPart, SinglePart};
 use lettre::{Address, Message};
 
 use crate::address::public_address;
@@ -18,6 +18,7 @@ pub struct Letter {
     subject: String,
     body: String,
     unsubscribe_url: Option<String>,
+    calendar: Option<String>,
 }
 
 impl Letter {
@@ -28,6 +29,7 @@ impl Letter {
             subject,
             body,
             unsubscribe_url: None,
+            calendar: None,
         }
     }
 
@@ -49,6 +51,12 @@ impl Letter {
         self
     }
 
+    /// Attaches an event in iCalendar format.
+    pub(crate) fn with_calendar(mut self, calendar: Option<String>) -> Self {
+        self.calendar = calendar;
+        self
+    }
+
     /// Returns the recipient and the message, or `None` if the site may not send to that address.
     pub(crate) fn encode(&self, from: &Mailbox) -> Option<(Address, Vec<u8>)> {
         let to = public_address(&self.to)?;
@@ -63,8 +71,16 @@ impl Letter {
         let message = message
             .message_id(Some(format!("<{}@{}>", self.id, from.email.domain())))
             .from(from.clone())
-            .to(to.clone().into())
-            .singlepart(SinglePart::plain(self.body.clone()));
+            .to(to.clone().into());
+        let text = SinglePart::plain(self.body.clone());
+        let message = match &self.calendar {
+            Some(calendar) => {
+                let kind = ContentType::parse("text/calendar; charset=utf-8").ok()?;
+                let file = Attachment::new("meeting.ics".to_owned()).body(calendar.clone(), kind);
+                message.multipart(MultiPart::mixed().singlepart(text).singlepart(file))
+            }
+            None => message.singlepart(text),
+        };
         Some((to, message.ok()?.formatted()))
     }
 }

@@ -1,4 +1,4 @@
-//! How mail leaves the site. Every message goes through the one [`Outbox`].
+//! Writes and sends a site's mail. The [`Mailer`] is the loop for notices. Every message goes through the one [`Outbox`].
 //!
 //! The outbox stores no message. Each sender keeps what it has yet to send, and tries again when the outbox says so:
 //! notices in the database, and invitations in memory, because they contain secrets.
@@ -8,20 +8,30 @@
 
 mod address;
 mod config;
+pub mod confirmation;
+mod edits;
 pub mod health;
+pub mod invitations;
+pub mod joined;
 mod letter;
+mod mailer;
 mod outbox;
+mod recovery;
 mod replies;
 mod round;
 mod schedule;
 mod server;
+mod site;
 mod smtp;
 pub mod trial;
+mod up_to_date;
+mod writing;
 
 pub use address::public_address;
 pub use config::{Mail, MailError};
 pub use letter::Letter;
+pub use mailer::Mailer;
 pub use outbox::{Handover, Outbox};
-pub use round::Round;
 pub use schedule::{Failure, Priority};
 pub use server::{MailSecurity, MailServer};
+pub use site::{MeetingNotice, Site, View};

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_services::mail::Pause;
-use tokio::sync::watch;
+use tokio::sync::{oneshot, watch};
 use tracing::{info, warn};
 
 use crate::config::Mail;
@@ -217,6 +217,11 @@ impl Outbox {
         self.schedule.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    pub(crate) async fn stopped(&self) {
+        let mut wake = self.wake.subscribe();
+        drop(wake.wait_for(|is_stopping| *is_stopping).await);
+    }
+
     fn is_stopping(&self) -> bool {
         *self.wake.borrow()
     }
@@ -234,9 +239,11 @@ impl Outbox {
     ) -> Result<(), SendError> {
         let kept = slot.take().filter(|client| client.mail == *mail);
         let mut client = kept.unwrap_or_else(|| Client::new(mail.clone(), &self.origin));
-        let running = tokio::task::spawn_blocking(move || {
+        let (finished, running) = oneshot::channel();
+        // A stopping site would wait for a thread of the runtime, and a slow server can take minutes.
+        std::thread::spawn(move || {
             let result = exchange(&mut client);
-            (client, result)
+            drop(finished.send((client, result)));
         });
         let interrupted = |_| SendError::local(Step::Content, Problem::Deferred, "interrupted");
         let (client, result) = running.await.map_err(interrupted)?;

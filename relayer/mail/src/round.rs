@@ -9,30 +9,30 @@ use crate::outbox::Outbox;
 use crate::schedule::{Failure, Priority};
 
 /// Counts the notices that a pause holds up.
-pub struct Round<'a> {
+pub(crate) struct Round<'a> {
     outbox: &'a Outbox,
     held: usize,
 }
 
 impl<'a> Round<'a> {
-    pub const fn new(outbox: &'a Outbox) -> Self {
+    pub(crate) const fn new(outbox: &'a Outbox) -> Self {
         Self { outbox, held: 0 }
     }
 
     /// Whether a notice to this address can be tried now. If not, it must be offered again in the next round.
-    pub fn admits(&mut self, to: &str) -> bool {
+    pub(crate) fn admits(&mut self, to: &str) -> bool {
         let admitted = self.outbox.admit(to, Priority::Notice);
         self.held += usize::from(matches!(admitted, Err(Failure::Paused(_))));
         admitted.is_ok()
     }
 
     /// Returns false if the notice must be offered again in the next round.
-    pub async fn send(&mut self, letter: &Letter) -> bool {
+    pub(crate) async fn send(&mut self, letter: &Letter) -> bool {
         matches!(self.attempt(letter).await, Ok(()) | Err(Failure::Rejected))
     }
 
     /// Like [`Self::send`], and records `keys` as mailed to `recipient` at the block time `now`.
-    pub async fn send_and_record(
+    pub(crate) async fn send_and_record(
         &mut self,
         db: &Database,
         letter: &Letter,
@@ -52,17 +52,23 @@ impl<'a> Round<'a> {
             }
             Err(_) => return Ok(false),
         }
-        mailed::mark_sent(db, recipient, &letter.id).await?;
+        mailed::mark_sent(db, recipient, keys).await?;
         Ok(true)
     }
 
     async fn attempt(&mut self, letter: &Letter) -> Result<(), Failure> {
         let sent = self.outbox.send(letter, Priority::Notice).await;
         self.held += usize::from(matches!(sent, Err(Failure::Paused(_))));
-        sent
+        match sent {
+            // No server has refused it: the host has just removed the settings.
+            Err(Failure::Rejected) if !self.outbox.is_enabled() => Err(Failure::Deferred {
+                until: self.outbox.now(),
+            }),
+            sent => sent,
+        }
     }
 
-    pub fn finish(self) {
+    pub(crate) fn finish(self) {
         self.outbox.finish_round(self.held);
     }
 }

@@ -15,6 +15,8 @@ use crate::server::MailSecurity;
 
 /// The timeout for each SMTP command.
 const TIMEOUT: Duration = Duration::from_secs(15);
+/// The wait for the server to confirm a message (RFC 5321, section 4.5.3.2.6). Giving up sooner causes duplicates.
+const CONFIRMATION_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 /// A connection that was unused for longer is tested before it is reused.
 const TRUSTED_IDLE: Duration = Duration::from_secs(5);
 /// Servers keep an unused connection for five minutes (RFC 5321).
@@ -79,7 +81,10 @@ impl Client {
             recipient.map_err(SendError::at(Step::Recipient))?;
             let started = connection.command(Data);
             started.map_err(SendError::at(Step::Content))?;
+            // These fail only on a closed socket, which the next exchange reports.
+            drop(connection.set_timeout(Some(CONFIRMATION_TIMEOUT)));
             let accepted = connection.message(message);
+            drop(connection.set_timeout(Some(TIMEOUT)));
             accepted.map(drop).map_err(SendError::at(Step::Content))
         })
     }

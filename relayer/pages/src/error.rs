@@ -57,10 +57,6 @@ impl Refusal {
         )
     }
 
-    pub(crate) fn code(&self) -> &str {
-        &self.slug
-    }
-
     pub(crate) fn has_code(&self, code: &str) -> bool {
         self.slug == code
     }

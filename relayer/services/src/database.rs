@@ -37,7 +37,8 @@ pub fn schema() -> Schema {
                 "0022_treasurer.sql",
                 "0023_endorsements.sql",
                 "0024_unread_items.sql",
-                "0025_bank_transfers.sql"
+                "0025_bank_transfers.sql",
+                "0026_mail_details.sql"
             ]
         ),
         postgres: migrations!(
@@ -60,7 +61,8 @@ pub fn schema() -> Schema {
                 "0015_treasurer.sql",
                 "0016_endorsements.sql",
                 "0017_unread_items.sql",
-                "0018_bank_transfers.sql"
+                "0018_bank_transfers.sql",
+                "0019_mail_details.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

@@ -1,4 +1,4 @@
-//! Why the outbox is waiting. The web app sends the mail.
+//! Why the outbox is waiting. `folkmoot-mail` sends the mail.
 
 use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};

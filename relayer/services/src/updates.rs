@@ -57,7 +57,9 @@ fn of_proposal(
 ) -> Notice {
     let id = proposal.view.proposal;
     let path = paths::proposal(group.address(), id);
-    Notice::update(cx, group, key(group, what, id, at), title, path, at)
+    let mut notice = Notice::update(cx, group, key(group, what, id, at), title, path, at);
+    notice.mail.proposal = Some((group.address().to_owned(), id));
+    notice
 }
 
 fn result(reader: Reader<'_>, group: &Group, proposal: &Proposal) -> Option<Notice> {
@@ -102,7 +104,8 @@ fn concerns(reader: Reader<'_>, group: &Group, proposal: &Proposal) -> Vec<Notic
             group = name(cx, overseer),
             title = reader.quoted_title(group, proposal)
         );
-        Some(of_proposal(cx, group, proposal, "concern", title, at))
+        // The team can answer only until the review ends.
+        Some(of_proposal(cx, group, proposal, "concern", title.clone(), at).urgent(title))
     });
     raised.collect()
 }
@@ -151,7 +154,7 @@ fn debts(cx: Context<'_>, group: &Group, since: u64) -> Vec<Notice> {
                     amount = cx.words.money(&payment.coin)
                 );
                 let path = paths::below(group.address(), "books");
-                all.push(Notice::update(cx, group, key, title, path, payment.at));
+                all.push(Notice::update(cx, group, key, title, path, payment.at).about_money(cx));
             }
         }
     }

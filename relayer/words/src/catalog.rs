@@ -26,6 +26,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/bylaws.ftl")),
             include_str!(concat!("../locales/", $code, "/elections.ftl")),
             include_str!(concat!("../locales/", $code, "/meetings.ftl")),
+            include_str!(concat!("../locales/", $code, "/mail.ftl")),
             include_str!(concat!("../locales/", $code, "/share.ftl")),
             include_str!(concat!("../locales/", $code, "/sites.ftl")),
             include_str!(concat!("../locales/", $code, "/formats.ftl")),

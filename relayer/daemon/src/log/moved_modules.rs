@@ -76,6 +76,10 @@ const MOVED_ELSEWHERE: &[(&str, &str)] = &[
     ),
     ("folkmoot_journal::reading", "folkmoot_journal::reader"),
     ("folkmoot_pages::talk::store", "folkmoot_pages::database"),
+    (
+        "folkmoot_pages::invitations::mail",
+        "folkmoot_mail::invitations",
+    ),
     ("folkmoot_pages::mail::outbox", "folkmoot_mail::outbox"),
     ("folkmoot_pages::told::mail", "folkmoot_mail::outbox"),
     (

@@ -93,6 +93,7 @@ async fn run(
         let result = (operation.handler)(&req, body).await;
         if is_edit {
             req.site
+                .mailer
                 .edited_groups
                 .note(req.services(), req.segment("group"));
         }

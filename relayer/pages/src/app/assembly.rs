@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 use folkmoot_database::Source;
 use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
-use folkmoot_mail::{Mail, Outbox, health};
+use folkmoot_mail::{Mail, Mailer, Outbox, health};
 use folkmoot_services::backups::Backups;
 use folkmoot_services::discussion::anchors::anchor_older_posts;
 use folkmoot_services::health::Checks;
@@ -15,9 +15,8 @@ use folkmoot_services::register::{AllowanceReasons, Registers, unsigned};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_services::{api_tokens, restores};
-use tokio::sync::{Mutex, Notify, mpsc, watch};
+use tokio::sync::{Notify, mpsc, watch};
 
-use crate::notifications::EditedGroups;
 use crate::site::database::{Database, DatabaseError};
 use crate::site::host::Host;
 use crate::site::intake::Intake;
@@ -100,8 +99,7 @@ impl Pages {
             is_stopping: watch::Sender::new(false),
             renderer: Renderer::new(),
             outbox,
-            mail_round: Mutex::default(),
-            edited_groups: EditedGroups::default(),
+            mailer: Mailer::default(),
             pairing_news: Notify::new(),
             settings,
             model,

@@ -371,6 +371,7 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
         // A ballot is noticed when it reaches the chain.
         if is_action && !matches!(reply, Ok(Answer::NextVotingStep(_))) {
             req.site
+                .mailer
                 .edited_groups
                 .note(req.services(), req.segment("group"));
         }

@@ -67,7 +67,14 @@ fn notice(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> Notice
     if let Some(action) = action {
         let asker = req.aggregate_link(head.initiator.cooperative).text;
         notice.picture = Some(Picture::Group(asker));
-        notice.details.push(req.words.term("share-todo", action));
+        let step = req.words.term("share-todo", action);
+        notice.headline = format!("{}: {step}", notice.title);
+        notice.mail.subject = match action {
+            // A subject never reveals a debt.
+            "pay" | "approve" => format!("{}: {}", notice.title, req.t("mail-subject-task")),
+            _ => notice.headline.clone(),
+        };
+        notice.details.push(step);
         notice.action = Some(req.t("share-todo-open"));
     } else {
         let status = req.aggregate_status(head).text;
@@ -76,6 +83,7 @@ fn notice(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> Notice
             _ => Badge::Pending(status),
         });
     }
+    notice.mail.facts.clone_from(&card.details);
     notice.details.extend(card.details);
     notice
 }

@@ -2,6 +2,7 @@
 
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_founding::FOUNDING_WAIT;
+use folkmoot_mail::confirmation::subscribe_founder;
 use folkmoot_services::founding::{Permission, Sealed, Sponsor, authorize, links};
 
 use crate::error::Refusal;
@@ -59,11 +60,8 @@ pub(crate) async fn create(
     req.site.model_with(address).await;
     if let Some((wallet, email)) = req.signed_in().zip(sealed.founder_email.as_ref()) {
         // The group exists either way, and the founder can subscribe later.
-        created.confirmation_sent = match req
-            .site
-            .subscribe_founder(wallet, email, address, &req.words)
-            .await
-        {
+        let sent = subscribe_founder(&*req.site, wallet, email, address, &req.words).await;
+        created.confirmation_sent = match sent {
             Ok(is_sent) => is_sent.then_some(true),
             Err(_) => Some(false),
         };

@@ -6,7 +6,7 @@ use askama::Template;
 use folkmoot_chain::clock::Pace;
 use folkmoot_journal::{Group, InboxItem, Proposal};
 use folkmoot_services::notices::{Kind, Notice};
-use folkmoot_services::subscriptions::mail::omitted_groups;
+use folkmoot_services::subscriptions::offers::omitted_groups;
 use folkmoot_words::say;
 
 use super::landing;

@@ -1,12 +1,12 @@
 //! Prepares the order that mails, prints or revokes links, for the batch's page and for programs.
 
+use folkmoot_mail::invitations::send_once_issued;
 use folkmoot_mail::public_address;
 use folkmoot_services::Error;
 use folkmoot_services::invitations::routes::{LinkAction, LinkRequest};
 use folkmoot_services::invitations::{self, BatchView, Draft, Invitee, Medium, Seed};
 use folkmoot_words::say;
 
-use super::mail::send_once_issued;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext, SEED_COOKIE};
 use crate::signing;
@@ -83,7 +83,13 @@ impl Selection {
         };
         let draft = invitations::issue(view, self.people, medium).await?;
         if medium == Some(Medium::Mail) {
-            send_once_issued(req, view, &draft, self.corrected_email);
+            send_once_issued(
+                req.site.clone(),
+                req.services(),
+                view,
+                &draft,
+                self.corrected_email,
+            );
         }
         Ok(draft)
     }

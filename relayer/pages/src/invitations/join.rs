@@ -2,12 +2,12 @@
 
 use askama::Template;
 use folkmoot_api::invitation::Invitation;
+use folkmoot_mail::joined;
 use folkmoot_services::invitations::{self, Opened, Usability};
 use folkmoot_services::subscriptions::mail;
 use folkmoot_words::say;
 use serde_json::json;
 
-use super::joined;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -190,7 +190,7 @@ pub(crate) async fn claim(
     let claim = opened.claim(&site.settings.chain_id, wallet, signature)?;
     let height = site.intake.claim_invitation(group, claim).await?;
     site.model_at(height).await;
-    joined::notify(req, opened).await;
+    joined::notify(site.clone(), req.services(), opened).await;
     if opened.was_mailed() {
         // The member has joined either way, and can subscribe later.
         drop(mail::subscribe_invitee(req.services(), &opened.invitee.email, group).await);

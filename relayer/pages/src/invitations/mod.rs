@@ -5,13 +5,9 @@ mod former_json;
 pub(crate) mod founded;
 pub(crate) mod issue;
 pub(crate) mod join;
-pub(crate) mod joined;
-mod mail;
 pub(crate) mod order;
 pub(crate) mod overview;
 pub(crate) mod print;
 mod propose;
 pub(crate) mod requests;
 mod review;
-
-pub(crate) use folkmoot_services::invitations::Invitee;

@@ -3,9 +3,9 @@
 use askama::Template;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
-use folkmoot_mail::public_address;
+use folkmoot_mail::{confirmation, public_address};
 use folkmoot_services::subscriptions::mail::{self, Subscription};
-use folkmoot_services::subscriptions::{self, links};
+use folkmoot_services::subscriptions::{self, links, offers};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -38,6 +38,9 @@ struct Settings<'a> {
 struct MailForms<'a> {
     /// Says where mail goes now, with the button to stop it.
     current: Option<(String, Form<'a>)>,
+    /// Names the groups that send no mail, with the button to decline them.
+    offer: Option<(String, Form<'a>)>,
+    is_confirmed: bool,
     subscribe: Form<'a>,
 }
 
@@ -121,7 +124,12 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
     let words = &req.words;
     let mut form = Form::new(req, "subscribe");
     let mut current = None;
-    if let Some(stored) = mail::current(req.services()).await? {
+    let stored = mail::current(req.services()).await?;
+    let is_confirmed = stored.as_ref().is_some_and(|stored| stored.since.is_some());
+    if is_confirmed {
+        form.relabel(req.t("mail-save"));
+    }
+    if let Some(stored) = &stored {
         form.preset("mail", &stored.address);
         form.preset("often", if stored.is_digest { "digest" } else { "each" });
         let key = match stored.since {
@@ -147,20 +155,49 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
         typed.ok_or_else(|| say!(words, "fault-mail"))
     });
     let often = form.term("often", &["each", "digest"], |word| word);
+    let has_details = details_field(&mut form, stored.is_none_or(|stored| stored.has_details));
     if let Some((address, often)) = form.submitted(address.zip(often)) {
-        let subscription = Subscription::of_caller(req.services(), &address, often == "digest")?;
-        page.attempt(
-            req.site
-                .subscribe(&subscription)
-                .await
-                .map(|()| Answer::redirect(req.local_url())),
-        );
+        let mut subscription =
+            Subscription::of_caller(req.services(), &address, often == "digest")?;
+        subscription.has_details = has_details;
+        if subscription.update_choices(&req.site.db).await? {
+            page.success(req.t("mail-saved"));
+        } else {
+            let sent = confirmation::subscribe(&*req.site, &subscription).await;
+            page.redirect_after(sent.map(|()| req.local_url()));
+        }
     }
     page.check(&form);
     Ok(MailForms {
         current,
+        offer: offer(page).await?,
+        is_confirmed,
         subscribe: form,
     })
+}
+
+/// Returns whether mail may name amounts and payees. A form of an earlier release lacks the field, and keeps the choice.
+fn details_field(form: &mut Form<'_>, current: bool) -> bool {
+    if form.is_sent() && form.raw("mail-details").is_empty() {
+        return current;
+    }
+    let word = |is_on: bool| if is_on { "on" } else { "off" };
+    form.preset("mail-details", word(current));
+    form.term("mail-details", &[true, false], word)
+        .unwrap_or(current)
+}
+
+async fn offer<'a>(page: &mut Page<'a>) -> Result<Option<(String, Form<'a>)>, Refusal> {
+    let req = page.req;
+    let words = &req.words;
+    let form = Form::new(req, "decline-mail");
+    if form.is_sent() {
+        offers::decline(req.services()).await?;
+        page.attempt(Ok(Answer::redirect(req.local_url())));
+    }
+    let groups = offers::omitted_groups(req.services()).await?;
+    let names = words.list(groups.iter().map(|group| words.foreign(group.name())));
+    Ok((!groups.is_empty()).then(|| (say!(words, "mail-offered", groups = names), form)))
 }
 
 /// Confirms a subscription. This takes a button press, because mail scanners follow links.

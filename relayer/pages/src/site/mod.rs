@@ -22,7 +22,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Node;
 use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
-use folkmoot_mail::{Mail, Outbox};
+use folkmoot_mail::{Mail, Mailer, Outbox};
 use folkmoot_rules::Seconds;
 use folkmoot_services::backups::Backups;
 use folkmoot_services::health::Checks;
@@ -33,7 +33,7 @@ use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::restores::Restore;
 use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_words::Denomination;
-use tokio::sync::{Mutex, Notify, mpsc, oneshot, watch};
+use tokio::sync::{Notify, mpsc, oneshot, watch};
 
 use self::database::Database;
 use self::host::Host;
@@ -43,7 +43,6 @@ use self::renderer::Renderer;
 use self::seat_summary::SeatSummaries;
 use self::stream_limits::StreamLimits;
 use self::token::Tokens;
-use crate::notifications::{EditedGroups, UpToDate};
 
 /// An entry in the list of founders that lets every wallet create groups.
 pub const ANYBODY: &str = folkmoot_services::founding::links::ANYBODY;
@@ -155,9 +154,7 @@ pub(crate) struct Site {
     pub(crate) renderer: Renderer,
     /// Has the current mail settings. Those in `settings` are only the first.
     pub(crate) outbox: Arc<Outbox>,
-    /// Locked for a whole round of notices, so that rounds never overlap.
-    pub(crate) mail_round: Mutex<UpToDate>,
-    pub(crate) edited_groups: EditedGroups,
+    pub(crate) mailer: Mailer,
     /// Signalled when a pairing with another site has news.
     pub(crate) pairing_news: Notify,
     pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,

@@ -29,7 +29,7 @@ async fn each_club_votes_once_and_hears_of_every_step() {
         "{invitation}"
     );
     site.agree(&mut swimmers[0], &plan.links[0]).await;
-    let news = site.club.mail_for("Hugo").await;
+    let news = site.club.news_for("Hugo").await;
     assert!(
         news.contains(TO_PROPOSE) && news.contains("A partner has put it to a vote"),
         "{news}"
@@ -64,7 +64,7 @@ async fn each_club_votes_once_and_hears_of_every_step() {
         .shows(409, "already voting");
     site.decide(&site.hikers, &mut hikers, "yes").await;
     let venture = Venture::started(&mut swimmers[2], &plan).await;
-    let news = site.club.mail_for("Hugo").await;
+    let news = site.club.news_for("Hugo").await;
     assert!(news.contains("Your joint venture has started"));
     assert_eq!(mail(&site).await, "");
     for club in [&site.hikers, &site.swimmers] {

@@ -56,7 +56,10 @@ async fn mail_reports_each_item_once_and_never_quotes_a_comment() {
     club.subscribe("Fay", "fay@example.org").await;
     club.mail().await;
     address_fay(&club).await;
-    let [mail] = club.mail().await.try_into().unwrap();
+    let [task] = club.mail().await.try_into().unwrap();
+    assert!(!task.contains("Eve commented"), "{task}");
+    let [summary] = club.mail_by_morning().await.try_into().unwrap();
+    let mail = task + &summary;
     for expected in [
         "Answer a poll: Where to?",
         "/polls/1",

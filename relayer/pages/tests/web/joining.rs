@@ -80,6 +80,13 @@ impl Club {
         mails.retain(|mail| is_for(mail, name));
         mails.concat()
     }
+
+    /// Like [`Self::mail_for`], and then waits for the next summary.
+    pub(super) async fn news_for(&self, name: &str) -> String {
+        let mut mails = self.mail_by_morning().await;
+        mails.retain(|mail| is_for(mail, name));
+        mails.concat()
+    }
 }
 
 fn is_for(mail: &str, name: &str) -> bool {

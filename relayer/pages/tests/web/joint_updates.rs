@@ -6,9 +6,12 @@ use super::remote_steps::save_page;
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
-/// Checks that a member finds each text at home and in one round of mail.
+/// Checks that a member finds each text at home, and in their mail by the next summary.
 pub(super) async fn is_told(site: &Venture, member: &mut Browser, texts: &[&str]) {
-    let mail = site.club.mail_for(member.name()).await;
+    let mut mail = site.club.mail_for(member.name()).await;
+    if !texts.iter().all(|text| mail.contains(text)) {
+        mail += &site.club.news_for(member.name()).await;
+    }
     for text in texts {
         member.open("/").await.shows(200, text);
         assert!(mail.contains(text), "no {text:?} in {mail}");
@@ -50,13 +53,13 @@ async fn a_member_sees_only_their_own_deadline() {
 #[tokio::test]
 async fn a_clubs_yes_is_never_reported_as_passed() {
     let (site, mut hikers, mut swimmers) = Venture::running().await;
-    site.club.mail().await;
+    site.club.mail_by_morning().await;
     let feed = private_feed(&mut swimmers[2]).await;
     site.submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
         .await;
     let vote = site.decide(&site.swimmers, &mut swimmers, "yes").await;
     let sol = &mut swimmers[2];
-    let mail = site.club.mail_for("Sol").await;
+    let mail = site.club.news_for("Sol").await;
     assert!(mail.contains("Voted Yes. Waiting for Hikers"), "{mail}");
     assert!(!mail.contains("passed"), "{mail}");
     sol.open(&feed).await.shows(200, "Voted Yes. Waiting for");
@@ -116,7 +119,7 @@ async fn a_majority_below_a_stricter_rule_is_an_abstention() {
         .shows(200, "abstained")
         .lacks("rejected");
     hikers[0].open(&joint).await.shows(200, reason);
-    let mail = site.club.mail().await.concat();
+    let mail = site.club.mail_by_morning().await.concat();
     assert!(mail.contains(reason), "{mail}");
 }
 

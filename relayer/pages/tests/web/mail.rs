@@ -5,15 +5,15 @@ use std::time::Duration;
 
 use harness::browser::{Browser, between};
 
-use super::Club;
 use super::coop::Coop;
 use super::inventory::connect;
 use super::outbox::{eventually, list_of};
+use super::{Club, DAY};
 
 const ADA: &str = "Name\tEmail\nAda Quill\tada@example.org";
 
 impl Club {
-    /// Returns the confirmation mail.
+    /// Returns the confirmation mail, which is empty if the address was confirmed already.
     pub(super) async fn subscribe(&self, name: &'static str, address: &str) -> String {
         self.subscribe_to("each", name, address).await
     }
@@ -28,6 +28,9 @@ impl Club {
         member.sign_in("/notifications").await;
         let fields = [("mail", address), ("often", often)];
         member.send("subscribe", &fields).await.shows(200, address);
+        if member.html.contains("settings are saved") {
+            return String::new();
+        }
         let mail = self.mailbox.new_mail().remove(0);
         let token = between(&mail, "/mail/", ">");
         member.open(&format!("/mail/{token}/confirm")).await;
@@ -46,6 +49,16 @@ impl Club {
         club.settles().await;
         club.mailbox.new_commands("");
         club
+    }
+
+    /// Returns the mail that is due now, and the mail at the time of the next summary.
+    pub(super) async fn mail_by_morning(&self) -> Vec<String> {
+        const SUMMARY_AT: u64 = 7 * 3_600;
+        let mut mails = self.mail().await;
+        let since_summary = (self.world.now().await - SUMMARY_AT) % DAY;
+        self.world.advance(DAY - since_summary).await;
+        mails.extend(self.mail().await);
+        mails
     }
 
     pub(super) async fn mail_after(&self, minutes: u64) -> Vec<String> {
@@ -374,12 +387,51 @@ async fn joining_a_group_does_not_undo_an_opt_out_and_leaving_it_keeps_the_addre
         .await
         .shows(200, "We send emails to");
 
-    ada.open("/").await.shows(200, "no email about Corner Shop");
+    ada.open("/").await.lacks("no email about");
     ada.open("/notifications")
         .await
         .send(&format!("tell-too{shop}"), &[])
         .await;
     assert!(coop.ada_hears_of(&shop, "Scales").await);
+}
+
+#[tokio::test]
+async fn a_missing_group_is_offered_in_one_mail_and_at_home_until_it_is_declined() {
+    let mut coop = Coop::create("members", ADA).await;
+    let mut ada = coop.ada_joins().await;
+    let shop = coop.group.clone();
+    coop.found_another("Choir", "").await;
+    coop.ada_joins().await;
+    // Release 0.1.1 left out the second group.
+    let config = &coop.club.config;
+    let update = "UPDATE subscriptions SET groups = $1";
+    if let Some(url) = &config.postgres {
+        let db = sqlx::PgPool::connect(&url.0).await.unwrap();
+        sqlx::query(update).bind(&shop).execute(&db).await.unwrap();
+    } else {
+        let mut db = connect(&config.database.with_extension("pages.sqlite")).await;
+        sqlx::query(update)
+            .bind(&shop)
+            .execute(&mut db)
+            .await
+            .unwrap();
+    }
+    for offers in [1, 0] {
+        coop.wait(DAY).await;
+        let mails = coop.club.mail().await.concat();
+        assert_eq!(
+            mails
+                .matches("Subject: Do you want emails about Choir")
+                .count(),
+            offers,
+            "{mails}"
+        );
+        ada.open("/").await.shows(200, "no email about Choir");
+    }
+    super::remote_steps::save_page(ada.open("/notifications").await, "mail-offer");
+    ada.send("decline-mail", &[]).await;
+    ada.shows(200, "tell-too").lacks("Keep it that way");
+    ada.open("/").await.lacks("no email about");
 }
 
 #[tokio::test]

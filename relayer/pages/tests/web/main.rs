@@ -108,6 +108,7 @@ mod sharing_terms;
 mod sign_in;
 mod signing_keys;
 mod silent_partners;
+mod task_mail;
 mod threads;
 mod transfer;
 mod turns;
@@ -594,7 +595,7 @@ async fn mail_goes_once_to_confirmed_addresses_and_reminds_only_non_voters() {
     club.world
         .propose("Ann", &club.group, "Another", vec![])
         .await;
-    let mails = club.mail().await;
+    let mails = club.mail_by_morning().await;
     assert_eq!(
         [
             told(&mails, ": too few voted"),

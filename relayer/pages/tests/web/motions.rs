@@ -97,7 +97,12 @@ async fn the_later_amendment_with_more_votes_wins_and_its_amount_is_announced() 
         coop.act(voter, &page, "vote2", &[("choice", "yes")]).await;
     }
     coop.wait(8 * DAY).await;
-    let mail = coop.club.mail().await.concat().replace("=\n", "");
+    let mail = coop
+        .club
+        .mail_by_morning()
+        .await
+        .concat()
+        .replace("=\n", "");
     assert!(
         mail.contains("A shed for 80 euros (amended to =E2=82=AC50)"),
         "{mail}"

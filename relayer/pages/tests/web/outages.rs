@@ -73,7 +73,7 @@ async fn a_mail_that_a_stop_cuts_short_is_sent_again_under_the_same_id() {
         .relay_from(&club.config, &[("club", &club.group)])
         .await;
     let mails = club.mail().await;
-    let [again, next] = &mails[..] else {
+    let [next, again] = &mails[..] else {
         panic!("{mails:?}");
     };
     let [first, second, third] =

@@ -82,7 +82,7 @@ async fn roles_start_with_different_members_and_each_successor_is_notified() {
     assert_eq!(recipients(&mails, "Your turn as chair has come"), "cy");
     assert_eq!(mails.len(), 1, "{mails:?}");
     coop.wait(3 * DAY).await;
-    let mails = coop.club.mail().await;
+    let mails = coop.club.mail_by_morning().await;
     assert_eq!(recipients(&mails, "is no longer chair"), "ada bo eve");
 
     let pass = "do/pass-turn?role=chair";
@@ -100,6 +100,6 @@ async fn roles_start_with_different_members_and_each_successor_is_notified() {
     let mails = coop.club.mail().await;
     assert_eq!(recipients(&mails, "Your turn as treasurer has come"), "cy");
     coop.wait(3 * DAY).await;
-    let mails = coop.club.mail().await;
+    let mails = coop.club.mail_by_morning().await;
     assert_eq!(recipients(&mails, "is no longer treasurer"), "ada bo eve");
 }

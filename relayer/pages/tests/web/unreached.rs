@@ -56,6 +56,8 @@ async fn only_the_secretary_learns_whom_a_vote_did_not_reach() {
 #[tokio::test]
 async fn the_author_of_an_announcement_sees_whom_it_did_not_reach() {
     let club = club_that_cannot_mail_fay().await;
+    // A post has the time of the relayer's clock, which must be after Fay subscribed.
+    club.waits(std::time::Duration::from_secs(3_600)).await;
     let mut eve = club.member("Eve").await;
     eve.open(&club.at("threads/announce")).await;
     let announcement = [("title", "New locks"), ("text", "Collect your key.")];

@@ -8,7 +8,7 @@ use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
-use super::obligation_views::{may_confirm_settlement, obligation_path};
+use super::obligation_views::{may_confirm_settlement, obligation_path, parties};
 use super::payments::Due;
 use super::records::payer_of;
 use super::types::DebtStep;
@@ -91,6 +91,17 @@ impl Tasks<'_> {
             about,
             path,
         ));
+        self.name_payee(obligation);
+    }
+
+    /// Adds an obligation's payee to the mail of the last task.
+    fn name_payee(&mut self, obligation: &Obligation<'_>) {
+        let (_, payee) = parties(self.cx, obligation);
+        if let Some(task) = self.all.last_mut() {
+            task.mail
+                .facts
+                .push(say!(self.cx.words, "mail-payee", name = payee));
+        }
     }
 
     async fn of_member(&mut self) -> Result<(), Error> {
@@ -191,6 +202,7 @@ impl Tasks<'_> {
                 .awaited_entry()
                 .map_or(&obligation.amount, |entry| &entry.amount);
             self.add(what, group, &obligation.id(), amount);
+            self.name_payee(obligation);
         }
         for request in shares::requests(cx, group) {
             let partner = cx.chain.group(&request.partner.address);
@@ -210,12 +222,13 @@ impl Tasks<'_> {
     fn at_bank(&mut self, obligation: &Obligation<'_>) {
         let home = self.home;
         if let Some(payment) = Due::of(home, obligation) {
-            return self.add(
+            self.add(
                 "pay",
                 home,
                 &payment.id(),
                 &obligation.coin(obligation.to_pay()),
             );
+            return self.name_payee(obligation);
         }
         let awaits_handover = obligation.handover.is_some() && obligation.awaited_entry().is_some();
         for side in obligation
@@ -254,6 +267,7 @@ impl Tasks<'_> {
                 );
             } else if obligation.handover.is_some() && side.owed() > 0 {
                 self.add("hand-over", home, &obligation.id(), &obligation.amount);
+                self.name_payee(obligation);
             }
         }
     }

@@ -107,14 +107,16 @@ pub(super) async fn notices(
         };
         if is_asked {
             let amount = words.money(&payment.money.coin());
-            all.push(Notice::need(
+            let mut notice = Notice::need(
                 cx,
                 holder,
                 "check-payment",
                 &payment.id,
                 amount,
                 path.clone(),
-            ));
+            );
+            notice.mail.facts.push(payment.heading.clone());
+            all.push(notice);
         }
     }
     let since = cx.now().saturating_sub(RECENT.0);

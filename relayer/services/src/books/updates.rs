@@ -70,7 +70,8 @@ async fn owed_to_caller(
             let title = say!(cx.words, "update-owed-to-you", amount = amount);
             let key = format!("owed/{}/{key}/{}", payer.address(), rows.len());
             let path = paths::below(home.address(), "bank-details");
-            all.push(Notice::update(cx, payer, key, title, path, at));
+            let notice = Notice::update(cx, payer, key, title, path, at);
+            all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
         }
     }
     Ok(all)

@@ -48,6 +48,7 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM api_tokens WHERE grp = $1",
     // Those that also cover another group stay.
     "DELETE FROM mailed WHERE wallet IN (SELECT wallet FROM subscriptions WHERE groups = $1)",
+    "DELETE FROM mailed WHERE what = 'opt-out/' || $1",
     "DELETE FROM subscriptions WHERE groups = $1",
     "DELETE FROM calendars WHERE groups = $1",
     "UPDATE registers SET purpose = '', request_token = '' WHERE grp = $1",

@@ -29,18 +29,20 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
     notice.key = format!("{}/{}", notice.key, need.subject());
     notice.until = Some(need.until);
     let deadline = deadline.map(|at| words.moment(at, cx.now()));
-    let details = &mut notice.details;
+    describe_for_mail(reader, need, &about, &mut notice);
     if let Topic::Matter(Matter::Vote(proposal)) = need.topic {
         // The news announces a notice period but not its end, so such a vote is mailed like a task.
-        notice.kind = match proposal.formalities() {
+        notice.set_kind(match proposal.formalities() {
             Some(found) if found.opens_at > proposal.view.opened_at => Kind::Task,
             _ => Kind::Vote,
-        };
+        });
         notice.title = reader.title(need.group, proposal);
+        let details = &mut notice.details;
         details.extend(wording::joint_stage(words, proposal));
         details.extend(wording::kind(words, proposal));
         details.extend(deadline.map(|at| say!(words, "closes", at = at)));
     } else {
+        let details = &mut notice.details;
         details.push(about);
         details.extend(deadline.map(|at| say!(words, "until", at = at)));
     }
@@ -53,6 +55,28 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
     };
     notice.action = Some(say!(words, action));
     notice
+}
+
+fn describe_for_mail(reader: Reader<'_>, need: &InboxItem<'_>, about: &str, notice: &mut Notice) {
+    let words = reader.cx.words;
+    let mail = &mut notice.mail;
+    if let Some(proposal) = need.proposal() {
+        mail.proposal = Some((need.group.address().to_owned(), proposal.view.proposal));
+    }
+    match need.topic {
+        Topic::Matter(Matter::Vote(proposal)) => {
+            let group = words.foreign(need.group.name());
+            let title = reader.quoted_title(need.group, proposal);
+            mail.subject = say!(words, "mail-subject-vote", group = group, title = title);
+        }
+        Topic::Matter(Matter::Notice(review)) => {
+            mail.subject = format!("{}: {about}", mail.subject);
+            mail.facts.push(say!(words, "mail-review"));
+            mail.proposal = Some((review.view.group.clone(), review.view.proposal));
+        }
+        _ if need.proposal().is_some() => mail.subject = format!("{}: {about}", mail.subject),
+        _ => {}
+    }
 }
 
 /// Returns a step's subject, and the path of the page where the member can deal with it.
@@ -99,7 +123,7 @@ pub(super) fn open_nominations(cx: Context<'_>, group: &Group, seat: &SeatView) 
         let at = cx.words.moment(rules.opens_at, cx.now());
         notice.details.push(say!(cx.words, "until", at = at));
         // The news has announced the election, so it isn't mailed again as a task.
-        notice.kind = Kind::Vote;
+        notice.set_kind(Kind::Vote);
         notice.until = Some(rules.opens_at);
         Some(notice)
     });

@@ -3,7 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::notice::{FullText, Kind, Notice, Picture};
+use super::notice::{Delivery, FullText, Kind, Notice, Picture};
 use super::reader::Reader;
 use crate::books::member_name;
 use crate::context::Context;
@@ -48,6 +48,9 @@ pub(super) async fn new_topics(cx: Context<'_>, group: &Group) -> Result<Vec<Not
             group: group.address().to_owned(),
             id: thread.post.id,
         });
+        if thread.is_announcement() {
+            notice.mail.delivery = Delivery::AtOnce;
+        }
         all.push(notice);
     }
     Ok(all)
@@ -62,6 +65,7 @@ pub(super) async fn open_polls(cx: Context<'_>, group: &Group) -> Result<Vec<Not
         let closes_at = poll.details.closes_at;
         let mut notice = Notice::need_by(cx, group, "poll", &title, path, Some(closes_at));
         let at = words.moment(closes_at, cx.now());
+        notice.mail.subject = format!("{}: {title}", notice.mail.subject);
         notice.title = title;
         notice.since = Some(poll.post.at);
         notice.details.push(say!(words, "closes", at = at));
@@ -150,11 +154,15 @@ pub fn comment(reader: Reader<'_>, found: &Found<'_>) -> Notice {
         name = author,
         title = title
     );
-    Notice {
+    let mut notice = Notice {
         since: Some(post.at),
         headline,
         details: vec![format!("{author}: {}", words.quoted(&excerpt))],
         picture: Some(Picture::Person(author)),
         ..Notice::new(Kind::Comment, format!("comment/{id}"), title, path)
+    };
+    if let Subject::Proposal(proposal) = &found.subject {
+        notice.mail.proposal = Some((found.group.address().to_owned(), proposal.view.proposal));
     }
+    notice
 }

@@ -79,6 +79,7 @@ fn contestable(cx: Context<'_>, group: &Group, waiting: &[WaitingStake]) -> Vec<
             path,
             counts_at.saturating_sub(STAKE_NOTICE_SECONDS),
         )
+        .urgent(say!(words, "mail-subject-stake"))
     };
     match running.last() {
         Some((counts_at, newest)) if running.len() > MAX_NOTICES => {

@@ -3,24 +3,59 @@
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 
-use super::notice::{FullText, Kind, Notice};
+use super::notice::{Delivery, FullText, Kind, Notice};
+use super::summary_day::SummaryDay;
 use crate::secret::random_token;
 use crate::subscriptions::mail::Subscription;
-use crate::subscriptions::mailed::Mailed;
+use crate::subscriptions::mailed::{Mailed, RETENTION};
 
 const DAY: u64 = Seconds::days(1).0;
 /// Older news is not mailed.
-pub const MAX_NEWS_AGE: Seconds = Seconds::days(14);
+const MAX_NEWS_AGE: Seconds = Seconds::days(14);
+/// If more tasks with the same subject are due together, such as a batch of payments, they share a mail.
+const MAX_ALIKE: usize = 5;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Layout {
+    /// Has the subject of its first notice.
+    Urgent,
+    /// The day's news.
+    Summary,
+    /// The daily list of everything to do, for a subscriber who wants nothing at once.
+    ToDoList,
+}
 
 pub struct DueMail<'a> {
     /// The Message-ID. A retry has the same one, so that mail clients can detect duplicates.
     pub id: String,
+    pub layout: Layout,
     /// The keys to record as mailed.
     pub keys: Vec<String>,
     /// Never empty.
     pub notices: Vec<&'a Notice>,
-    /// Set if the mail has the whole text of its only notice, instead of headlines.
-    pub full_text: Option<&'a FullText>,
+}
+
+impl<'a> DueMail<'a> {
+    fn new(layout: Layout, pending_id: Option<&str>) -> Self {
+        Self {
+            id: pending_id.map_or_else(random_token, str::to_owned),
+            layout,
+            keys: Vec::new(),
+            notices: Vec::new(),
+        }
+    }
+
+    fn add(&mut self, key: String, notice: &'a Notice) {
+        self.keys.push(key);
+        self.notices.push(notice);
+    }
+}
+
+pub struct Due<'a> {
+    /// In the order in which to send them.
+    pub mails: Vec<DueMail<'a>>,
+    /// The Unix time of the next summary, if any news is waiting for it.
+    pub next_summary: Option<u64>,
 }
 
 /// Returns the Unix time of the oldest news that a subscriber is mailed.
@@ -29,53 +64,44 @@ pub fn horizon(to: &Subscription, now: u64) -> u64 {
     subscribed_at.max(now.saturating_sub(MAX_NEWS_AGE.0))
 }
 
-/// Returns the mails to send, in order.
 pub fn due<'a>(
     model: &Model,
     to: &Subscription,
     notices: &'a [Notice],
     earlier: &Mailed,
-) -> Vec<DueMail<'a>> {
+) -> Due<'a> {
     let now = model.now.at;
-    let mut mails: Vec<DueMail<'a>> = Vec::new();
-    let shared_id = random_token();
-    for notice in notices {
-        if !to.groups.covers_notice(model, notice) {
-            continue;
-        }
-        let full_text = full_text(to, notice, earlier, now);
-        let mut keys = Vec::new();
-        if full_text.is_some() || (!to.is_digest && is_worth_a_line(to, notice, now)) {
-            keys.push((notice.key.clone(), full_text));
-        }
-        if to.is_digest && is_in_digest(notice, now) {
-            keys.push((format!("digest/{}", now / DAY), None));
-        }
-        for (key, full_text) in keys {
-            // A retry must not add content under the same Message-ID.
-            let id = match earlier.pending_id_of(&key) {
-                Some(id) => id.to_owned(),
-                None if !earlier.is_new(&key, happened_at(notice)) => continue,
-                None if full_text.is_some() => random_token(),
-                None => shared_id.clone(),
-            };
-            match mails.iter_mut().find(|mail| mail.id == id) {
-                Some(mail) => {
-                    mail.keys.push(key);
-                    mail.notices.push(notice);
-                    mail.full_text = None;
-                }
-                None => mails.push(DueMail {
-                    id,
-                    keys: vec![key],
-                    notices: vec![notice],
-                    full_text,
-                }),
+    let mut covered = Vec::from_iter(notices);
+    covered.retain(|notice| to.groups.covers_notice(model, notice));
+    let mut urgent = Vec::new();
+    let mut news = Vec::new();
+    for notice in covered.iter().copied() {
+        if !earlier.is_unsent(&notice.key, happened_at(notice)) {
+            news.extend(overdue_key(notice, earlier, now).map(|key| (key, notice)));
+        } else if is_relevant(to, notice, earlier, now) {
+            match notice.mail.delivery {
+                Delivery::Always => urgent.push(notice),
+                Delivery::AtOnce if !to.is_digest => urgent.push(notice),
+                Delivery::InSummary => news.push((notice.key.clone(), notice)),
+                Delivery::AtOnce | Delivery::Never => {}
             }
         }
     }
-    mails.sort_by_key(|mail| (mail.full_text.is_none(), mail.id == shared_id));
-    mails
+    let mut mails = urgent_mails(&urgent, earlier);
+    let mut next_summary = None;
+    if to.is_digest {
+        mails.extend(to_do_list(&covered, earlier, now));
+    } else if !news.is_empty() {
+        let day = SummaryDay::at(now, &to.words().zone);
+        next_summary = Some(day.end);
+        mails.extend(summary(news, &day, earlier));
+    }
+    // Retries take turns after new mail, so that one message that the server keeps refusing holds up no other.
+    mails.sort_by_cached_key(|mail| earlier.last_attempt_at(&mail.id));
+    Due {
+        mails,
+        next_summary,
+    }
 }
 
 /// Only the keys of news can be used again after a rollback. See [`Mailed::is_new`].
@@ -86,33 +112,95 @@ fn happened_at(notice: &Notice) -> u64 {
     }
 }
 
-/// Returns a notice's full text, if this subscriber gets it.
-fn full_text<'a>(
-    to: &Subscription,
-    notice: &'a Notice,
-    earlier: &Mailed,
-    now: u64,
-) -> Option<&'a FullText> {
-    notice.full_text.as_ref().filter(|text| match text {
-        FullText::Announcement { .. } => !to.is_digest && is_worth_a_line(to, notice, now),
-        // This can be a legal requirement, so a subscriber who chose the daily summary gets it too.
-        FullText::Meeting { key_prefix, .. } => {
-            notice.kind != Kind::Cancellation || earlier.has_any(key_prefix)
+fn is_relevant(to: &Subscription, notice: &Notice, earlier: &Mailed, now: u64) -> bool {
+    match (notice.kind, &notice.full_text) {
+        (Kind::Update, _) => notice.since >= Some(horizon(to, now)),
+        (Kind::News, _) => notice.since > Some(horizon(to, now)),
+        (Kind::Cancellation, Some(FullText::Meeting { key_prefix, .. })) => {
+            earlier.has_any(key_prefix)
         }
-    })
-}
-
-fn is_worth_a_line(to: &Subscription, notice: &Notice, now: u64) -> bool {
-    match notice.kind {
-        Kind::Task | Kind::Comment | Kind::Meeting | Kind::Reminder => true,
-        Kind::Update => notice.since >= Some(horizon(to, now)),
-        Kind::News => notice.since > Some(horizon(to, now)),
-        // The news reports when a vote opens, and a reminder follows before it closes.
-        Kind::Vote | Kind::Booking | Kind::Cancellation => false,
+        _ => true,
     }
 }
 
-fn is_in_digest(notice: &Notice, now: u64) -> bool {
+/// Returns the key under which a summary recalls a task that was mailed long ago, if that is due.
+fn overdue_key(notice: &Notice, earlier: &Mailed, now: u64) -> Option<String> {
+    let periods = now.saturating_sub(earlier.time_of(&notice.key)?) / RETENTION.0;
+    let is_overdue = notice.kind == Kind::Task && periods > 0;
+    let key = is_overdue.then(|| format!("overdue/{periods}/{}", notice.key))?;
+    earlier.is_unsent(&key, 0).then_some(key)
+}
+
+fn urgent_mails<'a>(notices: &[&'a Notice], earlier: &Mailed) -> Vec<DueMail<'a>> {
+    let mut mails: Vec<DueMail<'a>> = Vec::new();
+    for notice in notices.iter().copied() {
+        let pending_id = earlier.pending_id_of(&notice.key);
+        // A retry must not add content under the same Message-ID.
+        let is_alike = |other: &Notice| {
+            other.full_text.is_none()
+                && other.mail.subject == notice.mail.subject
+                && earlier.pending_id_of(&other.key).is_none()
+        };
+        let shared = match pending_id {
+            Some(id) => mails.iter().position(|mail| mail.id == id),
+            None if notices.iter().filter(|other| is_alike(other)).count() > MAX_ALIKE => {
+                mails.iter().position(|mail| is_alike(mail.notices[0]))
+            }
+            None => None,
+        };
+        let index = shared.unwrap_or_else(|| {
+            mails.push(DueMail::new(Layout::Urgent, pending_id));
+            mails.len() - 1
+        });
+        mails[index].add(notice.key.clone(), notice);
+    }
+    mails
+}
+
+/// `news` has each unsent notice, with the key to record for it.
+fn summary<'a>(
+    news: Vec<(String, &'a Notice)>,
+    day: &SummaryDay,
+    earlier: &Mailed,
+) -> Option<DueMail<'a>> {
+    let has_waited = news
+        .iter()
+        .any(|(_, notice)| notice.since < Some(day.start));
+    if !has_waited || !earlier.is_unsent(&day.key, 0) {
+        return None;
+    }
+    let pending_id = earlier.pending_id_of(&day.key);
+    let mut mail = DueMail::new(Layout::Summary, pending_id);
+    mail.keys.push(day.key.clone());
+    for (key, notice) in news {
+        if pending_id.is_none() || earlier.pending_id_of(&key) == pending_id {
+            mail.add(key, notice);
+        }
+    }
+    (!mail.notices.is_empty()).then_some(mail)
+}
+
+fn to_do_list<'a>(notices: &[&'a Notice], earlier: &Mailed, now: u64) -> Option<DueMail<'a>> {
+    let key = format!("digest/{}", now / DAY);
+    if !earlier.is_unsent(&key, 0) {
+        return None;
+    }
+    let mut mail = DueMail::new(Layout::ToDoList, earlier.pending_id_of(&key));
+    mail.keys.push(key);
+    mail.notices = notices.to_vec();
+    mail.notices.retain(|notice| is_on_to_do_list(notice, now));
+    for notice in &mail.notices {
+        // An announcement's author sees whom it has reached.
+        if matches!(notice.full_text, Some(FullText::Announcement { .. }))
+            && earlier.is_unsent(&notice.key, 0)
+        {
+            mail.keys.push(notice.key.clone());
+        }
+    }
+    (!mail.notices.is_empty()).then_some(mail)
+}
+
+fn is_on_to_do_list(notice: &Notice, now: u64) -> bool {
     let is_near = |at: u64| (at / DAY).abs_diff(now / DAY) <= 1;
     match notice.kind {
         Kind::Vote | Kind::Task | Kind::Comment => true,

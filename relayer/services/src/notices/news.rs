@@ -4,7 +4,7 @@ use folkmoot_journal::{Group, News, NewsKind};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::notice::{Kind, Notice};
+use super::notice::{Delivery, InMail, Kind, Notice};
 use super::reader::Reader;
 use crate::groups::wording;
 use crate::paths;
@@ -31,13 +31,48 @@ pub fn of_group(
             NewsKind::Opened(_) | NewsKind::Decided(_) | NewsKind::Vetoed(_) => Kind::News,
         };
         let (title, path) = describe(reader, event);
-        Notice {
+        let mut notice = Notice {
             group: Some(group.address().to_owned()),
             since: Some(event.at),
             ..Notice::new(kind, event.key(), title, path)
+        };
+        if let Some(seat) = seat {
+            describe_for_mail(reader, event, seat, &mut notice.mail);
         }
+        notice
     });
     notices.collect()
+}
+
+/// The opening of a vote is a task for a member who has yet to vote, and only news for the others.
+fn describe_for_mail(reader: Reader<'_>, event: &News<'_>, seat: SeatId, mail: &mut InMail) {
+    let (message, proposal) = match event.what {
+        NewsKind::Opened(proposal) => ("mail-subject-vote", proposal),
+        NewsKind::Closing(proposal) => ("mail-subject-closing", proposal),
+        NewsKind::Decided(proposal) | NewsKind::Vetoed(proposal) => {
+            mail.proposal = Some((event.group.address().to_owned(), proposal.view.proposal));
+            return;
+        }
+        NewsKind::OfficeEnding(..) => return,
+    };
+    let formalities = proposal.formalities();
+    let has_notice_period = formalities.is_some_and(|found| found.opens_at > event.at);
+    if proposal.is_in_notice() {
+        // Members can nominate only until voting starts.
+        if formalities.is_some_and(|found| found.election.is_some()) {
+            mail.delivery = Delivery::AtOnce;
+        }
+    } else if has_notice_period || !proposal.is_undecided() {
+        // The call to vote, or the result, has overtaken this news.
+        mail.delivery = Delivery::Never;
+    } else if proposal.waits_for(seat) {
+        let words = reader.cx.words;
+        let group = words.foreign(event.group.name());
+        let title = reader.quoted_title(event.group, proposal);
+        mail.delivery = Delivery::AtOnce;
+        mail.subject = say!(words, message, group = group, title = title);
+    }
+    mail.proposal = Some((event.group.address().to_owned(), proposal.view.proposal));
 }
 
 /// Returns a sentence about an event, and the path of its page.

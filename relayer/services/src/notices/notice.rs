@@ -1,6 +1,7 @@
 //! One thing that a member should know or do, and the ways to word it.
 
 use folkmoot_journal::Group;
+use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
 use crate::context::Context;
@@ -29,8 +30,33 @@ pub struct Notice {
     pub action: Option<String>,
     pub picture: Option<Picture>,
     pub badge: Option<Badge>,
-    /// Set if the notice is mailed by itself.
+    /// Set if its mail has a post's whole text.
     pub full_text: Option<FullText>,
+    pub mail: InMail,
+}
+
+/// When and how a notice is mailed. The builders fill this in, so most notices needn't change it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InMail {
+    pub delivery: Delivery,
+    /// For a mail of its own. A locked phone shows it, so it must not have an amount or reveal a debt.
+    pub subject: String,
+    /// Replaces a headline that may have an amount, for a subscriber who hasn't chosen details.
+    pub brief: Option<String>,
+    /// More lines for a subscriber who has chosen details, such as the payee.
+    pub facts: Vec<String>,
+    /// A group's address, and the proposal that the notice names. Its effects precede those lines.
+    pub proposal: Option<(String, ProposalId)>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Delivery {
+    /// At once, even to a subscriber who has chosen only the daily to-do list.
+    Always,
+    AtOnce,
+    InSummary,
+    /// At most in the daily to-do list.
+    Never,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,6 +78,19 @@ pub enum Kind {
     Reminder,
     /// A meeting was cancelled. It is only mailed, and only to the members who were mailed about the meeting.
     Cancellation,
+}
+
+impl Kind {
+    const fn usual_delivery(self) -> Delivery {
+        match self {
+            // A meeting's notice can be a legal requirement.
+            Self::Meeting | Self::Cancellation => Delivery::Always,
+            Self::Task | Self::Reminder => Delivery::AtOnce,
+            Self::Comment | Self::Update | Self::News => Delivery::InSummary,
+            // The news of a vote's opening is mailed instead, and a reminder follows before it closes.
+            Self::Vote | Self::Booking => Delivery::Never,
+        }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -95,6 +134,13 @@ impl Notice {
             group: None,
             since: None,
             until: None,
+            mail: InMail {
+                delivery: kind.usual_delivery(),
+                subject: title.clone(),
+                brief: None,
+                facts: Vec::new(),
+                proposal: None,
+            },
             headline: title.clone(),
             title,
             details: Vec::new(),
@@ -106,16 +152,17 @@ impl Notice {
         }
     }
 
-    /// Builds a task. `title` says what the reader should do.
+    /// Builds a task. `title` says what the reader should do, and is also the subject of its mail.
     pub fn task(cx: Context<'_>, group: &Group, key: String, title: String, path: String) -> Self {
         let name = cx.words.foreign(group.name());
+        let headline = format!("{name}: {title}");
         Self {
             group: Some(group.address().to_owned()),
-            headline: format!("{name}: {title}"),
+            title,
             details: vec![name],
             action: Some(say!(cx.words, "inbox-review")),
             picture: Some(Picture::Logo(group.address().to_owned())),
-            ..Self::new(Kind::Task, key, title, path)
+            ..Self::new(Kind::Task, key, headline, path)
         }
     }
 
@@ -129,7 +176,7 @@ impl Notice {
         at: u64,
     ) -> Self {
         let mut notice = Self::task(cx, group, key, title, path);
-        notice.kind = Kind::Update;
+        notice.set_kind(Kind::Update);
         notice.since = Some(at);
         notice.details.push(cx.words.day(at, cx.now()));
         notice.action = None;
@@ -137,7 +184,8 @@ impl Notice {
     }
 
     /// Builds a task whose title is the message `need-<what>`. `about` names its subject, such as an amount, and `id`
-    /// tells it from others that have the same `what` and `path`.
+    /// tells it from others that have the same `what` and `path`. If the title reveals a debt, add a neutral message
+    /// `subject-<what>`.
     pub fn need(
         cx: Context<'_>,
         group: &Group,
@@ -148,6 +196,8 @@ impl Notice {
     ) -> Self {
         let mut notice = Self::need_by(cx, group, what, &about, path, None);
         notice.key = format!("{}/{id}", notice.key);
+        let name = cx.words.foreign(group.name());
+        notice.mail.brief = Some(format!("{name}: {}", notice.title));
         notice.details.push(about);
         notice
     }
@@ -172,10 +222,42 @@ impl Notice {
             about = about,
             at = deadline.map(|at| words.full_moment(at)).unwrap_or_default()
         );
-        Self {
+        let notice = Self {
             headline,
             until: deadline,
             ..Self::task(cx, group, key, title, path)
+        };
+        match words.knows(&format!("subject-{what}")) {
+            true => notice.urgent(words.term("subject", what)),
+            false => notice,
         }
+    }
+
+    /// Also gives the notice the usual delivery of that kind.
+    pub(crate) const fn set_kind(&mut self, kind: Kind) {
+        self.kind = kind;
+        self.mail.delivery = kind.usual_delivery();
+    }
+
+    /// Mails a group's notice at once. `subject` follows the group's name.
+    #[must_use]
+    pub fn urgent(mut self, subject: String) -> Self {
+        self.mail.delivery = Delivery::AtOnce;
+        self.mail.subject = format!("{}: {subject}", self.group_name());
+        self
+    }
+
+    /// Marks an update whose title may have an amount or a payee.
+    #[must_use]
+    pub(crate) fn about_money(mut self, cx: Context<'_>) -> Self {
+        if self.kind == Kind::Update {
+            self.mail.brief = Some(say!(cx.words, "mail-money-news", group = self.group_name()));
+        }
+        self
+    }
+
+    /// The builders put it first among the details.
+    fn group_name(&self) -> &str {
+        self.details.first().map_or("", String::as_str)
     }
 }

@@ -63,6 +63,12 @@ fn concern(
     let mut notice = Notice::task(cx, overseer, key, title, path);
     notice.since = Some(latest.at);
     notice.until = Some(view.ends.at);
+    let at = cx.words.full_moment(view.ends.at);
+    notice
+        .mail
+        .facts
+        .push(say!(cx.words, "mail-deadline", at = at));
+    notice.mail.proposal = Some((view.group.clone(), view.proposal));
     let time = cx.words.moment(view.ends.at, cx.now());
     notice
         .details
@@ -94,7 +100,9 @@ fn answer(reader: Reader<'_>, overseer: &Group, review: &Review) -> Option<Notic
             view.group,
             view.proposal
         );
-        Notice::task(cx, overseer, key, title, path)
+        let mut notice = Notice::task(cx, overseer, key, title, path);
+        notice.mail.proposal = Some((view.group.clone(), view.proposal));
+        notice
     })
 }
 

@@ -20,7 +20,8 @@ pub(super) fn notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         let key = format!("silence/{}/{since}", proxy.address());
         let path = paths::group(group.address());
         let at = WARN_AFTER.after(since).min(cx.now());
-        Some(Notice::update(cx, group, key, title, path, at))
+        // Votes on the other site can close meanwhile.
+        Some(Notice::update(cx, group, key, title.clone(), path, at).urgent(title))
     });
     let partners = silence::partners(cx, group).into_iter();
     notices

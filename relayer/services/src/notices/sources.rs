@@ -3,8 +3,9 @@
 use std::collections::HashSet;
 
 use folkmoot_journal::Group;
+use folkmoot_words::say;
 
-use super::notice::Notice;
+use super::notice::{Delivery, Notice};
 use super::reader::Reader;
 use super::{
     admissions, committees, decisions, discussion, funding, offers, oversight, plans,
@@ -34,8 +35,7 @@ pub async fn all(reader: Reader<'_>) -> Result<Vec<Notice>, Error> {
             all.push(notice);
         }
     }
-    all.extend(funding::after_leaving(cx).await);
-    all.extend(crate::books::accounts::after_leaving(cx).await?);
+    all.extend(after_leaving(cx).await?);
     let mut keys = HashSet::new();
     all.retain(|notice| keys.insert(notice.key.clone()));
     Ok(all)
@@ -74,14 +74,14 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let seat = cx.member_of(group)?;
     let mut all = terms::notices(cx, group, seat);
     all.extend(representatives::vacancy(cx, group, seat));
-    all.extend(funding::notices(cx, group, seat));
+    all.extend(money(cx, funding::notices(cx, group, seat)));
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(crate::delegations::notices(cx, group, seat));
     all.extend(crate::subscriptions::reach::notices(cx, group).await?);
     all.extend(committees::notices(cx, group, seat));
-    all.extend(crate::books::tasks(cx, group).await?);
-    all.extend(crate::books::updates(cx, group).await?);
-    all.extend(crate::books::accounts::updates(cx, group).await?);
+    all.extend(money(cx, crate::books::tasks(cx, group).await?));
+    all.extend(money(cx, crate::books::updates(cx, group).await?));
+    all.extend(money(cx, crate::books::accounts::updates(cx, group).await?));
     all.extend(crate::books::bank_account::notices(cx, group).await?);
     Ok(all)
 }
@@ -90,8 +90,26 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
 async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let mut all = discussion::new_topics(cx, group).await?;
     all.extend(discussion::open_polls(cx, group).await?);
-    all.extend(crate::books::announcements(cx, group));
+    all.extend(money(cx, crate::books::announcements(cx, group)));
     all.extend(silence::notices(cx, group));
     all.extend(crate::remote::gap_notices(cx, group));
     Ok(all)
+}
+
+/// These can't wait for a summary, because a subscription ends when its member has left every group.
+async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error> {
+    let mut balances = money(cx, funding::after_leaving(cx).await);
+    balances.extend(crate::books::accounts::after_leaving(cx).await?);
+    let urgent = balances.into_iter().map(|notice| {
+        let mut notice = notice.urgent(say!(cx.words, "mail-subject-account"));
+        notice.mail.delivery = Delivery::Always;
+        notice
+    });
+    Ok(urgent.collect())
+}
+
+/// Keeps the amounts in a feature's updates from subscribers who haven't chosen details.
+fn money(cx: Context<'_>, notices: Vec<Notice>) -> Vec<Notice> {
+    let marked = notices.into_iter().map(|notice| notice.about_money(cx));
+    marked.collect()
 }

@@ -7,16 +7,18 @@ use sqlx::{AnyConnection, AssertSqlSafe};
 use super::subject::Subject;
 use super::types::{OwnSubscription, rfc3339};
 use crate::database::{Database, Flag};
+use crate::subscriptions::mailed::opt_out_key;
 
 struct Subscription {
     address: String,
     language: String,
     zone: String,
     is_digest: bool,
+    has_details: bool,
     groups: String,
 }
 
-from_row!(Subscription { address, language, zone, is_digest as Flag, groups });
+from_row!(Subscription { address, language, zone, is_digest as Flag, has_details as Flag, groups });
 
 /// `groups` has addresses with spaces between them. It is empty in a row from before groups were recorded.
 fn covers(groups: &str, subject: Subject<'_>) -> bool {
@@ -40,7 +42,7 @@ pub(super) async fn subscriptions(
             continue;
         };
         let mailed: Vec<i64> =
-            sqlx::query_scalar("SELECT at FROM mailed WHERE wallet = $1 ORDER BY at")
+            sqlx::query_scalar("SELECT at FROM mailed WHERE wallet = $1 AND at > 0 ORDER BY at")
                 .bind(key)
                 .fetch_all(db.readers())
                 .await?;
@@ -49,6 +51,7 @@ pub(super) async fn subscriptions(
             language: subscription.language,
             time_zone: subscription.zone,
             is_digest: subscription.is_digest,
+            has_details: subscription.has_details,
             mailed: mailed
                 .into_iter()
                 .map(i64::cast_unsigned)
@@ -73,10 +76,15 @@ pub(super) async fn has_private_links(db: &Database, subject: Subject<'_>) -> sq
 
 pub(super) async fn erase(db: &mut AnyConnection, subject: Subject<'_>) -> sqlx::Result<()> {
     for key in subject.keys() {
+        sqlx::query("DELETE FROM mailed WHERE wallet = $1 AND what = $2")
+            .bind(key)
+            .bind(opt_out_key(subject.address()))
+            .execute(&mut *db)
+            .await?;
         remove_group(db, "calendars", subject, key).await?;
         if !remove_group(db, "subscriptions", subject, key).await? {
             // The records of confirmation mails limit how many a key can request.
-            sqlx::query("DELETE FROM mailed WHERE wallet = $1 AND what NOT LIKE 'confirm/%'")
+            sqlx::query("DELETE FROM mailed WHERE wallet = $1 AND what NOT LIKE 'confirm/%' AND what NOT LIKE 'opt-out/%'")
                 .bind(key)
                 .execute(&mut *db)
                 .await?;

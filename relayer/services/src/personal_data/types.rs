@@ -129,6 +129,9 @@ pub struct OwnSubscription {
     pub language: String,
     pub time_zone: String,
     pub is_digest: bool,
+    /// Whether mail may name amounts and payees.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_details: bool,
     /// When each item of recent news was mailed.
     pub mailed: Vec<String>,
 }

@@ -1,11 +1,11 @@
 //! Mail subscriptions. A wallet has at most one, and it gets no mail until its address is confirmed.
 
 use folkmoot_database::internal::from_row;
-use folkmoot_journal::{Group, Model};
+use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Language, TimeZone, Words};
 
-use super::coverage::{self, Coverage, held_seats, subscriber};
+use super::coverage::{self, Coverage, subscriber};
 use super::mailed;
 use crate::context::Context;
 use crate::database::{Database, Flag};
@@ -25,7 +25,10 @@ pub struct Subscription {
     pub address: String,
     language: String,
     zone: String,
+    /// Whether a daily to-do list replaces the mails about each task, and the summary.
     pub is_digest: bool,
+    /// Whether mail may name amounts and payees.
+    pub has_details: bool,
     /// The block time at which it was confirmed, in Unix seconds.
     pub since: Option<i64>,
     pub groups: Coverage,
@@ -38,12 +41,13 @@ from_row!(Subscription {
     language,
     zone,
     is_digest as Flag,
+    has_details as Flag,
     since,
     groups as String,
 });
 
 impl Subscription {
-    /// Builds an unconfirmed subscription to each piece of news, in the language and time zone of `words`.
+    /// Builds an unconfirmed subscription with the default choices, in the language and time zone of `words`.
     pub fn new(wallet: &str, address: &str, groups: Coverage, words: &Words) -> Self {
         Self {
             token: random_token(),
@@ -52,6 +56,7 @@ impl Subscription {
             language: words.language.code().to_owned(),
             zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
             is_digest: false,
+            has_details: true,
             since: None,
             groups,
         }
@@ -90,9 +95,9 @@ impl Subscription {
     /// Stores the subscription in place of the wallet's earlier one. Call this once the confirmation link was sent.
     pub async fn store_unconfirmed(&self, db: &Database) -> Result<(), Error> {
         sqlx::query(
-            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (wallet) DO UPDATE \
-             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = NULL",
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, has_details) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (wallet) DO UPDATE \
+             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, has_details = $8, since = NULL",
         )
         .bind(&self.token)
         .bind(&self.wallet)
@@ -101,17 +106,44 @@ impl Subscription {
         .bind(&self.zone)
         .bind(i64::from(self.is_digest))
         .bind(&self.groups.0)
+        .bind(i64::from(self.has_details))
         .execute(db.writer())
         .await?;
+        Ok(())
+    }
+
+    /// Applies these choices to the wallet's confirmed subscription. Returns false unless it has one for this address.
+    pub async fn update_choices(&self, db: &Database) -> Result<bool, Error> {
+        let updated = sqlx::query(
+            "UPDATE subscriptions SET language = $1, zone = $2, is_digest = $3, has_details = $4 \
+             WHERE wallet = $5 AND address = $6 AND since IS NOT NULL",
+        )
+        .bind(&self.language)
+        .bind(&self.zone)
+        .bind(i64::from(self.is_digest))
+        .bind(i64::from(self.has_details))
+        .bind(&self.wallet)
+        .bind(&self.address)
+        .execute(db.writer())
+        .await?;
+        Ok(updated.rows_affected() > 0)
+    }
+
+    /// Deletes the subscription, including its address.
+    pub async fn delete(&self, db: &Database) -> Result<(), Error> {
+        sqlx::query("DELETE FROM subscriptions WHERE token = $1")
+            .bind(&self.token)
+            .execute(db.writer())
+            .await?;
         Ok(())
     }
 
     /// Stores the subscription for an address that is known to be the member's. It replaces only an unconfirmed one.
     async fn store_confirmed(&self, db: &Database, now: u64) -> Result<(), Error> {
         sqlx::query(
-            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, since) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (wallet) DO UPDATE \
-             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = $8 \
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, since, has_details) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (wallet) DO UPDATE \
+             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = $8, has_details = $9 \
              WHERE subscriptions.since IS NULL",
         )
         .bind(&self.token)
@@ -122,6 +154,7 @@ impl Subscription {
         .bind(i64::from(self.is_digest))
         .bind(&self.groups.0)
         .bind(now.cast_signed())
+        .bind(i64::from(self.has_details))
         .execute(db.writer())
         .await?;
         Ok(())
@@ -159,15 +192,17 @@ pub async fn subscribe_invitee(cx: Context<'_>, address: &str, group: &str) -> R
     extend(cx.db, wallet, group).await
 }
 
-/// Returns the caller's groups that their subscription leaves out. Returns none if they have no subscription.
-pub async fn omitted_groups(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
-    let wallet = cx.wallet()?;
-    let Some(subscription) = of_wallet(cx.db, wallet).await? else {
-        return Ok(Vec::new());
-    };
-    let mut groups = Vec::from_iter(held_seats(cx.model, wallet).map(|(group, _)| group));
-    groups.retain(|group| !subscription.groups.covers(cx.model, group.address()));
-    Ok(groups)
+/// Totals of the confirmed subscriptions. They change when one starts, ends, gains a group or changes its timing, and are
+/// much cheaper to read than the list.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Fingerprint((i64, Option<i64>, Option<i64>));
+
+pub async fn fingerprint(db: &Database) -> Result<Fingerprint, Error> {
+    let select = sqlx::query_as(
+        "SELECT count(*), CAST(sum(since) AS BIGINT), CAST(sum(length(groups) + is_digest) AS BIGINT) \
+         FROM subscriptions WHERE since IS NOT NULL",
+    );
+    Ok(Fingerprint(select.fetch_one(db.readers()).await?))
 }
 
 pub async fn confirmed(db: &Database) -> Result<Vec<Subscription>, Error> {
@@ -209,11 +244,18 @@ pub async fn confirm(cx: Context<'_>, token: &str) -> Result<(), Error> {
     }
 }
 
-/// Deletes the subscription with this token, including its address.
+/// Deletes the subscription with this token at its member's request. Its groups aren't offered again.
 pub async fn unsubscribe(db: &Database, token: &str) -> Result<(), Error> {
-    sqlx::query("DELETE FROM subscriptions WHERE token = $1")
-        .bind(token)
-        .execute(db.writer())
-        .await?;
-    Ok(())
+    let select = sqlx::query_as("SELECT * FROM subscriptions WHERE token = $1").bind(token);
+    let found: Option<Subscription> = select.fetch_optional(db.writer()).await?;
+    let Some(subscription) = found else {
+        return Ok(());
+    };
+    // The link for an unconfirmed address may have gone to a stranger.
+    if subscription.since.is_some() {
+        for group in Vec::from_iter(subscription.groups.addresses()) {
+            mailed::record_opt_out(db, &subscription.wallet, group).await?;
+        }
+    }
+    subscription.delete(db).await
 }

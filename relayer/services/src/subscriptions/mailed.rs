@@ -5,11 +5,18 @@
 
 use std::collections::HashMap;
 
+use folkmoot_rules::Seconds;
 use serde_json::json;
 use sqlx::AssertSqlSafe;
 
 use crate::database::Database;
 use crate::error::Error;
+use crate::notices::Notice;
+
+/// How long a record is kept. A subscriber's record also stays for as long as its notice does.
+pub const RETENTION: Seconds = Seconds::days(28);
+const OPT_OUT: &str = "opt-out/";
+const REJECTED: &str = "rejected/";
 
 struct Entry {
     at: u64,
@@ -47,6 +54,52 @@ impl Mailed {
     /// A record that is older than its news was about a proposal with the same number that was lost in a rollback.
     pub fn is_new(&self, key: &str, happened_at: u64) -> bool {
         self.0.get(key).is_none_or(|entry| entry.at < happened_at)
+    }
+
+    /// Whether a key is [new](Self::is_new), or no server has accepted its mail yet.
+    pub(crate) fn is_unsent(&self, key: &str, happened_at: u64) -> bool {
+        self.pending_id_of(key).is_some() || self.is_new(key, happened_at)
+    }
+
+    pub(crate) fn time_of(&self, key: &str) -> Option<u64> {
+        self.0.get(key).map(|entry| entry.at)
+    }
+
+    /// Returns when the pending mail with this Message-ID was last tried.
+    pub(crate) fn last_attempt_at(&self, id: &str) -> Option<u64> {
+        let pending = self
+            .0
+            .values()
+            .filter(|entry| entry.pending_id.as_deref() == Some(id));
+        pending.map(|entry| entry.at).max()
+    }
+
+    pub(super) fn has_opted_out_of(&self, group: &str) -> bool {
+        self.0.contains_key(&opt_out_key(group))
+    }
+
+    /// Deletes a subscriber's old records, except those of their `current` notices.
+    pub async fn prune(
+        &self,
+        db: &Database,
+        recipient: &str,
+        current: &[Notice],
+        now: u64,
+    ) -> Result<(), Error> {
+        let mut expired = Vec::new();
+        for (key, entry) in &self.0 {
+            let notice_key = key.strip_prefix(REJECTED).unwrap_or(key);
+            if RETENTION.after(entry.at) < now
+                && !key.starts_with(OPT_OUT)
+                && !current.iter().any(|notice| notice.key == notice_key)
+            {
+                expired.push(key.clone());
+            }
+        }
+        if expired.is_empty() {
+            return Ok(());
+        }
+        for_keys(db, "DELETE FROM mailed", recipient, &expired).await
     }
 }
 
@@ -91,13 +144,35 @@ pub async fn mark_pending(
     Ok(())
 }
 
-pub async fn mark_sent(db: &Database, recipient: &str, id: &str) -> Result<(), Error> {
-    sqlx::query("UPDATE mailed SET under_way = NULL WHERE wallet = $1 AND under_way = $2")
+pub async fn mark_sent(db: &Database, recipient: &str, keys: &[String]) -> Result<(), Error> {
+    for_keys(db, "UPDATE mailed SET under_way = NULL", recipient, keys).await
+}
+
+/// Runs an `UPDATE` or a `DELETE` on some of a recipient's records.
+async fn for_keys(
+    db: &Database,
+    statement: &'static str,
+    recipient: &str,
+    keys: &[String],
+) -> Result<(), Error> {
+    let list = db.dialect().json_strings(2);
+    let statement = format!("{statement} WHERE wallet = $1 AND what IN (SELECT value FROM {list})");
+    sqlx::query(AssertSqlSafe(statement))
         .bind(recipient)
-        .bind(id)
+        .bind(json!(keys).to_string())
         .execute(db.writer())
         .await?;
     Ok(())
+}
+
+/// Records that a wallet has stopped or declined a group's mail. This record has no time, and doesn't expire.
+pub(super) async fn record_opt_out(db: &Database, wallet: &str, group: &str) -> Result<(), Error> {
+    record_once(db, wallet, &opt_out_key(group), 0).await?;
+    Ok(())
+}
+
+pub(crate) fn opt_out_key(group: &str) -> String {
+    format!("{OPT_OUT}{group}")
 }
 
 /// Records that the mail server permanently refused the recipient of the mail with a key.
@@ -112,17 +187,24 @@ pub async fn mark_rejected(
 }
 
 fn rejection_key(key: &str) -> String {
-    format!("rejected/{key}")
+    format!("{REJECTED}{key}")
 }
 
-/// Deletes the records from before a time. An unconfirmed address expires with the record of its confirmation mail.
+/// Deletes the records from before a time, except subscribers' ([`Mailed::prune`]). An unconfirmed address expires with
+/// the record of its confirmation mail.
 pub async fn prune(db: &Database, before: u64) -> Result<(), Error> {
-    sqlx::query("DELETE FROM mailed WHERE at < $1")
-        .bind(before.cast_signed())
-        .execute(db.writer())
-        .await?;
-    sqlx::query("DELETE FROM subscriptions WHERE since IS NULL AND wallet NOT IN (SELECT wallet FROM mailed)")
-        .execute(db.writer())
-        .await?;
+    sqlx::query(
+        "DELETE FROM mailed WHERE at < $1 AND what NOT LIKE 'opt-out/%' \
+         AND wallet NOT IN (SELECT wallet FROM subscriptions WHERE since IS NOT NULL)",
+    )
+    .bind(before.cast_signed())
+    .execute(db.writer())
+    .await?;
+    sqlx::query(
+        "DELETE FROM subscriptions WHERE since IS NULL \
+         AND wallet NOT IN (SELECT wallet FROM mailed WHERE what NOT LIKE 'opt-out/%')",
+    )
+    .execute(db.writer())
+    .await?;
     Ok(())
 }

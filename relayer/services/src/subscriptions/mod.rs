@@ -1,11 +1,12 @@
 //! Mail subscriptions, the record of what was mailed, and the secret links to members' calendars and feeds.
 //!
-//! The web app words and sends the mail.
+//! `folkmoot-mail` words and sends the mail.
 
 mod coverage;
 pub mod links;
 pub mod mail;
 pub mod mailed;
+pub mod offers;
 pub mod reach;
 
 pub use coverage::{Coverage, cover, held_seats, subscriber, uncovered};

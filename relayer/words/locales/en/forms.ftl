@@ -519,8 +519,8 @@ field-when = When
 field-link = Meeting link
 field-mail = Your email address
 field-often = What to send
-often-each = Each proposal, result, reply and task
-often-digest = A daily summary of my to-do list
+often-each = Votes and tasks at once, and other news once a day
+often-digest = Only my to-do list, once a day
 
 ## Proposals that most groups make
 

@@ -522,4 +522,3 @@ mail-unconfirmed = We sent a confirmation link to { $address }. Open it to start
 mail-please-confirm = Someone asked us to send updates about their groups to this address. If that was you, please confirm. If not, ignore this email.
 mail-confirmed = Confirmed. You'll now get updates by email.
 mail-stopped = You're unsubscribed, and we've deleted your email address.
-mail-several = { $count } updates from your groups

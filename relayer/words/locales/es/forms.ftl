@@ -520,8 +520,8 @@ field-when = Cuándo
 field-link = Enlace de la reunión
 field-mail = Tu dirección de correo
 field-often = Qué enviar
-often-each = Cada propuesta, resultado, respuesta y tarea
-often-digest = Un resumen diario de mis tareas pendientes
+often-each = Votaciones y tareas al momento, y lo demás una vez al día
+often-digest = Solo mis tareas pendientes, una vez al día
 
 ## Proposals that most groups make
 

@@ -522,4 +522,3 @@ mail-unconfirmed = Hemos enviado un enlace de confirmación a { $address }. Ábr
 mail-please-confirm = Alguien ha pedido recibir en esta dirección las novedades de sus grupos. Si has sido tú, confírmalo. Si no, ignora este correo.
 mail-confirmed = Confirmado. Recibirás los avisos por correo.
 mail-stopped = Te has dado de baja y hemos borrado tu dirección de correo.
-mail-several = { $count } novedades de tus grupos

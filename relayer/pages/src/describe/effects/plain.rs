@@ -9,6 +9,21 @@ use crate::describe::diff::Changes;
 use crate::request::RequestContext;
 
 impl Effects<'_> {
+    /// Returns the heading and one line for each action, for an email.
+    pub(crate) fn into_summaries(mut self) -> Vec<String> {
+        self.fold_addresses();
+        let heading = self.heading.map(|heading| format!("{heading}:"));
+        let mut lines = Vec::from_iter(heading);
+        for effect in self.actions {
+            lines.push(format!("- {}", effect.summary));
+            lines.extend(effect.address);
+            if let Some((_, proposed)) = effect.proposes {
+                lines.extend(proposed.into_summaries());
+            }
+        }
+        lines
+    }
+
     /// Describes actions in full as plain text, for a notice or for minutes.
     pub(crate) fn plain_lines(
         req: &RequestContext,

@@ -54,10 +54,7 @@ fn reminder(
         path,
     );
     let reference = dues_reference::of(group.address(), account);
-    notice.details.push(format!(
-        "{}: {reference}",
-        say!(cx.words, "col-dues-reference")
-    ));
+    add_how_to_pay(cx, group, &reference, latest, &mut notice);
     Some(notice)
 }
 
@@ -84,10 +81,13 @@ pub(in crate::books) async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec
         return Ok(all);
     }
     let questions = open_questions(&ledger);
-    if !questions.is_empty() && cx.may(home, Operation::ReadArrears) {
+    if let Some(newest) = questions.iter().max()
+        && cx.may(home, Operation::ReadArrears)
+    {
         let about = say!(cx.words, "dues-count-payments", count = questions.len());
         let path = paths::below(home.address(), "dues/review");
-        all.push(Notice::need(cx, home, "review-payments", "", about, path));
+        let id = &ledger.items[*newest].id;
+        all.push(Notice::need(cx, home, "review-payments", id, about, path));
     }
     for (parent, number) in accounts_of_group(cx, home) {
         let views = own_views(cx, parent).await?;
@@ -109,9 +109,26 @@ fn group_reminder(cx: Context<'_>, parent: &Group, view: &MemberAccount) -> Noti
     let amount = wording::money(cx, parent, view.owed);
     let path = account_path(parent, view.account);
     let mut notice = Notice::need(cx, parent, "pay-group-dues", id, amount, path);
-    let label = say!(cx.words, "col-dues-reference");
-    notice.details.push(format!("{label}: {}", view.reference));
+    let due_from = latest.map(|line| &line.date);
+    add_how_to_pay(cx, parent, &view.reference, due_from, &mut notice);
     notice
+}
+
+/// The bank account is left to the page, so that members don't learn to trust an account in an email.
+fn add_how_to_pay(
+    cx: Context<'_>,
+    payee: &Group,
+    reference: &str,
+    due_from: Option<impl ToString>,
+    notice: &mut Notice,
+) {
+    let words = cx.words;
+    let reference = format!("{}: {reference}", say!(words, "col-dues-reference"));
+    notice.details.push(reference.clone());
+    let payee = say!(words, "mail-payee", name = words.foreign(payee.name()));
+    let due_from = due_from.map(|day| say!(words, "mail-due-from", day = wording::day(cx, day)));
+    notice.mail.facts = vec![payee, reference];
+    notice.mail.facts.extend(due_from);
 }
 
 /// Reports a new rate, the latest correction of the caller's account, and their last request that came to nothing.

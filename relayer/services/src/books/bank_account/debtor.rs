@@ -68,7 +68,7 @@ pub(in crate::books) fn of_creditors(
         let path = paths::below(home.address(), "books");
         let mut notice = Notice::update(cx, home, key, title, path, at.min(cx.now()));
         notice.details.push(warning);
-        Some(notice)
+        Some(notice.urgent(say!(cx.words, "mail-subject-bank-account")))
     });
     all.collect()
 }

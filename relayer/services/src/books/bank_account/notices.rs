@@ -47,7 +47,8 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         let account = &change.account;
         let signatures = account.signatures(cx.db, group, cx.now()).await?;
         let signed_at = change.decided_at.or(signatures.answered_at());
-        all.extend(stage(cx, group, change, signed_at.zip(state.changes_at)));
+        let news = stage(cx, group, change, signed_at.zip(state.changes_at));
+        all.extend(news.map(|news| news.urgent(say!(cx.words, "mail-subject-bank-account"))));
         if change.objection.is_none() && signatures.asks(cx) {
             all.push(task(cx, group, "need-sign-account", &account.id));
         }

@@ -92,6 +92,7 @@ fn assert_subscribers_hear_of(pair: &Pair, title: &str) {
     let mail = received.concat();
     let old_link = pair.town.read("files/rosa.unsubscribe");
     assert!(mail.contains(&old_link), "{mail}");
+    assert!(mail.contains("leave out amounts and payees"), "{mail}");
     // The release has already sent the news of these.
     for title in ["Assembly", "Barbecue"] {
         assert!(!mail.contains(title), "{mail}");

@@ -6,19 +6,20 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_journal::Model;
-use folkmoot_mail::{Failure, Letter, Priority};
 use folkmoot_rules::Seconds;
+use folkmoot_services::Context;
 use folkmoot_services::invitations::{
     BatchView, Draft, Invitee, Outcome, Registration, SIGNING_TIMEOUT, Seed, is_usable,
     record_delivery,
 };
+use folkmoot_services::secret::random_token;
 use folkmoot_words::{Words, say};
 
-use crate::request::RequestContext;
+use crate::letter::Letter;
+use crate::schedule::{Failure, Priority};
 use crate::site::Site;
-use crate::site::token::random_token;
 
-/// An invitation counts as failed once the server has put off its recipient for this long.
+/// An invitation counts as failed once the server has put off its recipient for this long, unless it blames the sender.
 const LONGEST_DEFERRAL: Seconds = Seconds::days(1);
 /// The wait while the database can't be read.
 const DATABASE_WAIT: Seconds = Seconds(10);
@@ -45,13 +46,14 @@ struct Recipient {
 }
 
 /// Sends the mails in the background, as soon as a batch of the group has the draft's root.
-pub(super) fn send_once_issued(
-    req: &RequestContext,
+pub fn send_once_issued(
+    site: Arc<dyn Site>,
+    cx: Context<'_>,
     view: &BatchView<'_>,
     draft: &Draft,
     corrected_email: Option<String>,
 ) {
-    let resolver = req.resolver();
+    let resolver = cx.resolver();
     let mut recipients = Vec::from_iter(draft.people.iter().map(|invitee| Recipient {
         invitee: invitee.clone(),
         name: resolver.shown(&invitee.name),
@@ -65,35 +67,33 @@ pub(super) fn send_once_issued(
         words: Words {
             names: None,
             isolates: false,
-            ..req.words.clone()
+            ..cx.words.clone()
         },
         group_name: view.group.name().to_owned(),
         inviter: inviter.map(|seat| seat.name.clone()).unwrap_or_default(),
         corrected_email,
         seed: draft.seed.clone(),
         expires: draft.expires,
-        registration: req.site.invitations.mailings.register(&draft.seed),
+        registration: cx.invitations.mailings.register(&draft.seed),
     };
-    let site = Arc::clone(&req.site);
     let group = view.group.address().to_owned();
     let root = draft.root.clone();
     tokio::spawn(async move {
         let sending = async {
-            if is_signed_in_time(&site, &group, &root).await {
-                mailing.send_all(&site, recipients.into()).await;
+            if is_signed_in_time(&*site, &group, &root).await {
+                mailing.send_all(&*site, recipients.into()).await;
             }
         };
-        let mut is_stopping = site.is_stopping.subscribe();
         tokio::select! {
             () = sending => {}
-            _ = mailing.announce_regularly(&site) => {}
-            _ = async { is_stopping.wait_for(|is_stopping| *is_stopping).await.is_ok() } => {}
+            _ = mailing.announce_regularly(&*site) => {}
+            () = site.outbox().stopped() => {}
         }
     });
 }
 
-async fn is_signed_in_time(site: &Site, group: &str, root: &HexBinary) -> bool {
-    let mut model = site.model.clone();
+async fn is_signed_in_time(site: &dyn Site, group: &str, root: &HexBinary) -> bool {
+    let mut model = site.chain().clone();
     let is_issued = |model: &Arc<Model>| {
         (model.group(group))
             .is_some_and(|group| group.batches().iter().any(|batch| batch.root == *root))
@@ -103,17 +103,17 @@ async fn is_signed_in_time(site: &Site, group: &str, root: &HexBinary) -> bool {
 }
 
 impl Mailing {
-    async fn announce_regularly(&self, site: &Site) -> Infallible {
+    async fn announce_regularly(&self, site: &dyn Site) -> Infallible {
         loop {
             // The error has been logged.
-            drop((self.registration.announce(&site.db, site.intake.now())).await);
+            drop((self.registration.announce(site.db(), site.outbox().now())).await);
             tokio::time::sleep(Registration::ANNOUNCE_EVERY).await;
         }
     }
 
     /// Passes over the list until nobody is left. A recipient who must wait is left for the next pass.
-    async fn send_all(&self, site: &Site, mut queue: VecDeque<Recipient>) {
-        let mut backlog = site.outbox.backlog(queue.len());
+    async fn send_all(&self, site: &dyn Site, mut queue: VecDeque<Recipient>) {
+        let mut backlog = site.outbox().backlog(queue.len());
         while !queue.is_empty() {
             let mut deferred = VecDeque::new();
             let mut next_pass = u64::MAX;
@@ -142,15 +142,15 @@ impl Mailing {
     }
 
     /// Tries one invitation, and records what became of it.
-    async fn attempt(&self, site: &Site, recipient: &mut Recipient) -> Result<(), Failure> {
+    async fn attempt(&self, site: &dyn Site, recipient: &mut Recipient) -> Result<(), Failure> {
         let corrected_email = self.corrected_email.as_deref();
         let invitee = &recipient.invitee;
-        if site.registers.restrictions.is_suspended(&invitee.group) {
+        if site.is_suspended(&invitee.group) {
             // The mailing may be the abuse. The invitation will appear as not sent.
             return Ok(());
         }
         let address = corrected_email.unwrap_or(&invitee.email);
-        let mut sent = site.outbox.admit(address, Priority::Invitation);
+        let mut sent = site.outbox().admit(address, Priority::Invitation);
         let was_deferred = recipient.deferred_since.is_some();
         match sent {
             Err(Failure::Paused(_)) => return sent,
@@ -158,9 +158,9 @@ impl Mailing {
             _ => {}
         }
         let key = self.seed.public_key(invitee.place);
-        let chain = Arc::clone(&site.model.borrow());
-        let now = site.outbox.now();
-        match is_usable(&site.db, &site.invitations, &chain, invitee, &key).await {
+        let chain = Arc::clone(&site.chain().borrow());
+        let now = site.outbox().now();
+        match is_usable(site.db(), site.invitations(), &chain, invitee, &key).await {
             Ok(true) => {}
             Ok(false) => return Ok(()),
             Err(_) => {
@@ -169,15 +169,16 @@ impl Mailing {
             }
         }
         if sent.is_ok() {
-            let letter = self.letter(&site.settings.origin, recipient, address);
-            sent = site.outbox.send(&letter, Priority::Invitation).await;
+            let letter = self.letter(&site.outbox().origin, recipient, address);
+            sent = site.outbox().send(&letter, Priority::Invitation).await;
         }
         let outcome = match sent {
             Ok(()) => Outcome::Sent,
             Err(Failure::Paused(_)) => return sent,
             Err(Failure::Deferred { .. }) => {
                 let since = *recipient.deferred_since.get_or_insert(now);
-                if now < LONGEST_DEFERRAL.after(since) {
+                if now < LONGEST_DEFERRAL.after(since) || site.outbox().schedule().is_sender_blamed
+                {
                     Outcome::Deferred
                 } else {
                     sent = Err(Failure::Rejected);
@@ -186,7 +187,8 @@ impl Mailing {
             }
             Err(Failure::Rejected | Failure::NeedsUtf8) => Outcome::Failed,
         };
-        if let Err(error) = record_delivery(&site.db, invitee, &key, outcome, corrected_email).await
+        if let Err(error) =
+            record_delivery(site.db(), invitee, &key, outcome, corrected_email).await
         {
             // The invitation will appear as not sent.
             tracing::warn!(%error, "can't record that an invitation was mailed");

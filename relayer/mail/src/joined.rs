@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use folkmoot_mail::{Letter, Round};
 use folkmoot_rules::Seconds;
 use folkmoot_services::invitations::{self, Opened};
+use folkmoot_services::secret::{id_of, random_token};
+use folkmoot_services::sessions::{Expiring, TokenStore};
+use folkmoot_services::{Context, Error};
 use folkmoot_words::{Language, Words, say};
 use serde::{Deserialize, Serialize};
 
-use crate::error::Refusal;
-use crate::request::RequestContext;
+use crate::letter::Letter;
+use crate::round::Round;
 use crate::site::Site;
-use crate::site::client_addr::ClientAddr;
-use crate::site::token::{Expiring, id_of, random_token};
 
 /// The request makes the first attempt. Rounds of notices leave it this much time.
 const FIRST_ATTEMPT: Seconds = Seconds::minutes(2);
@@ -33,37 +33,33 @@ impl Expiring for Unsent {
 }
 
 /// Stores the notice, and tries to send it in the background.
-pub(super) async fn notify(req: &RequestContext, opened: &Opened<'_>) {
-    if opened.invitee.email.is_empty() || !req.site.outbox.is_enabled() {
+pub async fn notify(site: Arc<dyn Site>, cx: Context<'_>, opened: &Opened<'_>) {
+    if opened.invitee.email.is_empty() || !site.outbox().is_enabled() {
         return;
     }
     let token = random_token();
     let unsent = Unsent {
         invitation: opened.invitee.token.clone(),
-        language: req.words.language.code().to_owned(),
-        retry_from: FIRST_ATTEMPT.after(req.clock()),
+        language: cx.words.language.code().to_owned(),
+        retry_from: FIRST_ATTEMPT.after(cx.clock),
     };
-    let site = Arc::clone(&req.site);
+    let tokens = TokenStore::new(site.db().clone());
     // The error has been logged, and the first attempt is still made.
-    drop(
-        (site
-            .tokens
-            .put_as(&token, &unsent, ClientAddr(None), req.clock()))
-        .await,
-    );
+    drop(tokens.put(&token, &unsent, None, cx.clock).await);
     let id = id_of(&token);
-    let letter = letter(req, opened).with_id(&id);
+    let letter = letter(&*site, cx.words, opened).with_id(&id);
     tokio::spawn(async move {
-        if Round::new(&site.outbox).send(&letter).await {
-            drop(site.tokens.remove(&id).await);
+        if Round::new(site.outbox()).send(&letter).await {
+            drop(tokens.remove(&id).await);
         }
     });
 }
 
 /// Sends the notices whose first attempt failed.
-pub(crate) async fn send_unsent(site: &Arc<Site>, round: &mut Round<'_>) -> Result<(), Refusal> {
-    let now = site.intake.now();
-    for (id, unsent) in site.tokens.all::<Unsent>(now).await? {
+pub(crate) async fn send_unsent(site: &Arc<dyn Site>, round: &mut Round<'_>) -> Result<(), Error> {
+    let now = site.outbox().now();
+    let tokens = TokenStore::new(site.db().clone());
+    for (id, unsent) in tokens.all::<Unsent>(now).await? {
         if now < unsent.retry_from {
             continue;
         }
@@ -71,26 +67,28 @@ pub(crate) async fn send_unsent(site: &Arc<Site>, round: &mut Round<'_>) -> Resu
             language: Language::among(&unsent.language).unwrap_or(Language::English),
             ..Words::default()
         };
-        let reader = RequestContext::about_wallet(site, "", &words);
+        let view = Arc::clone(site).visitors_view(&words);
+        let cx = view.reader().cx;
         // If the invitation is gone, the notice expires.
-        let Ok(opened) = invitations::open(reader.services(), &unsent.invitation).await else {
+        let Ok(opened) = invitations::open(cx, &unsent.invitation).await else {
             continue;
         };
         if round.admits(&opened.invitee.email)
-            && round.send(&letter(&reader, &opened).with_id(&id)).await
+            && round
+                .send(&letter(&**site, cx.words, &opened).with_id(&id))
+                .await
         {
-            site.tokens.remove(&id).await?;
+            tokens.remove(&id).await?;
         }
     }
     Ok(())
 }
 
-fn letter(req: &RequestContext, opened: &Opened<'_>) -> Letter {
-    let words = &req.words;
+fn letter(site: &dyn Site, words: &Words, opened: &Opened<'_>) -> Letter {
     let group = words.foreign(opened.group.name());
     let subject = say!(words, "joined-group", group = group);
     let inviter = words.foreign(&opened.inviter);
     let warning = say!(words, "invitation-used-by-another", inviter = inviter);
-    let body = format!("{subject}\n{}/\n\n{warning}\n", req.site.settings.origin);
+    let body = format!("{subject}\n{}/\n\n{warning}\n", site.outbox().origin);
     Letter::new(&opened.invitee.email, subject, body)
 }

@@ -12,7 +12,7 @@ use folkmoot_services::{Context, Error};
 use serde::{Deserialize, Serialize};
 
 #[derive(Default)]
-pub(crate) struct EditedGroups(Mutex<BTreeSet<String>>);
+pub struct EditedGroups(Mutex<BTreeSet<String>>);
 
 /// The groups that were edited through a process that doesn't send mail.
 #[derive(Serialize, Deserialize)]
@@ -29,7 +29,7 @@ impl EditedGroups {
     }
 
     /// Call this after a request has stored its changes. If its path names no group, any of the caller's may have changed.
-    pub(crate) fn note(&self, cx: Context<'_>, group: &str) {
+    pub fn note(&self, cx: Context<'_>, group: &str) {
         let Some(wallet) = cx.caller.wallet() else {
             return;
         };
@@ -42,7 +42,7 @@ impl EditedGroups {
     }
 
     /// Returns and forgets the edited groups of all processes.
-    pub(super) async fn take(&self, db: &Database, clock: u64) -> Result<BTreeSet<String>, Error> {
+    pub(crate) async fn take(&self, db: &Database, clock: u64) -> Result<BTreeSet<String>, Error> {
         let tokens = TokenStore::new(db.clone());
         for (id, Shared(groups)) in tokens.all::<Shared>(clock).await? {
             self.addresses().extend(groups);
@@ -52,7 +52,7 @@ impl EditedGroups {
     }
 
     /// Passes the edited groups to the process that sends mail. If that fails, they are kept for the next call.
-    pub(super) async fn share(&self, db: &Database, clock: u64) {
+    pub(crate) async fn share(&self, db: &Database, clock: u64) {
         let shared = Shared(std::mem::take(&mut *self.addresses()));
         if shared.0.is_empty() {
             return;

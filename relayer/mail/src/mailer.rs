@@ -1,0 +1,164 @@
+//! The loop that mails notices to confirmed subscribers.
+//!
+//! A mail is retried until a server accepts it, always with the same Message-ID so that mail clients can detect duplicates.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use folkmoot_protocol::intake::Problem;
+use folkmoot_services::Error;
+use folkmoot_services::notices::changes::Snapshot;
+use folkmoot_services::notices::{mailing, money_titles, news};
+use folkmoot_services::subscriptions::mail::{self, Subscription};
+use folkmoot_services::subscriptions::mailed::{self, Mailed, RETENTION};
+use folkmoot_services::subscriptions::offers;
+use folkmoot_words::Words;
+use tokio::sync::Mutex;
+
+use crate::edits::EditedGroups;
+use crate::round::Round;
+use crate::site::Site;
+use crate::up_to_date::UpToDate;
+use crate::{joined, recovery, writing};
+
+/// A long round looks for new recoveries this often.
+const RECOVERY_INTERVAL: Duration = Duration::from_secs(60);
+
+#[derive(Default)]
+pub struct Mailer {
+    pub edited_groups: EditedGroups,
+    /// Locked for a whole round, so that rounds never overlap.
+    up_to_date: Mutex<UpToDate>,
+}
+
+enum Visit {
+    Done { next_summary: Option<u64> },
+    Retry,
+}
+
+/// A step that fails must not keep other members from their mail. The next round tries it again.
+fn logged<T>(step: Result<T, impl Into<Problem>>) -> Option<T> {
+    match step {
+        Ok(value) => Some(value),
+        Err(error) => {
+            // The detail can quote a private text.
+            let problem: Problem = error.into();
+            tracing::warn!(
+                problem = problem.code.as_str(),
+                "can't prepare an email; will retry"
+            );
+            None
+        }
+    }
+}
+
+impl Mailer {
+    /// Sends all mail that is due. Errors are logged.
+    pub async fn send_due(&self, site: Arc<dyn Site>) {
+        let mut up_to_date = self.up_to_date.lock().await;
+        let chain = Arc::clone(&site.chain().borrow());
+        let now = chain.now.at;
+        let is_loaded = now > 0 && !chain.groups.is_empty();
+        if !is_loaded || !site.outbox().is_enabled() {
+            return;
+        }
+        let mut round = Round::new(site.outbox());
+        logged(recovery::warn(&*site, &mut round).await);
+        logged(joined::send_unsent(&site, &mut round).await);
+        if logged(self.follow_changes(&site, &mut up_to_date).await).is_none() {
+            *up_to_date = UpToDate::default();
+        }
+        if up_to_date.start_sweep(now) {
+            logged(mailed::prune(site.db(), now.saturating_sub(RETENTION.0)).await);
+        }
+        let mut warned_at = Instant::now();
+        let subscribers = logged(up_to_date.others(site.db(), now).await);
+        for to in subscribers.unwrap_or_default() {
+            if warned_at.elapsed() > RECOVERY_INTERVAL {
+                logged(recovery::warn(&*site, &mut round).await);
+                warned_at = Instant::now();
+            }
+            if let Some(Visit::Done { next_summary }) = logged(visit(&site, &to, &mut round).await)
+            {
+                up_to_date.insert(to, next_summary);
+            }
+        }
+        round.finish();
+        // The round may have deleted addresses.
+        site.db().scrub().await;
+    }
+
+    /// A process that doesn't lead calls this instead of [`Self::send_due`].
+    pub async fn leave_to_leader(&self, site: &dyn Site) {
+        *self.up_to_date.lock().await = UpToDate::default();
+        if site.outbox().is_enabled() {
+            self.edited_groups
+                .share(site.db(), site.outbox().now())
+                .await;
+        }
+    }
+
+    async fn follow_changes(
+        &self,
+        site: &Arc<dyn Site>,
+        up_to_date: &mut UpToDate,
+    ) -> Result<(), Error> {
+        let view = Arc::clone(site).visitors_view(&Words::default());
+        let cx = view.reader().cx;
+        let snapshot = Snapshot::take(cx).await?;
+        let edited = self.edited_groups.take(cx.db, cx.clock).await?;
+        up_to_date.follow_groups(snapshot, &edited);
+        up_to_date.follow_commons(&**site);
+        Ok(())
+    }
+}
+
+async fn visit(
+    site: &Arc<dyn Site>,
+    to: &Subscription,
+    round: &mut Round<'_>,
+) -> Result<Visit, Problem> {
+    let view = Arc::clone(site)
+        .members_view(&to.wallet, &to.words())
+        .await?;
+    let cx = view.reader().cx;
+    let now = cx.now();
+    let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
+    notices.extend(view.notices().await?);
+    notices.extend(offers::notices(cx, to).await?);
+    for notice in &mut notices {
+        money_titles::hide(view.reader(), notice);
+    }
+    let earlier = Mailed::load(cx.db, &to.wallet).await?;
+    let due = mailing::due(cx.model, to, &notices, &earlier);
+    if due.mails.is_empty() {
+        earlier.prune(cx.db, &to.wallet, &notices, now).await?;
+    }
+    let mut is_done = true;
+    for mail in &due.mails {
+        // The member may have changed or stopped their mail since the round began.
+        if !round.admits(&to.address)
+            || mail::of_wallet(cx.db, &to.wallet).await?.as_ref() != Some(to)
+        {
+            return Ok(Visit::Retry);
+        }
+        let Some(letter) = logged(writing::write(&*view, &site.outbox().origin, to, mail).await)
+        else {
+            is_done = false;
+            continue;
+        };
+        let sending = round.send_and_record(cx.db, &letter, &to.wallet, &mail.keys, now);
+        if !sending.await? {
+            return Ok(Visit::Retry);
+        }
+    }
+    if !is_done {
+        return Ok(Visit::Retry);
+    }
+    if to.has_left(cx.chain) {
+        to.delete(cx.db).await?;
+    }
+    Ok(Visit::Done {
+        next_summary: due.next_summary,
+    })
+}

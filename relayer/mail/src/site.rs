@@ -1,0 +1,55 @@
+//! What mail needs from the site that sends it. The web app implements these traits.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_protocol::intake::Problem;
+use folkmoot_services::database::Database;
+use folkmoot_services::invitations::InvitationCache;
+use folkmoot_services::notices::{Notice, Reader};
+use folkmoot_words::Words;
+use tokio::sync::watch;
+
+use crate::outbox::Outbox;
+
+#[async_trait]
+pub trait Site: Send + Sync {
+    fn outbox(&self) -> &Arc<Outbox>;
+    fn db(&self) -> &Database;
+    /// Has every group of this site, without private texts.
+    fn chain(&self) -> &watch::Receiver<Arc<Model>>;
+    fn invitations(&self) -> &InvitationCache;
+    fn is_suspended(&self, group: &str) -> bool;
+    /// Returns a number that changes whenever something happens to shared resources.
+    fn commons_position(&self) -> Option<u64>;
+    fn shares_resources(&self, wallet: &str) -> bool;
+    /// Returns the code by which a member recognises a new passkey.
+    fn short_code(&self, wallet: &Wallet) -> String;
+    fn visitors_view(self: Arc<Self>, words: &Words) -> Box<dyn View>;
+    async fn members_view(
+        self: Arc<Self>,
+        wallet: &str,
+        words: &Words,
+    ) -> Result<Box<dyn View>, Problem>;
+}
+
+/// What one person may read now. Mail gets every text from its recipient's view, worded as the pages word it.
+#[async_trait]
+pub trait View: Send + Sync {
+    fn reader(&self) -> Reader<'_>;
+    /// Returns the notices of the home page.
+    async fn notices(&self) -> Result<Vec<Notice>, Problem>;
+    /// Says what a proposal does, in lines of plain text.
+    fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String>;
+    async fn meeting(&self, group: &Group, id: i64) -> Result<MeetingNotice, Problem>;
+}
+
+pub struct MeetingNotice {
+    pub heading: String,
+    /// The place and the agenda.
+    pub text: String,
+    /// The event in iCalendar format.
+    pub calendar: String,
+}

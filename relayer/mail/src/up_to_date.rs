@@ -1,0 +1,92 @@
+//! Remembers the subscribers who have had all their mail, so that a round can skip them until something changes.
+
+use std::collections::{BTreeSet, HashMap};
+
+use folkmoot_rules::Seconds;
+use folkmoot_services::Error;
+use folkmoot_services::database::Database;
+use folkmoot_services::notices::changes::Snapshot;
+use folkmoot_services::subscriptions::mail::{self, Fingerprint, Subscription};
+
+use crate::site::Site;
+
+/// Every subscriber is visited this often, for changes that nothing reports, such as a new period of dues. It divides a
+/// day, so the first round of each day sends the to-do lists.
+const SWEEP_INTERVAL: Seconds = Seconds(3 * 3_600);
+
+#[derive(Default)]
+pub(crate) struct UpToDate {
+    /// Each with the time of the summary that its news is waiting for. A subscription that has been changed is no longer
+    /// found here.
+    subscriptions: HashMap<Subscription, Option<u64>>,
+    /// The state of the confirmed subscriptions when they were last listed, and their number.
+    listed: Option<(Fingerprint, usize)>,
+    snapshot: Option<Snapshot>,
+    commons_position: Option<u64>,
+    sweep: u64,
+}
+
+impl UpToDate {
+    /// Forgets everybody if a sweep is due at the block time `now`, and returns whether it was.
+    pub(crate) fn start_sweep(&mut self, now: u64) -> bool {
+        let sweep = now / SWEEP_INTERVAL.0;
+        let is_due = std::mem::replace(&mut self.sweep, sweep) != sweep;
+        if is_due {
+            self.subscriptions.clear();
+        }
+        is_due
+    }
+
+    /// Forgets the current and former members of the groups that have changed.
+    pub(crate) fn follow_groups(&mut self, snapshot: Snapshot, edited: &BTreeSet<String>) {
+        match &self.snapshot {
+            Some(earlier) => {
+                for group in snapshot.affected_since(earlier, edited) {
+                    let seats = &group.state.seats;
+                    self.subscriptions
+                        .retain(|to, _| seats.last_of(&to.wallet).is_none());
+                }
+            }
+            None => self.subscriptions.clear(),
+        }
+        self.snapshot = Some(snapshot);
+    }
+
+    /// Forgets the members who share resources, if anything has happened there.
+    pub(crate) fn follow_commons(&mut self, site: &dyn Site) {
+        let position = site.commons_position();
+        if std::mem::replace(&mut self.commons_position, position) != position {
+            self.subscriptions
+                .retain(|to, _| !site.shares_resources(&to.wallet));
+        }
+    }
+
+    /// Returns the confirmed subscriptions that may have mail due at the block time `now`.
+    pub(crate) async fn others(
+        &mut self,
+        db: &Database,
+        now: u64,
+    ) -> Result<Vec<Subscription>, Error> {
+        self.subscriptions
+            .retain(|_, next_summary| next_summary.is_none_or(|at| now < at));
+        let fingerprint = mail::fingerprint(db).await?;
+        let mut others = Vec::new();
+        if self.listed == Some((fingerprint, self.subscriptions.len())) {
+            return Ok(others);
+        }
+        let all = mail::confirmed(db).await?;
+        self.listed = Some((fingerprint, all.len()));
+        let earlier = std::mem::take(&mut self.subscriptions);
+        for to in all {
+            match earlier.get(&to) {
+                Some(next_summary) => self.insert(to, *next_summary),
+                None => others.push(to),
+            }
+        }
+        Ok(others)
+    }
+
+    pub(crate) fn insert(&mut self, to: Subscription, next_summary: Option<u64>) {
+        self.subscriptions.insert(to, next_summary);
+    }
+}

@@ -1,0 +1,110 @@
+//! Gives `folkmoot-mail` the site's state, and the texts that mail shares with the pages.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_hub::Hub;
+use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_mail::{MeetingNotice, Outbox, View};
+use folkmoot_protocol::intake::Problem;
+use folkmoot_services::database::Database;
+use folkmoot_services::invitations::InvitationCache;
+use folkmoot_services::meetings::MeetingRecord;
+use folkmoot_services::notices::{Notice, Reader};
+use folkmoot_words::Words;
+use tokio::sync::watch;
+
+use super::{inbox, meeting_file};
+use crate::describe::effects::Effects;
+use crate::meetings::notice;
+use crate::recovery::short_code;
+use crate::request::RequestContext;
+use crate::site::{Pages, Site};
+
+impl Pages {
+    /// Sends all mail that is due. Mail that fails is tried again by a later call, after a wait that doubles each time.
+    pub async fn send_mail(&self) {
+        self.0.mailer.send_due(self.0.clone()).await;
+    }
+
+    /// Internal. A process that doesn't lead calls this instead of [`Self::send_mail`].
+    #[doc(hidden)]
+    pub async fn leave_mail_to_leader(&self) {
+        self.0.mailer.leave_to_leader(&*self.0).await;
+    }
+}
+
+#[async_trait]
+impl folkmoot_mail::Site for Site {
+    fn outbox(&self) -> &Arc<Outbox> {
+        &self.outbox
+    }
+
+    fn db(&self) -> &Database {
+        &self.db
+    }
+
+    fn chain(&self) -> &watch::Receiver<Arc<Model>> {
+        &self.model
+    }
+
+    fn invitations(&self) -> &InvitationCache {
+        &self.invitations
+    }
+
+    fn is_suspended(&self, group: &str) -> bool {
+        self.registers.restrictions.is_suspended(group)
+    }
+
+    fn commons_position(&self) -> Option<u64> {
+        self.commons().map(Hub::position)
+    }
+
+    fn shares_resources(&self, wallet: &str) -> bool {
+        self.commons()
+            .is_some_and(|hub| hub.caller_or_former(wallet, None).is_ok())
+    }
+
+    fn short_code(&self, wallet: &Wallet) -> String {
+        short_code(wallet)
+    }
+
+    fn visitors_view(self: Arc<Self>, words: &Words) -> Box<dyn View> {
+        Box::new(RequestContext::about_wallet(&self, "", words))
+    }
+
+    async fn members_view(
+        self: Arc<Self>,
+        wallet: &str,
+        words: &Words,
+    ) -> Result<Box<dyn View>, Problem> {
+        Ok(Box::new(
+            RequestContext::on_behalf_of(&self, wallet, words).await?,
+        ))
+    }
+}
+
+#[async_trait]
+impl View for RequestContext {
+    fn reader(&self) -> Reader<'_> {
+        Self::reader(self)
+    }
+
+    async fn notices(&self) -> Result<Vec<Notice>, Problem> {
+        Ok(inbox::all(self).await?)
+    }
+
+    fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String> {
+        Effects::of(self, group, proposal).into_summaries()
+    }
+
+    async fn meeting(&self, group: &Group, id: i64) -> Result<MeetingNotice, Problem> {
+        let (meeting, _) = MeetingRecord::read(self.services(), group, id).await?;
+        Ok(MeetingNotice {
+            heading: notice::heading(self, &meeting),
+            text: notice::text(self, group, id).await?,
+            calendar: meeting_file(self, group, &meeting),
+        })
+    }
+}

@@ -1,0 +1,193 @@
+//! What a task's mail says, and what waits for the daily summary.
+
+use harness::browser::{Browser, between};
+use harness::mailbox::END_OF_MESSAGE;
+
+use super::coop::Coop;
+use super::remote_steps::save_page;
+use super::{Club, DAY};
+
+const TIMBER: [(&str, &str); 3] = [
+    ("title", "Raised beds for 437.19"),
+    ("amount", "437.19"),
+    ("supplier", "Timber Yard"),
+];
+
+fn subject(mail: &str) -> &str {
+    between(mail, "Subject: ", "\n")
+}
+
+fn mails_to(address: &str, mut mails: Vec<String>) -> Vec<String> {
+    mails.retain(|mail| between(mail, "To: ", "\n").starts_with(address));
+    mails
+}
+
+/// Returns a co-op whose members have had all their mail, just after a summary.
+async fn in_the_morning() -> (Coop, [Browser; 3]) {
+    let (coop, members) = Coop::with_members("members").await;
+    coop.club.mail_by_morning().await;
+    coop.wait(60).await;
+    (coop, members)
+}
+
+async fn turn_details_off(member: &mut Browser, address: &str) {
+    let fields = [
+        ("mail", address),
+        ("often", "each"),
+        ("mail-details", "off"),
+    ];
+    let settings = member.open("/notifications").await;
+    settings.lacks("Send confirmation link");
+    settings.send("subscribe", &fields).await;
+    settings
+        .shows(200, "settings are saved")
+        .shows(200, "We send emails to");
+    save_page(settings, "mail-settings");
+}
+
+#[tokio::test]
+async fn each_vote_has_its_own_mail_with_the_details_that_its_recipient_wants() {
+    let (coop, [mut ada, mut bo, _]) = in_the_morning().await;
+    turn_details_off(&mut bo, "bo@example.org").await;
+    // The released form has no such field.
+    bo.send(
+        "subscribe",
+        &[("mail", "bo@example.org"), ("often", "each")],
+    )
+    .await;
+    coop.act(&mut ada, "payments/new?payee=supplier", "review", &TIMBER)
+        .await;
+    coop.act(
+        &mut ada,
+        "propose/statement",
+        "review",
+        &[("title", "A picnic")],
+    )
+    .await;
+    let mails = coop.club.mail().await;
+    println!("{}", mails.concat());
+    for (address, has_details) in [("cy@", true), ("bo@", false)] {
+        let [payment, picnic] = mails_to(address, mails.clone()).try_into().unwrap();
+        assert_eq!(subject(&payment), "Corner Shop: vote on proposal 1");
+        assert!(payment.contains("is open until") && picnic.contains("A picnic"));
+        assert_eq!(payment.contains("437.19"), has_details);
+        assert_eq!(payment.contains("Timber Yard"), has_details);
+    }
+    assert_eq!(coop.club.mail_by_morning().await, [""; 0]);
+}
+
+#[tokio::test]
+async fn dues_are_mailed_once_under_a_neutral_subject_and_again_on_leaving() {
+    let (mut coop, [mut ada, mut bo, _]) = in_the_morning().await;
+    turn_details_off(&mut bo, "bo@example.org").await;
+    let dues = [
+        ("dues-amount", "61.37"),
+        ("dues-every", "year"),
+        ("dues-from", "2026-01-01"),
+    ];
+    let page = coop.at("dues");
+    coop.eve.open(&page).await.send("set-dues", &dues).await;
+    let mails = coop.club.mail_by_morning().await;
+    println!("{}", mails.concat());
+    let task = mails_to("cy@", mails.clone()).remove(0);
+    assert_eq!(subject(&task), "Corner Shop: your membership account");
+    for text in [
+        "Pay your dues",
+        "61.37",
+        "Payee: Corner Shop",
+        "Reference: ",
+        "Due from: ",
+    ] {
+        assert!(task.contains(text), "{text}");
+    }
+    let brief = mails_to("bo@", mails).concat();
+    assert!(brief.contains("Pay your dues") && !brief.contains("61.37"));
+
+    // This vote's mail is still waiting when Ada leaves.
+    coop.club
+        .mailbox
+        .refuse("RCPT TO:<ada@", "451 4.7.1 greylisted");
+    coop.act(&mut bo, "payments/new?payee=supplier", "review", &TIMBER)
+        .await;
+    coop.club.mail().await;
+    coop.act(&mut ada, "do/leave", "review", &[]).await;
+    coop.club.mailbox.refuse_nothing();
+    let [last] = mails_to("ada@", coop.club.mail_after(5).await)
+        .try_into()
+        .unwrap();
+    assert!(
+        last.contains("still has a balance") && !last.contains("Raised beds"),
+        "{last}"
+    );
+
+    for _ in 0..2 {
+        coop.wait(29 * DAY).await;
+        let [summary] = mails_to("cy@", coop.club.mail_by_morning().await)
+            .try_into()
+            .unwrap();
+        assert!(
+            subject(&summary).starts_with("News from your groups"),
+            "{summary}"
+        );
+        assert!(
+            summary.contains("Still to do: Corner Shop. Pay your dues"),
+            "{summary}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn news_comes_in_one_summary_that_outlasts_an_outage_and_a_restart() {
+    let (mut coop, mut members) = in_the_morning().await;
+    for title in ["A picnic", "A hike"] {
+        coop.act(
+            &mut members[0],
+            "propose/statement",
+            "review",
+            &[("title", title)],
+        )
+        .await;
+    }
+    coop.wait(14 * DAY).await;
+    coop.club.mailbox.refuse("RCPT", "550 Sender verify failed");
+    assert_eq!(coop.club.mail_by_morning().await, [""; 0]);
+    coop.club.mailbox.refuse_nothing();
+    coop.club = coop.club.restarted().await;
+    let [summary] = mails_to("cy@", coop.club.mail().await).try_into().unwrap();
+    assert_eq!(summary.matches("result of").count(), 2, "{summary}");
+    assert!(!summary.contains("is open until"), "{summary}");
+    assert_eq!(coop.club.mail_by_morning().await, [""; 0]);
+}
+
+#[tokio::test]
+async fn a_message_that_the_server_refuses_holds_up_no_later_vote() {
+    let club = Club::with_mail_due().await;
+    club.mailbox
+        .refuse(END_OF_MESSAGE, "554 5.7.1 looks like spam");
+    assert_eq!(club.mail().await, [""; 0]);
+    club.world
+        .propose("Ann", &club.group, "An oar", vec![])
+        .await;
+    club.settles().await;
+    club.mailbox.refuse_nothing();
+    let [first, second] = mails_to("eve@", club.mail_after(5).await)
+        .try_into()
+        .unwrap();
+    assert!(first.contains("An oar") && second.contains("A boat"));
+}
+
+#[tokio::test]
+async fn a_distant_meeting_is_mailed_once_with_a_calendar_file() {
+    let club = Club::open().await;
+    club.subscribe("Fay", "fay@example.org").await;
+    let meeting = [("title", "Assembly"), ("when", "2026-04-09T19:30")];
+    club.member("Eve").await.send("meeting", &meeting).await;
+    let [mail] = club.mail().await.try_into().unwrap();
+    for text in ["text/calendar", "meeting.ics", "BEGIN:VEVENT"] {
+        assert!(mail.contains(text), "{text}: {mail}");
+    }
+    for _ in 0..3 {
+        club.skip(29).await;
+        assert!(!club.mail().await.concat().contains("Assembly"));
+    }
+}

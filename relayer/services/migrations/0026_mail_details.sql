@@ -1,0 +1,2 @@
+-- Whether mail may name amounts and payees. Existing subscribers have to choose that.
+ALTER TABLE subscriptions ADD COLUMN has_details INTEGER NOT NULL DEFAULT 0;

@@ -13,6 +13,7 @@
 //! - `books-age [MONTHS MONTHS]`: the treasurer's pages after one year and after ten.
 //! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
 //!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
+//! - `subscribers [GROUPS MEMBERS]`: the CPU time that mail subscribers add to an idle site, on `FOLKMOOT`.
 //! - `sites-delay [ROUNDS]`, `sites [SITES VOTERS]`, `sites-cost [SMALL LARGE]`: joint decisions between sites, on
 //!   `FOLKMOOT` too.
 //! - `commons [EVENTS]`, `memory [EVENTS]`, `search [RESOURCES]`: the commons' event store, memory and search.
@@ -33,6 +34,7 @@ mod process;
 mod relayer;
 mod scale;
 mod sites;
+mod subscribers;
 mod vote_cost;
 mod votes;
 
@@ -43,7 +45,7 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 18] = [
+const BENCHMARKS: [(&str, &str); 19] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
@@ -56,6 +58,7 @@ const BENCHMARKS: [(&str, &str); 18] = [
     ("dues", ""),
     ("books-age", "[MONTHS MONTHS]"),
     ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
+    ("subscribers", "[GROUPS MEMBERS]"),
     ("sites-delay", "[ROUNDS]"),
     ("sites", "[SITES VOTERS]"),
     ("sites-cost", "[SMALL LARGE]"),
@@ -134,6 +137,8 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
             };
             vote_cost::measure(sizes).await
         }
+        ["subscribers"] => subscribers::measure(scale.choose(100, 1), scale.choose(200, 30)).await,
+        ["subscribers", groups, size] => subscribers::measure(groups.parse()?, size.parse()?).await,
         ["sites-delay"] => sites::measure_delay(scale.choose(sites::ROUNDS, 2)).await,
         ["sites-delay", rounds] => sites::measure_delay(rounds.parse()?).await,
         ["sites"] => sites::measure_federation(scale.choose(10, 3), scale.choose(5_000, 5)).await,

@@ -199,6 +199,19 @@ fn weight(form: &mut Form<'_>, group: &Group) -> Option<u64> {
     is_fixed.then(|| form.number("weight", 1..=MAX_WEIGHT))?
 }
 
+fn standing(form: &mut Form<'_>) -> Option<Standing> {
+    let words = &form.req.words;
+    let options = STANDINGS.map(|standing| {
+        let name = standing.as_str();
+        (
+            standing,
+            name.to_owned(),
+            words.term("standing-choice", name),
+        )
+    });
+    form.choice("standing", options)
+}
+
 fn admit(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let (name, wallet) = (form.member_name(), form.wallet());
     if let Some(seat) = wallet
@@ -249,10 +262,8 @@ fn admitted(
     holder: Option<Holder>,
 ) -> Option<Action> {
     form.preset("standing", Standing::Core.as_str());
-    let (standing, weight) = (
-        form.term("standing", &STANDINGS, Standing::as_str),
-        weight(form, group),
-    );
+    let standing = standing(form);
+    let weight = weight(form, group);
     Some(Action::AdmitSeat {
         seat: SeatSpec {
             name: name?,
@@ -271,11 +282,13 @@ fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             Some(one) if one.holder.is_group() => form.member_group_name(),
             _ => form.member_name(),
         };
-        let standing = form.term("standing", &STANDINGS, Standing::as_str);
-        let (holder, weight) = (
-            form.wallet().map(|wallet| Holder::person(vec![wallet])),
-            weight(form, group),
-        );
+        let standing = standing(form);
+        let holder = form.wallet().map(|wallet| Holder::person(vec![wallet]));
+        form.describe_as("new-holder");
+        if !form.req.uses_coins(group) {
+            form.hide_unless_filled(&["wallet"]);
+        }
+        let weight = weight(form, group);
         Some(Action::ChangeSeat {
             seat: seat?,
             revision: chosen?.revision,

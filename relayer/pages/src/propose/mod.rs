@@ -382,7 +382,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         .as_ref()
         .and_then(|wallet| group.state.seats.last_of(wallet.key()));
     let wallet = if kind == "confirm-wallet" {
-        form.wallet()
+        form.linked_key()
     } else {
         req.wallet.clone()
     };

@@ -73,7 +73,7 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         let (requirement, agreement) = line
             .split_once('=')
             .filter(|_| kind == Some(DocumentKind::CellState))
-            .ok_or_else(|| say!(words, "hint-answers"))?;
+            .ok_or_else(|| say!(words, "fault-answers"))?;
         Ok(Answer {
             requirement: requirement.trim().to_owned(),
             agreement: agreement.trim().to_owned(),
@@ -84,6 +84,12 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             text.lines().map(answer).collect()
         })
     });
+    if !form.req.uses_coins(group) {
+        form.hide_unless_filled(&["uri", "hash"]);
+    }
+    if kind != Some(DocumentKind::CellState) && group.state.about.houses.is_empty() {
+        form.hide_unless_filled(&["answers"]);
+    }
     if confirms_purpose(form.req) {
         form.hide(&["document-kind", FILE, "uri", "hash", "answers"]);
     }
@@ -150,11 +156,13 @@ fn uri_and_hash(form: &mut Form<'_>, group: &Group) -> Option<(String, HexBinary
             let here = paths::documents(&req.site.settings.origin, group.address());
             Some((here, Sha256::digest(text).to_vec().into()))
         }
-        (uri, _) => {
-            form.add_error(
-                if uri.is_some() { "hash" } else { "uri" },
-                say!(req.words, "about-document"),
-            );
+        (uri, hash) => {
+            let (field, fault) = match (uri, hash) {
+                (Some(_), _) => ("hash", "fault-hash"),
+                (_, Some(_)) => ("uri", "fault-empty"),
+                _ => (FILE, "about-document"),
+            };
+            form.add_error(field, req.t(fault));
             None
         }
     }

@@ -10,6 +10,7 @@ mod form;
 mod form_screen;
 mod group_field;
 pub(crate) mod icalendar;
+mod key_fields;
 mod layout;
 mod list_questions;
 mod members;

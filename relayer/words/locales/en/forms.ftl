@@ -236,6 +236,7 @@ field-amount = Amount
 field-answer = Answer
 field-answers = Requirements and the agreements that meet them
 hint-answers = One per line: requirement = agreement
+fault-answers = This is only for the working agreements. Write one per line: requirement = agreement
 field-choice = How do you vote?
 field-code = Code ID
 field-commitment = Time commitment

@@ -237,6 +237,7 @@ field-amount = Importe
 field-answer = Respuesta
 field-answers = Requisitos y acuerdos que los cumplen
 hint-answers = Uno por línea: requisito = acuerdo
+fault-answers = Esto es solo para los acuerdos de trabajo. Escribe uno por línea: requisito = acuerdo
 field-choice = ¿Qué votas?
 field-code = ID del código
 field-commitment = Dedicación

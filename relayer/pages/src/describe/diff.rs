@@ -2,11 +2,12 @@
 
 use askama::Template;
 use cosmwasm_std::HexBinary;
-use folkmoot_api::action::Action;
+use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::changes::apply_rules;
-use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::charter::{CharterSpec, Procedure, Stage};
 use folkmoot_api::msg::{ContentView, TextView};
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::oversight::{add_review, names_overseer};
 use folkmoot_words::{Change, Words, changes, say};
 
 use crate::ui::Sentence;
@@ -17,17 +18,21 @@ const MAX_COMPARED: usize = 300;
 /// The lines that differ, each with its CSS class.
 #[derive(Template)]
 #[template(path = "components/changes.html")]
-pub(crate) struct Changes(Vec<(&'static str, Sentence)>);
+pub(crate) struct Changes {
+    lines: Vec<(&'static str, Sentence)>,
+    /// A sentence that sums up all the lines, and the label of the fold that then holds them.
+    summary: Option<(Sentence, String)>,
+}
 
 impl askama::filters::HtmlSafe for Changes {}
 
 impl Changes {
     fn new(words: &Words, changes: Vec<Change>) -> Self {
         if changes.is_empty() {
-            return Self(vec![(
-                "muted",
-                Sentence::verbatim(say!(words, "no-change")),
-            )]);
+            return Self {
+                lines: vec![("muted", Sentence::verbatim(say!(words, "no-change")))],
+                summary: None,
+            };
         }
         // A proposal's title and text are quoted, and stay as their author wrote them.
         let quotation_mark = words.quoted("").chars().next();
@@ -43,18 +48,23 @@ impl Changes {
             Change::Removed(line) => ("removed", sentence("line-removed", line)),
             Change::Added(line) => ("added", sentence("line-added", line)),
         });
-        Self(lines.collect())
+        Self {
+            lines: lines.collect(),
+            summary: None,
+        }
     }
 
     /// Returns a heading, and the rules or bylaws that an action names, each before and after.
     pub(crate) fn named(words: &Words, group: Option<&Group>, action: &Action) -> (String, Self) {
         let mut lines = Vec::new();
+        let mut review = None;
         let mut heading = "change-rules-summary";
         if let Action::ChangeRules { version, changes } = action {
             if let Some(before) = group.and_then(|group| group.state.about.charter_of(*version))
                 && let Ok(after) = apply_rules(before, changes)
             {
                 lines = without_renumbering(words.charter_changes(before, &after));
+                review = only_added_review(before, &after, &lines);
             }
             if lines.is_empty() {
                 lines.extend(words.rule_changes(changes).into_iter().map(Change::Added));
@@ -66,12 +76,18 @@ impl Changes {
                 lines.push(Change::Added(words.bylaw(&change.to)));
             }
         }
-        (say!(words, heading), Self::new(words, lines))
+        let mut shown = Self::new(words, lines);
+        if let Some(review) = review {
+            heading = "rules-add-review";
+            let label = say!(words, "rules-read-changes");
+            shown.summary = Some((Sentence::folded(words, review), label));
+        }
+        (say!(words, heading), shown)
     }
 
     /// Returns plain text. A heading loses its number, which would look like that of an agenda's item.
     pub(super) fn into_lines(self) -> impl Iterator<Item = String> {
-        self.0
+        self.lines
             .into_iter()
             .map(|(class, sentence)| match sentence.text.split_once(". ") {
                 Some((number, title)) if class == "lead" && number.parse::<u32>().is_ok() => {
@@ -84,6 +100,27 @@ impl Changes {
     pub(crate) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {
         Self::new(words, words.charter_changes(before, after))
     }
+}
+
+/// Returns the line that describes a new review of payments, if that review is the only change. No other change may be
+/// folded away, because voters could overlook it.
+fn only_added_review(
+    before: &CharterSpec,
+    after: &CharterSpec,
+    lines: &[Change],
+) -> Option<String> {
+    let mut reviews = after.procedures.iter().flat_map(Procedure::refers);
+    let review = reviews.find(|review| !names_overseer(before, &review.house))?;
+    let mut expected = before.clone();
+    let stage = Stage::Refer(review.clone());
+    add_review(&mut expected, ActionKind::Spend, "payments", &stage);
+    if expected != *after || review.min_height_delta > 0 {
+        return None;
+    }
+    lines.iter().find_map(|change| match change {
+        Change::Added(line) if line.contains(&review.house) => Some(line.clone()),
+        _ => None,
+    })
 }
 
 /// Leaves out a procedure that only gets another number, because a new one is inserted before it.

@@ -64,6 +64,7 @@ struct Summary {
     warning: Option<String>,
     /// Labels and values.
     lines: Vec<(String, String)>,
+    election_rules: Option<String>,
     rules: Rules,
     addresses: Vec<String>,
 }
@@ -211,7 +212,6 @@ impl Summary {
                 "upstream",
                 Some(words.rule(&group.charter.upstream.round.rule)),
             ),
-            ("elections-step-bylaws", bylaws(words, new)),
         ];
         let lines = lines
             .into_iter()
@@ -219,6 +219,7 @@ impl Summary {
         Self {
             warning: duplicate_warning(words, new),
             lines: lines.collect(),
+            election_rules: bylaws(words, new),
             rules: Rules::new(words, &group.charter),
             addresses: Vec::new(),
         }

@@ -1,9 +1,9 @@
 //! The rules screen, which explains a group's charter.
 
 use askama::Template;
-use folkmoot_api::charter::UPSTREAM;
+use folkmoot_api::charter::{ElectorateKind, Procedure, Round, UPSTREAM};
 use folkmoot_journal::Group;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::describe::diff::Changes;
 use crate::describe::preview::seated;
@@ -28,6 +28,8 @@ struct Screen<'a> {
 
 struct VotingRule {
     heading: String,
+    /// The few sentences that are shown above the fold.
+    summary: String,
     /// Gives the name by which other rules refer to this one.
     name: Option<String>,
     lines: Vec<Sentence>,
@@ -42,23 +44,31 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let words = &req.words;
     let (about, charter) = (&group.state.about, &group.state.about.charter.charter);
     let procedures = (1..).zip(&charter.procedures);
-    // The title that the explanation gives each voting rule, its heading here, and its name in the charter.
+    // The title that the explanation gives each voting rule, its heading here, its name and its summary.
     let editable = procedures.map(|(number, one)| {
         let title = words.procedure(number, one, None).title;
         (
             title,
             words.procedure_heading(number, one),
             one.name.as_str(),
+            procedure_summary(words, one),
         )
     });
-    let upstream = (req.t("upstream"), req.t("upstream"), UPSTREAM);
+    let joint_summary = round_summary(words, &charter.upstream.round);
+    let upstream = (
+        req.t("upstream"),
+        req.t("upstream"),
+        UPSTREAM,
+        joint_summary,
+    );
     let editable: Vec<_> = editable.chain([upstream]).collect();
     let (mut voting, mut others) = (Vec::new(), Vec::new());
     for section in words.explain(charter, Some(seated(group))) {
         let section = RuleSection::new(words, section);
         match editable.iter().find(|(title, ..)| *title == section.title) {
-            Some((_, heading, name)) => voting.push(VotingRule {
+            Some((_, heading, name, summary)) => voting.push(VotingRule {
                 heading: heading.clone(),
+                summary: summary.clone(),
                 name: (*name != UPSTREAM)
                     .then(|| say!(words, "procedure-name", name = words.quoted_name(name))),
                 form: req.propose_link(group, "rule", &[("procedure", name)]).href,
@@ -86,6 +96,24 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .map(|before| Changes::of_charter(words, &before.charter, charter)),
     });
     page.finish()
+}
+
+fn round_summary(words: &Words, round: &Round) -> String {
+    let rule = words.rule(&round.rule);
+    let time = words.time(round.period);
+    say!(words, "wizard-voting", rule = rule, time = time)
+}
+
+fn procedure_summary(words: &Words, procedure: &Procedure) -> String {
+    let mut sentences = Vec::new();
+    if !matches!(procedure.electorate, ElectorateKind::CoreSeats) {
+        sentences.push(say!(words, "rules-some-vote"));
+    }
+    sentences.extend(procedure.round().map(|round| round_summary(words, round)));
+    if procedure.stages.len() > 1 {
+        sentences.push(say!(words, "rules-more-stages"));
+    }
+    sentences.join(" ")
 }
 
 /// Returns the private group in the path, if it has invited one of the visitor's groups. They may read its rules.

@@ -118,6 +118,7 @@ mod unsigned;
 mod updates;
 mod venture;
 mod venture_changes;
+mod vocabulary;
 mod year_report;
 mod years;
 

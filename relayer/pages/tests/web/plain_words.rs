@@ -9,7 +9,8 @@ use super::{Browser, between};
 /// The last is what a page says of a group that it can't find.
 const JARGON: [&str; 5] = ["wasm1", "ustake", "books~", "private:", "hosted on another"];
 
-/// Returns the text and the filled-in values that a page shows, without the folds whose label starts with "Verify".
+/// Returns the text and the filled-in values that a page shows, without the folds whose label starts with "Verify" or
+/// "Verificar".
 pub(super) fn visible_text(html: &str) -> String {
     let mut text = String::new();
     let mut folds = Vec::new();
@@ -17,7 +18,7 @@ pub(super) fn visible_text(html: &str) -> String {
         match tag.split(' ').next().unwrap() {
             "details" => folds.push(false),
             "/details" => drop(folds.pop()),
-            "summary" => *folds.last_mut().unwrap() = content.starts_with("Verify"),
+            "summary" => *folds.last_mut().unwrap() = content.starts_with("Verif"),
             "script" => continue,
             _ => {}
         }

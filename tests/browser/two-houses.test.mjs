@@ -115,7 +115,7 @@ test("a house's year in twenty steps", async (t) => {
   await step('the cycle ends', () => hana.forward(340));
   await step('and she gets the rest', async () => {
     await hana.open(`${cell}/treasury`);
-    await hana.press('Settle a share', 'Confirm', 'Pay out money owed', 'Confirm');
+    await hana.press('Settle a part', 'Confirm', 'Pay out money owed', 'Confirm');
     const movements = await (await fetch(`${site}${cell}/treasury?table=movements&format=json`)).json();
     assert.deepEqual(movements.map((one) => [one.in, one.out, one.balance].join()), [',4000,0', ',4000,4000', ',2000,8000', '10000,,10000']);
   });

@@ -33,6 +33,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/forming.ftl")),
             include_str!(concat!("../locales/", $code, "/forms.ftl")),
             include_str!(concat!("../locales/", $code, "/health.ftl")),
+            include_str!(concat!("../locales/", $code, "/navigation.ftl")),
             include_str!(concat!("../locales/", $code, "/host.ftl")),
             include_str!(concat!("../locales/", $code, "/input.ftl")),
             include_str!(concat!("../locales/", $code, "/reading.ftl")),

@@ -141,6 +141,7 @@ fn site_routes() -> Router<Pages> {
 fn group_routes() -> Router<Pages> {
     Router::new()
         .route("/", page!(groups::overview::show, await))
+        .route("/about", page!(groups::about::show, await))
         .route("/charter", page!(rules::screen::show))
         .route("/seats", page!(members::list::show))
         .route("/seats/{id}", page!(seats::show))
@@ -165,9 +166,9 @@ fn group_routes() -> Router<Pages> {
         .merge(meeting_routes())
         .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::screen::show, await))
-        .route("/rename", page!(crate::groups::rename::show, await))
-        .route("/my-name", page!(crate::members::names::correct, await))
-        .route("/former-names", page!(crate::members::names::former, await))
+        .route("/rename", page!(groups::rename::show, await))
+        .route("/my-name", page!(members::names::correct, await))
+        .route("/former-names", page!(members::names::former, await))
         .route("/payment-limit", page!(crate::commons::limit::show, await))
         .route("/sharing", page!(crate::commons::start::show, await))
         .merge(dues_routes())
@@ -206,7 +207,7 @@ fn group_routes() -> Router<Pages> {
         .route("/events", get(notifications::stream))
         .route("/logo", page!(discussion::logo::edit, await))
         .merge(discussion_routes())
-        .route("/propose", page!(propose::menu, await))
+        .route("/propose", page!(propose::menu))
         .route("/propose/{kind}", page!(propose::propose, await))
         .route("/do/{kind}", page!(propose::act, await))
 }
@@ -230,6 +231,7 @@ fn discussion_routes() -> Router<Pages> {
         .route("/talk/{id}", page!(discussion::topic, await))
         .route("/threads/new", page!(threads::start, await))
         .route("/threads/announce", page!(threads::announce, await))
+        .route("/threads/round", page!(threads::start_round, await))
         .route("/threads/{id}", page!(threads::show, await))
         .route("/documents", page!(documents::index, await))
         .route("/documents/{sha256}", page!(documents::download, await))
@@ -269,6 +271,7 @@ fn venture_routes() -> Router<Pages> {
 fn meeting_routes() -> Router<Pages> {
     use crate::meetings::{self, motions, notice};
     Router::new()
+        .route("/meetings", page!(meetings::list::show, await))
         .route("/meetings/{id}", page!(meetings::show, await))
         .route(
             "/meetings/{id}/meeting.ics",

@@ -22,6 +22,7 @@ struct Screen<'a> {
     work: Work<'a>,
     /// False for a joint group, whose money is on its account holder's statement.
     has_account: bool,
+    has_dues: bool,
     /// A sentence for each joint group whose money is in this account.
     held: Vec<String>,
     bank: Option<Bank>,
@@ -115,6 +116,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         base: paths::group(group.address()),
         former: super::former::links(req, group),
         has_account: status.joint.is_none() && group.budget().is_none(),
+        has_dues: books::has_dues(req.services(), group).await?,
         held: held(req, &status.held),
         forms: status
             .may_record

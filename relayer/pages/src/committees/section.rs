@@ -1,4 +1,4 @@
-//! The section of a group's overview with its committees, or with a committee's own budget.
+//! The section of the People tab with a group's committees, and a committee's own budget.
 
 use askama::Template;
 use cosmwasm_std::Coin;
@@ -17,8 +17,6 @@ const MAX_LISTED: usize = 20;
 pub(crate) struct Committees {
     heading: String,
     cards: Vec<ProposalCard>,
-    /// Says whose money a committee spends.
-    own_budget: Option<String>,
     actions: Vec<Link>,
 }
 
@@ -29,45 +27,42 @@ impl Committees {
         let now = req.now();
         let mut all = Vec::from_iter(committees::of(&req.chain, group));
         all.sort_by_key(|committee| has_ended(committee, now));
-        let parent = parent_of(&req.chain, group);
-        let may_propose =
-            req.seat_in(group).is_some_and(|own| own.standing.is_core()) && !has_ended(group, now);
         let kinds = [
-            ("committee", parent.is_none()),
+            ("committee", parent_of(&req.chain, group).is_none()),
             (
                 "top-up",
                 group.joint_books().is_none()
                     && all.iter().any(|committee| can_be_topped_up(committee, now)),
             ),
-            ("end-committee", parent.is_some()),
         ];
         let offered = kinds
             .into_iter()
-            .filter(|(_, applies)| may_propose && *applies);
+            .filter(|(_, applies)| *applies && !has_ended(group, now));
         Self {
-            heading: req.t(if parent.is_some() {
-                "committee-own"
-            } else {
-                "committees"
-            }),
+            heading: req.t("committees"),
             cards: all
                 .into_iter()
                 .take(MAX_LISTED)
                 .map(|committee| card(req, committee))
                 .collect(),
-            own_budget: parent.zip(budget(req, group)).map(|(parent, budget)| {
-                say!(
-                    req.words,
-                    "committee-own-budget",
-                    budget = budget,
-                    group = req.group_label(parent)
-                )
-            }),
             actions: offered
-                .map(|(kind, _)| req.propose_link(group, kind, &[]).into())
+                .filter_map(|(kind, _)| req.offer(group, kind, &[]))
+                .map(Link::from)
                 .collect(),
         }
     }
+}
+
+/// Says whose money a committee spends, and how much is left.
+pub(crate) fn own_budget(req: &RequestContext, committee: &Group) -> Option<String> {
+    let parent = req.group_label(parent_of(&req.chain, committee)?);
+    let budget = budget(req, committee)?;
+    Some(say!(
+        req.words,
+        "committee-own-budget",
+        budget = budget,
+        group = parent
+    ))
 }
 
 /// Says how much of a committee's budget is left. Once the rest has been returned, the budget is what was spent.

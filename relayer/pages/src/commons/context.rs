@@ -13,19 +13,6 @@ use crate::ui::{Form, Page};
 /// The most aggregates that a page reads for one list.
 pub(super) const MAX_LISTED: usize = 1_000;
 
-/// The tabs after "Find", most used first. The frame folds the last ones under "More".
-const SECTIONS: [&str; 9] = [
-    "bookings",
-    "aid",
-    "costs",
-    "exchanges",
-    "labour",
-    "investments",
-    "disputes",
-    "network",
-    "profile",
-];
-
 pub(super) struct PageContext<'v> {
     pub req: &'v RequestContext,
     pub hub: &'v Hub,
@@ -70,12 +57,7 @@ impl<'v> PageContext<'v> {
                 .cooperative()
                 .map(|id| req.aggregate_link(id).text);
             let own = own.map(|name| say!(req.words, "share-acting-for", name = name));
-            let others = SECTIONS.map(|name| req.link(&format!("page-{name}"), path(name)));
-            let tabs = [req.link("page-find", "/commons")].into_iter();
-            self.page.sections = Some((
-                req.say("page-commons").noted(own.unwrap_or_default()),
-                tabs.chain(others).collect(),
-            ));
+            self.page.heading = Some(req.say("page-commons").noted(own.unwrap_or_default()));
         }
         if !req.query_param("recorded").is_empty() && req.posted.is_empty() {
             self.page.success(req.t("commons-recorded"));

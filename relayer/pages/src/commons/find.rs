@@ -3,7 +3,10 @@
 use std::cmp::Reverse;
 
 use askama::Template;
-use folkmoot_commons::{Access, Aggregate, Found, Period, Permission, Search, Status, ensure};
+use folkmoot_commons::{
+    Access, Aggregate, Found, Kind, Period, Permission, Search, Status, ensure,
+};
+use folkmoot_hub::Filter;
 use folkmoot_words::say;
 
 use super::calendar::LOOKAHEAD;
@@ -41,6 +44,7 @@ struct Screen<'v> {
     /// The number of requests that don't fit.
     more_requests: usize,
     bookings: Vec<ProposalCard>,
+    other_pages: Vec<Link>,
 }
 
 struct Card {
@@ -67,6 +71,34 @@ pub(super) fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     lists::export_awaited(ctx);
     ctx.page.screen(&screen);
     filled
+}
+
+/// Links to each list that has something in it. A group's About tab offers the others, so a visitor who has an account
+/// but no group here gets them all.
+fn other_pages(ctx: &PageContext<'_>) -> Vec<Link> {
+    let req = ctx.req;
+    if !ctx.caller.is_among(true, &[]) {
+        return Vec::new();
+    }
+    let is_used = |kind| {
+        let newest = ctx.hub.newest(&ctx.caller, Filter::Kind(kind, None), 1);
+        newest.is_ok_and(|found| !found.is_empty()) || req.seats().is_empty()
+    };
+    let pages = [
+        ("bookings", true),
+        ("costs", true),
+        ("aid", is_used(Kind::MutualAid)),
+        ("exchanges", is_used(Kind::Exchange)),
+        ("labour", is_used(Kind::Labour)),
+        ("investments", is_used(Kind::Investment)),
+        ("disputes", is_used(Kind::Dispute)),
+        ("network", true),
+        ("profile", true),
+    ];
+    let listed = pages.into_iter().filter(|(_, is_listed)| *is_listed);
+    listed
+        .map(|(name, _)| req.nav_link(&format!("page-{name}"), path(name)))
+        .collect()
 }
 
 impl<'v> Screen<'v> {
@@ -103,6 +135,7 @@ impl<'v> Screen<'v> {
             requests,
             more_requests,
             bookings,
+            other_pages: other_pages(ctx),
         }
     }
 

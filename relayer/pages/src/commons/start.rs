@@ -123,13 +123,14 @@ fn own_partners<'r>(
     own
 }
 
-/// The section of a joint venture's overview that leads to its shared resources.
+/// The section of a joint venture's pages that leads to its shared resources.
 #[derive(Template)]
 #[template(path = "components/sharing.html")]
 pub(crate) struct Invitation {
     heading: String,
     text: String,
     action: Link,
+    pub(crate) has_started: bool,
 }
 
 impl askama::filters::HtmlSafe for Invitation {}
@@ -154,6 +155,7 @@ impl Invitation {
             heading: req.t("page-commons"),
             text: say!(req.words, text, group = req.group_label(group)),
             action,
+            has_started: !matches!(stage, Stage::Off | Stage::Declined),
         })
     }
 }

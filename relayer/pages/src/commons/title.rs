@@ -9,6 +9,7 @@ use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::meetings::title_with_amount;
 use folkmoot_words::{Words, say};
 
+use crate::describe::titles;
 use crate::request::RequestContext;
 
 impl RequestContext {
@@ -54,7 +55,11 @@ pub(crate) fn title_of(
     if let Some(title) = title_with_amount(words, group, proposal) {
         return title;
     }
-    let original = hub.and_then(|_| model.original(group, proposal));
+    let original = model.original(group, proposal);
+    let named = original.and_then(|(group, original)| titles::with_name(words, group, original));
+    if let Some(title) = named {
+        return title;
+    }
     let content = &original.map_or(proposal, |(_, original)| original).content;
     localised(hub, words, &proposal.view.title, content)
 }

@@ -12,7 +12,7 @@ pub(crate) mod polls;
 pub(crate) mod thread;
 mod thread_pages;
 pub(crate) mod threads;
-mod topics;
+pub(crate) mod topics;
 
 pub(crate) use my_posts::own;
 pub(crate) use thread::{Discussion, show as thread};

@@ -5,9 +5,9 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_services::deletion::delete_post;
 use folkmoot_services::discussion::comments::readers_of;
-use folkmoot_services::discussion::is_own;
 use folkmoot_services::discussion::threads::routes::NewThread;
-use folkmoot_services::discussion::threads::{self, MAX_TEXT, Thread};
+use folkmoot_services::discussion::threads::{self, Activity, MAX_TEXT, Thread};
+use folkmoot_services::discussion::{is_own, topics};
 use folkmoot_services::member_names::is_member_name;
 use folkmoot_services::subscriptions::reach;
 use folkmoot_words::say;
@@ -85,8 +85,44 @@ async fn compose(req: &RequestContext, purpose: Purpose) -> Reply {
         page.redirect_after(started.map(|id| paths::thread(group.address(), id)));
     }
     let intro = [req.t(about), readers_of(req.services(), group, "")];
-    FormScreen::new(form).intro(intro).show_on(&mut page);
+    let mut screen = FormScreen::new(form).intro(intro);
+    screen.tabs = kinds(req, group, name);
+    screen.show_on(&mut page);
     page.finish()
+}
+
+pub(crate) async fn start_round(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::new(req, req.t("submit-round"));
+    if require_author(&mut page, group).await?.is_none() {
+        return page.finish();
+    }
+    let mut form = Form::new(req, "round");
+    let question = form.line("question", MAX_TITLE);
+    if let Some(question) = form.submitted(question) {
+        let opened = topics::open_round(req.services(), group, &question).await;
+        page.redirect_after(opened.map(|id| paths::topic(group.address(), id)));
+    }
+    let mut screen = FormScreen::new(form).intro([req.t("how-rounds-go")]);
+    screen.tabs = kinds(req, group, "round");
+    screen.show_on(&mut page);
+    page.finish()
+}
+
+/// Links to the form for each kind of discussion.
+fn kinds(req: &RequestContext, group: &Group, current: &str) -> Vec<(Text, bool)> {
+    let forms = [
+        ("thread", "threads/new"),
+        ("announcement", "threads/announce"),
+        ("round", "threads/round"),
+    ];
+    Vec::from(forms.map(|(kind, page)| {
+        let href = paths::below(group.address(), page);
+        (
+            Text::link(req.words.term("kind-of", kind), href),
+            kind == current,
+        )
+    }))
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -163,16 +199,12 @@ pub(super) async fn cards(
     let all = threads::by_activity(req.services(), group).await?;
     let posts = Vec::from_iter(all.iter().map(|(thread, _)| &thread.post));
     let names = Names::of(req, group, &posts).await?;
-    let link = |thread: &Thread| Link {
-        label: shown_title(req, thread.title()),
-        href: paths::thread(group.address(), thread.post.id),
-    };
     page.export(
         "threads",
         ["title", "member", "when"],
         &all,
         |(thread, _)| {
-            let Link { label, href } = link(thread);
+            let Link { label, href } = link(req, group, thread);
             [
                 Text::link(label, href),
                 names.exported(&thread.post.author()),
@@ -181,20 +213,56 @@ pub(super) async fn cards(
         },
     );
     let (shown, pager) = page.paginate("threads", all);
-    let cards = shown.iter().map(|(thread, activity)| {
-        let author = thread.post.author();
-        ProposalCard {
-            avatar: Some(names.avatar(&author)),
-            details: vec![
-                names.full(&author),
-                say!(req.words, "thread-replies", count = activity.replies),
-                req.words.day(activity.latest_at, req.clock()),
-            ],
-            chip: chip(req, thread),
-            ..ProposalCard::new(link(thread))
-        }
-    });
+    let cards = shown
+        .iter()
+        .map(|(thread, activity)| card(req, group, &names, thread, activity));
     Ok((cards.collect(), pager))
+}
+
+/// Returns the threads with the latest activity, each with its time in Unix seconds.
+pub(crate) async fn latest(
+    req: &RequestContext,
+    group: &Group,
+    limit: usize,
+) -> Result<Vec<(u64, ProposalCard)>, Refusal> {
+    let mut latest = threads::by_activity(req.services(), group).await?;
+    latest.truncate(limit);
+    let posts = Vec::from_iter(latest.iter().map(|(thread, _)| &thread.post));
+    let names = Names::of(req, group, &posts).await?;
+    let dated = latest.iter().map(|(thread, activity)| {
+        (
+            activity.latest_at,
+            card(req, group, &names, thread, activity),
+        )
+    });
+    Ok(dated.collect())
+}
+
+fn link(req: &RequestContext, group: &Group, thread: &Thread) -> Link {
+    Link {
+        label: shown_title(req, thread.title()),
+        href: paths::thread(group.address(), thread.post.id),
+    }
+}
+
+fn card(
+    req: &RequestContext,
+    group: &Group,
+    names: &Names<'_>,
+    thread: &Thread,
+    activity: &Activity,
+) -> ProposalCard {
+    let author = thread.post.author();
+    ProposalCard {
+        avatar: Some(names.avatar(&author)),
+        details: vec![
+            names.full(&author),
+            say!(req.words, "thread-replies", count = activity.replies),
+            req.words.day(activity.latest_at, req.clock()),
+        ],
+        chip: chip(req, thread),
+        ..ProposalCard::new(link(req, group, thread))
+    }
 }
 
 /// Prefills a proposal form from the thread that the query names, if any.

@@ -1,7 +1,6 @@
 //! A group's discussion page, with its threads, sharing rounds and draft proposals.
 
 use askama::Template;
-use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -16,27 +15,21 @@ use super::{mentions, threads};
 use crate::describe::authors::{Names, shown_title};
 use crate::describe::preview::Preview;
 use crate::error::Refusal;
-use crate::meetings::list::Meetings;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::signing::author::require_author;
-use crate::ui::{Chip, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::ui::{Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
 use crate::{meetings, paths, signing};
 
 #[derive(Template)]
 #[template(path = "screens/topics.html")]
 struct Index<'a> {
     req: &'a RequestContext,
-    /// The links for starting something.
-    actions: Vec<(Icon, Link)>,
     /// The latest comment on each proposal that was discussed lately.
     recent: Vec<ProposalCard>,
     /// The ID, cards and pager of the drafts, and of the sharing rounds.
     lists: Vec<(&'static str, Vec<ProposalCard>, Pager)>,
     threads: Vec<ProposalCard>,
     thread_pages: Pager,
-    new_round: Form<'a>,
-    meetings: Meetings<'a>,
-    polls: String,
     spans_sites: bool,
 }
 
@@ -59,8 +52,15 @@ fn path_of(group: &Group, topic: i64) -> String {
     paths::topic(group.address(), topic)
 }
 
-/// Lists a group's sharing rounds, drafts and meetings.
+/// Lists a group's threads, sharing rounds and drafts.
 pub(crate) async fn index(req: &RequestContext) -> Reply {
+    // Released programs post these forms, and export the meetings, at this address.
+    if Form::new(req, "meeting").is_in_use() || req.query_param("table") == "meetings" {
+        return meetings::list::show(req).await;
+    }
+    if Form::new(req, "round").is_in_use() {
+        return threads::start_round(req).await;
+    }
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
     if require_author(&mut page, group).await?.is_none() {
@@ -72,24 +72,13 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     }
     lists.push(list(&mut page, group, "rounds", Kind::Round).await?);
     let (threads, thread_pages) = threads::cards(&mut page, group).await?;
-    let link = |label, page| req.nav_link(label, paths::below(group.address(), page));
-    let actions = vec![
-        (Icon::Comment, link("page-thread", "threads/new")),
-        (Icon::Bell, link("page-announcement", "threads/announce")),
-        (Icon::Calendar, link("page-date-poll", "polls/dates")),
-        (Icon::Document, link("page-documents", "documents")),
-    ];
-    let meetings = meetings::list::section(&mut page, group).await?;
+    lists.retain(|(_, cards, _)| !cards.is_empty());
     let screen = Index {
         req,
-        actions,
         threads,
         thread_pages,
         recent: mentions::latest(req, group).await?,
         lists,
-        new_round: round_form(&mut page, group).await,
-        meetings,
-        polls: paths::below(group.address(), "polls"),
         spans_sites: spans_sites(&req.chain, group),
     };
     page.screen(&screen);
@@ -115,30 +104,56 @@ async fn list(
         ]
     });
     let (shown, pager) = page.paginate(id, all);
-    let cards = shown.into_iter().map(|topic| {
-        let author = topic.author();
-        ProposalCard {
-            avatar: Some(names.avatar(&author)),
-            details: vec![names.full(&author), req.words.day(topic.at, req.clock())],
-            ..ProposalCard::new(Link {
-                label: title(req, topic),
-                href: path_of(group, topic.id),
-            })
-        }
-    });
+    let cards = shown
+        .into_iter()
+        .map(|topic| card(req, group, &names, topic));
     Ok((id, cards.collect(), pager))
 }
 
-async fn round_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
-    let req = page.req;
-    let mut form = Form::new(req, "round");
-    let question = form.line("question", MAX_TITLE);
-    if let Some(question) = form.submitted(question) {
-        let opened = topics::open_round(req.services(), group, &question).await;
-        page.redirect_after(opened.map(|id| path_of(group, id)));
+fn card(req: &RequestContext, group: &Group, names: &Names<'_>, topic: &Post) -> ProposalCard {
+    let author = topic.author();
+    ProposalCard {
+        avatar: Some(names.avatar(&author)),
+        details: vec![names.full(&author), req.words.day(topic.at, req.clock())],
+        ..ProposalCard::new(Link {
+            label: title(req, topic),
+            href: path_of(group, topic.id),
+        })
     }
-    page.check(&form);
-    form
+}
+
+/// Returns up to `limit` of the newest drafts and as many sharing rounds, each with its start in Unix seconds.
+pub(crate) async fn latest(
+    req: &RequestContext,
+    group: &Group,
+    limit: usize,
+) -> Result<Vec<(u64, ProposalCard)>, Refusal> {
+    let mut cards = Vec::new();
+    for (kind, label) in [
+        (Kind::Draft, "kind-of-draft"),
+        (Kind::Round, "kind-of-round"),
+    ] {
+        let all = topics::list(req.services(), group, kind).await?;
+        let newest = Vec::from_iter(all.iter().take(limit));
+        let names = Names::of(req, group, &newest).await?;
+        for topic in newest {
+            if topic.kind == Kind::Draft && has_been_proposed(group, topic) {
+                continue;
+            }
+            let mut card = card(req, group, &names, topic);
+            card.details.insert(0, req.t(label));
+            cards.push((topic.at, card));
+        }
+    }
+    Ok(cards)
+}
+
+/// Nothing links a draft to its proposal, so this looks for a later proposal with the same title.
+fn has_been_proposed(group: &Group, draft: &Post) -> bool {
+    let newest_first = group.proposals().rev();
+    newest_first
+        .take_while(|proposal| proposal.view.opened_at >= draft.at)
+        .any(|proposal| proposal.view.title == draft.text)
 }
 
 fn title(req: &RequestContext, topic: &Post) -> String {

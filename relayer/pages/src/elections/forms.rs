@@ -71,11 +71,6 @@ pub(crate) fn tabs(req: &RequestContext, group: &Group) -> Vec<(Text, bool)> {
     tabs.collect()
 }
 
-/// Member groups can't vote in an election.
-pub(crate) fn has_only_people_as_voters(group: &Group) -> bool {
-    group.state.about.group.group_electorate.seats == 0
-}
-
 /// Whether this kind of form can't lead to a proposal, given how the group is set up for elections.
 pub(crate) fn is_unavailable(req: &RequestContext, group: &Group, kind: &str) -> bool {
     match kind {

@@ -126,3 +126,8 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
         ),
     ]
 }
+
+/// Whether the group has held an election, or is ready to.
+pub(crate) fn uses_elections(group: &Group) -> bool {
+    can_elect(group) || group.elections().next().is_some()
+}

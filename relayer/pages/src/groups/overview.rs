@@ -1,54 +1,41 @@
-//! A group's overview page.
+//! A group's first page, the Activity tab.
 
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_services::membership::has_closed;
-use folkmoot_services::{group_names, remote, texts};
+use folkmoot_services::remote;
 use folkmoot_words::say;
 
-use crate::committees::section::Committees;
+use super::activity::Activity;
 use crate::commons::start::Invitation;
-use crate::describe::unpaid::Unpaid;
-use crate::describe::{cards, status};
+use crate::describe::other_sites;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Avatar, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
+use crate::ui::{EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
 use crate::ventures::federation::MapNode;
-use crate::ventures::{Collaboration, federation};
-use crate::{paths, proposals};
+use crate::{committees, meetings, paths, proposals, ventures};
 
-/// The number of decided proposals that are listed.
-const MAX_DECIDED: usize = 5;
-/// The number of latest decisions over which turnout is averaged.
-const TURNOUT_SAMPLE: usize = 20;
+/// The tables of the About tab that released programs export from this address.
+const ABOUT_TABLES: [&str; 3] = ["links", "documents", "answers"];
 
 #[derive(Template)]
 #[template(path = "screens/group.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    path: String,
-    address: &'a str,
-    /// Lets members tell others which group of this name is theirs.
-    identity: String,
-    tiles: Vec<Tile>,
-    open: Vec<ProposalCard>,
-    pager: Pager,
-    nothing_open: EmptyState,
-    decided: Vec<ProposalCard>,
-    map: Option<MapNode>,
-    usual_rule: Option<String>,
-    ends: Option<String>,
-    officers: Vec<ProposalCard>,
-    related: Vec<ProposalCard>,
-    documents: Vec<Text>,
-    feeds: [Link; 2],
-    collaboration: Collaboration,
-    sharing: Option<Invitation>,
-    committees: Committees,
-    has_closed: bool,
-    only_reads: bool,
     /// Set for a group on another site.
     whereabouts: Option<String>,
+    activity: Activity,
+    plans: Vec<ProposalCard>,
+    pager: Pager,
+    nothing_open: EmptyState,
+    /// The links to the complete lists.
+    lists: Vec<Text>,
+    map: Option<MapNode>,
+    next_meeting: Option<Text>,
+    tiles: Vec<Tile>,
+    committee_budget: Option<String>,
+    oversight: Option<Link>,
+    sharing: Option<Invitation>,
 }
 
 /// A headline figure, which links to its page.
@@ -59,68 +46,68 @@ struct Tile {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
-    let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
-    let collaboration = Collaboration::of(req, group).await?;
+    if ABOUT_TABLES.contains(&req.query_param("table")) {
+        return super::about::show(req).await;
+    }
+    let group = req.group()?;
+    let mut page = Page::named(req, "activity");
+    let plans = ventures::overview::open_plans(req, group).await?;
     add_notices(&mut page, group).await;
     let open: Vec<_> = group
         .unfinished()
         .rev()
         .filter(|one| one.until().is_some())
         .collect();
-    let decided: Vec<_> = group
-        .proposals()
-        .rev()
-        .filter(|one| one.until().is_none())
-        .take(MAX_DECIDED)
-        .collect();
-    let unpaid = Unpaid::in_group(req, group, &decided).await?;
     proposals::list::export(&mut page, "open", group, open.iter().copied());
     let (open, pager) = page.paginate("open", open);
-    let related = federation::related(&mut page, group);
-    export_documents(&mut page, group);
-    let charter = &about.charter.charter;
-    let usual = charter.procedures.last().and_then(|last| last.round());
-    let feed = |key, file| req.nav_link(key, req.feed_url(&paths::below(group.address(), file)));
+    let activity = Activity::of(req, group, &open).await?;
+    let next_meeting = match activity.reads_discussions {
+        true => meetings::list::next(req, group).await?,
+        false => None,
+    };
     page.screen(&Screen {
         req,
-        collaboration,
-        sharing: Invitation::of(req, group),
-        committees: Committees::of(req, group),
-        has_closed: has_closed(group),
-        only_reads: req.only_reads(group),
-        whereabouts: crate::describe::other_sites::whereabouts(req, group),
-        path: paths::group(group.address()),
-        address: group.address(),
-        identity: group_names::full_label(words, group),
-        tiles: tiles(req, group),
-        open: open
-            .into_iter()
-            .map(|one| cards::proposal(req, group, one))
-            .collect(),
+        whereabouts: other_sites::whereabouts(req, group),
+        lists: lists(req, group, activity.has_polls),
+        activity,
+        plans,
         pager,
         nothing_open: EmptyState {
             icon: Icon::Vote,
             text: req.t("no-open-proposals"),
             action: None,
         },
-        decided: decided
-            .into_iter()
-            .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
-            .collect(),
         map: MapNode::of(req, group),
-        usual_rule: usual.map(|round| words.rule(&round.rule)),
-        ends: (charter.sunset)
-            .map(|at| say!(words, "group-ends", at = words.moment(at, req.now()))),
-        officers: officers(req, group),
-        related,
-        documents: document_links(req, group),
-        feeds: [
-            feed("col-feed", "feed.atom"),
-            feed("col-calendar", "calendar.ics"),
-        ],
+        next_meeting,
+        tiles: tiles(req, group),
+        committee_budget: committees::section::own_budget(req, group),
+        oversight: oversight(req, group),
+        sharing: Invitation::of(req, group).filter(|sharing| sharing.has_started),
     });
     page.finish()
+}
+
+fn lists(req: &RequestContext, group: &Group, has_polls: bool) -> Vec<Text> {
+    let pages = [
+        ("proposals", true),
+        ("talk", req.belongs_to(group)),
+        ("polls", has_polls),
+    ];
+    let mut links = Vec::new();
+    for (page, is_listed) in pages {
+        if is_listed && remote::has_page(&req.chain, group, page) {
+            let href = paths::below(group.address(), page);
+            links.push(Text::link(req.words.term("activity-all", page), href));
+        }
+    }
+    links
+}
+
+fn oversight(req: &RequestContext, group: &Group) -> Option<Link> {
+    let about = &group.state.about;
+    let is_used = !about.houses.is_empty() || !about.reviewed.is_empty();
+    (is_used && remote::has_page(&req.chain, group, "house"))
+        .then(|| req.nav_link("page-house", paths::below(group.address(), "house")))
 }
 
 async fn add_notices(page: &mut Page<'_>, group: &Group) {
@@ -130,8 +117,8 @@ async fn add_notices(page: &mut Page<'_>, group: &Group) {
         let name = req.group_label(group);
         page.warning(say!(req.words, "joint-group-ended", group = name));
     }
-    crate::proposals::outages::on_overview(page);
-    crate::describe::other_sites::add_notices(page, group);
+    proposals::outages::on_overview(page);
+    other_sites::add_notices(page, group);
     if group.remote().is_none() {
         crate::propose::offer_updates(page, group).await;
     }
@@ -156,32 +143,15 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
                 .map(|sum| words.money(&crate::money::treasury::available(group, sum))),
         ),
     };
-    let decided = group.proposals().rev().filter(|one| one.receipt.is_some());
-    let decided: Vec<_> = decided.take(TURNOUT_SAMPLE).collect();
-    let voted: u128 = decided.iter().map(|one| status::turnout(one)).sum();
-    let asked: u128 = decided
-        .iter()
-        .map(|one| u128::from(one.view.electorate.seats))
-        .sum();
-    let turnout = (100 * voted).checked_div(asked).map(|percent| {
-        let note = say!(words, "turnout-sample", count = decided.len());
-        tile(
-            "turnout",
-            "health",
-            say!(words, "ratio-percent", percent = percent),
-            note,
-        )
-    });
-    let first = [
+    let tiles = [
         tile("page-seats", "seats", members.to_string(), voting),
         tile("available", "treasury", funds, funds_note(req, group)),
     ];
-    let tiles = first.into_iter().chain(turnout);
     let has_page = |tile: &Tile| {
         let section = tile.title.href.rsplit('/').next();
         remote::has_page(&req.chain, group, section.unwrap_or_default())
     };
-    tiles.filter(has_page).collect()
+    tiles.into_iter().filter(has_page).collect()
 }
 
 /// Explains why less is available than the common fund holds.
@@ -200,91 +170,4 @@ fn funds_note(req: &RequestContext, group: &Group) -> String {
             amount = req.words.list(promised)
         ),
     }
-}
-
-fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
-    let (words, roles) = (&req.words, group.state.about.roles.iter());
-    let holders = roles.flat_map(|role| role.holders.iter().map(move |holder| (role, holder)));
-    let cards = holders.map(|(role, holder)| {
-        let label = req.member_name(group, holder.seat);
-        let until = holder
-            .until
-            .map(|at| say!(words, "until", at = words.day(at, req.now())));
-        ProposalCard {
-            avatar: Some(Avatar::person(&label)),
-            title: Link {
-                label,
-                href: paths::seat(group.address(), holder.seat),
-            },
-            details: [words.preset_label(&role.role.name)]
-                .into_iter()
-                .chain(until)
-                .collect(),
-            bar: None,
-            chip: None,
-            action: None,
-        }
-    });
-    cards.collect()
-}
-
-/// Exports the adopted documents, and the agreement that meets each requirement.
-fn export_documents(page: &mut Page<'_>, group: &Group) {
-    let req = page.req;
-    let words = &req.words;
-    let documents = texts::documents(req.services(), group);
-    page.export(
-        "documents",
-        ["document", "version", "proposal", "hash"],
-        &documents,
-        |one| {
-            let title = Text {
-                text: words.foreign(&one.title),
-                ..Text::uri(&one.uri)
-            };
-            let adopted = group
-                .proposal(one.proposal)
-                .map(|proposal| req.proposal_link(group, proposal));
-            [
-                title.noted(format!(
-                    "{}: {}",
-                    words.document(&one.kind),
-                    words.foreign(&one.uri)
-                )),
-                Text::of(one.version),
-                adopted.unwrap_or_default(),
-                Text::code(&one.sha256),
-            ]
-        },
-    );
-    let answers = documents.iter().flat_map(|document| &document.answers);
-    page.export("answers", ["requirement", "agreement"], answers, |one| {
-        [
-            words.foreign(&one.requirement).into(),
-            Text::uri(&one.agreement),
-        ]
-    });
-}
-
-fn document_links(req: &RequestContext, group: &Group) -> Vec<Text> {
-    let here = paths::documents(&req.site.settings.origin, group.address());
-    let documents = texts::documents(req.services(), group);
-    let documents = documents.iter().map(|one| {
-        // An upload moves with its group, so its link may name an earlier host.
-        let upload = paths::document(group.address(), &one.sha256.to_hex());
-        let uri = crate::describe::other_sites::document_uri(req, group.address(), &one.uri);
-        let href = match uri == here {
-            _ if uri.ends_with(&upload) => upload,
-            true => paths::proposal(group.address(), one.proposal),
-            false => Text::uri(&one.uri).href,
-        };
-        let title = match group.proposal(one.proposal) {
-            Some(proposal) if proposal.view.title == one.title => {
-                req.proposal_title(group, proposal)
-            }
-            _ => req.words.foreign(&one.title),
-        };
-        Text::link(title, href)
-    });
-    documents.collect()
 }

@@ -13,8 +13,9 @@ use folkmoot_words::say;
 use super::fields;
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::RequestContext;
-use crate::ui::{Form, Page, Pager, Text};
+use crate::request::{Reply, RequestContext};
+use crate::signing::author::require_author;
+use crate::ui::{Form, Page, Pager, ProposalCard, Text};
 
 /// The most meetings with oversight groups that the oversight page lists.
 const MAX_SHARED: usize = 20;
@@ -27,7 +28,18 @@ enum Scope {
     Shared,
 }
 
-/// A group's meetings, latest first, and the form for scheduling one.
+#[derive(Template)]
+#[template(path = "screens/meeting_list.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    cards: Vec<ProposalCard>,
+    pager: Pager,
+    form: Form<'a>,
+    /// The link for changing how motions are voted on.
+    rules: Option<Text>,
+}
+
+/// A team's meetings with its oversight groups, latest first, and the form for scheduling one.
 #[derive(Template)]
 #[template(path = "screens/meetings.html")]
 pub(crate) struct Meetings<'a> {
@@ -36,31 +48,54 @@ pub(crate) struct Meetings<'a> {
     heading: String,
     /// The title, time and link of each meeting.
     rows: Vec<[Text; 3]>,
-    pager: Pager,
     form: Form<'a>,
 }
 
 impl askama::filters::HtmlSafe for Meetings<'_> {}
 
-pub(crate) async fn section<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-) -> Result<Meetings<'a>, Refusal> {
-    let req = page.req;
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "meetings");
+    if require_author(&mut page, group).await?.is_none() {
+        return page.finish();
+    }
+    let form = call_form(&mut page, group, Scope::All).await;
     let all = meetings::list(req.services(), group).await?;
     let row = |meeting: &Meeting| row(req, group, meeting);
     page.export("meetings", ["title", "when", "link"], all.iter().rev(), row);
     let (shown, pager) = page.paginate("meetings", all.iter().rev().collect());
-    let rows = shown.into_iter().map(row).collect();
-    let form = call_form(page, group, Scope::All).await;
-    Ok(Meetings {
+    let cards = shown.into_iter().map(|meeting| {
+        let [title, when, _] = row(meeting);
+        let mut details = vec![title.note.clone(), when.text];
+        if !meeting.place.is_empty() {
+            details.push(req.words.foreign(&meeting.place));
+        }
+        details.retain(|detail| !detail.is_empty());
+        ProposalCard {
+            details,
+            ..ProposalCard::new(title.into())
+        }
+    });
+    page.screen(&Screen {
         req,
-        id: "meetings".to_owned(),
-        heading: req.t("table-meetings"),
-        rows,
+        cards: cards.collect(),
         pager,
         form,
-    })
+        rules: req.offer(group, "meeting-rules", &[]),
+    });
+    page.finish()
+}
+
+/// Returns a link to the meeting that is under way or comes next, with its time as the note.
+pub(crate) async fn next(req: &RequestContext, group: &Group) -> Result<Option<Text>, Refusal> {
+    let all = meetings::list(req.services(), group).await?;
+    let next = all
+        .iter()
+        .find(|meeting| !meeting.is_cancelled && !meeting.has_ended(req.services()));
+    Ok(next.map(|meeting| {
+        let [title, when, _] = row(req, group, meeting);
+        title.noted(when.text)
+    }))
 }
 
 /// Returns a team's latest meetings with its oversight groups, if the visitor may attend them. `other` is the group that
@@ -88,7 +123,6 @@ pub(crate) async fn shared_section<'a>(
         id: format!("meetings-{}", team.address()),
         heading: say!(req.words, "oversight-meetings", group = other),
         rows,
-        pager: Pager::default(),
         form,
     }))
 }
@@ -142,7 +176,10 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
             already_held,
         };
         let called = meetings::call(req.services(), group, meeting).await;
-        page.redirect_after(called.map(|_| req.local_url()));
+        page.redirect_after(called.map(|_| match scope {
+            Scope::All => paths::below(group.address(), "meetings"),
+            Scope::Shared => req.local_url().to_owned(),
+        }));
     }
     page.check(&form);
     form

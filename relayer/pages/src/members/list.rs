@@ -1,17 +1,23 @@
-//! The list of a group's members.
+//! The People tab: a group's officers, members and committees.
 
 use askama::Template;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::Group;
 use folkmoot_services::member_names;
+use folkmoot_services::membership::has_partners;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::seats::standing;
+use crate::committees::section::Committees;
+use crate::elections::setup::uses_elections;
 use crate::paths;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::ui::{
+    Avatar, Buttons, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
+};
+use crate::ventures::overview::plan_link;
 
 #[derive(Template)]
 #[template(path = "screens/members.html")]
@@ -19,8 +25,11 @@ struct Screen<'a> {
     req: &'a RequestContext,
     path: String,
     keeps_register: bool,
-    only_reads: bool,
-    admits_groups: bool,
+    invitations: Buttons,
+    officers: Vec<ProposalCard>,
+    /// The links to the roles, elections and delegations, if the group uses them.
+    features: Buttons,
+    committees: Committees,
     heading: String,
     members: Vec<ProposalCard>,
     pager: Pager,
@@ -30,7 +39,7 @@ struct Screen<'a> {
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, mut page) = (req.group()?, Page::named(req, "seats"));
+    let (group, mut page) = (req.group()?, Page::named(req, "people"));
     let (seats, sought) = (&group.state.seats, Query::new(req.query_param("search")));
     export(&mut page, group);
     let (count, (current, pager), former) = if sought.is_empty() {
@@ -56,8 +65,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
-        only_reads: req.only_reads(group) || group.remote().is_some(),
-        admits_groups: can_admit_groups(group),
+        invitations: invitations(req, group),
+        officers: if sought.is_empty() {
+            officers(req, group)
+        } else {
+            Vec::new()
+        },
+        features: features(req, group),
+        committees: Committees::of(req, group),
         keeps_register: req.services().may(group, Operation::DownloadRegister),
         heading,
         members: cards(current),
@@ -71,6 +86,35 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         former_pager,
     });
     page.finish()
+}
+
+fn invitations(req: &RequestContext, group: &Group) -> Buttons {
+    let mut links = Vec::new();
+    // A partner's member has no seat from which to send invitations.
+    let is_through_partner = req.seat_in(group).is_none() && req.belongs_to(group);
+    if !req.only_reads(group) && group.remote().is_none() {
+        let label = if is_through_partner {
+            "page-invitations"
+        } else {
+            "for-people"
+        };
+        links.push(req.link(label, paths::below(group.address(), "invitations")));
+    }
+    if has_partners(group) {
+        links.extend(plan_link(req, group, "forming-invite", "/ventures/invite"));
+    }
+    Buttons::new(links)
+}
+
+fn features(req: &RequestContext, group: &Group) -> Buttons {
+    let about = &group.state.about;
+    let pages = [
+        ("roles", !about.roles.is_empty()),
+        ("elections", uses_elections(group)),
+        ("delegations", !about.delegations.is_empty()),
+    ];
+    let used = pages.into_iter().filter(|(_, is_used)| *is_used);
+    Buttons::new(used.filter_map(|(page, _)| req.page_link(group, page)))
 }
 
 /// Returns the former members in order of their numbers.
@@ -153,8 +197,28 @@ fn export(page: &mut Page<'_>, group: &Group) {
     });
 }
 
-/// A member group needs time to vote within each of this group's votes.
-pub(crate) fn can_admit_groups(group: &Group) -> bool {
-    let charter = &group.state.about.charter.charter;
-    charter.upstream.round.period > charter.relay_buffer
+fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
+    let (words, roles) = (&req.words, group.state.about.roles.iter());
+    let holders = roles.flat_map(|role| role.holders.iter().map(move |holder| (role, holder)));
+    let cards = holders.map(|(role, holder)| {
+        let label = req.member_name(group, holder.seat);
+        let until = holder
+            .until
+            .map(|at| say!(words, "until", at = words.day(at, req.now())));
+        ProposalCard {
+            avatar: Some(Avatar::person(&label)),
+            title: Link {
+                label,
+                href: paths::seat(group.address(), holder.seat),
+            },
+            details: [words.preset_label(&role.role.name)]
+                .into_iter()
+                .chain(until)
+                .collect(),
+            bar: None,
+            chip: None,
+            action: None,
+        }
+    });
+    cards.collect()
 }

@@ -1,5 +1,6 @@
 //! A group's members, their roles and their delegates.
 
+mod changes;
 pub(crate) mod delegations;
 pub(crate) mod holdings;
 pub(crate) mod list;

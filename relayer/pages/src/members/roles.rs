@@ -8,7 +8,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::turns;
 use folkmoot_words::say;
 
-use crate::elections::forms::has_only_people_as_voters;
+use crate::elections::setup::can_elect;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Text, Tone};
@@ -98,6 +98,11 @@ impl Role {
                 (holder.until).map_or(("roles-since", holder.since), |at| ("roles-until", at));
             Person {
                 detail: say!(words, key, day = words.day(at, req.now())),
+                action: req.offer(
+                    group,
+                    "release",
+                    &[("role", &role.name), ("seat", &holder.seat.to_string())],
+                ),
                 ..Person::new(req, group, holder.seat, None)
             }
         });
@@ -195,10 +200,12 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
             Filling::Rotation => req.action_link(group, "rotate", &named),
         }),
         is_next.then(|| req.action_link(group, "pass-turn", &named)),
-        (view.role.filling == Filling::Decision && has_only_people_as_voters(group))
+        (view.role.filling == Filling::Decision && can_elect(group))
             .then(|| req.propose_link(group, "election", &named)),
         (holds_it && view.allowance.is_some())
             .then(|| req.action_link(group, "spend-allowance", &named)),
+        req.offer(group, "apprentice", &named)
+            .filter(|_| view.role.apprentice),
         holds_it.then(|| req.action_link(group, "resign", &named)),
     ];
     let links = links.into_iter().flatten();

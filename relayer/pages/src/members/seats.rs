@@ -36,6 +36,7 @@ struct Screen<'a> {
     holdings: Vec<(Text, Option<String>)>,
     actions_heading: String,
     actions: Buttons,
+    changes: Buttons,
     recovery_plan: Option<String>,
     technical: Facts,
 }
@@ -136,6 +137,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             "member-help"
         }),
         actions: actions(req, group, seat, is_own),
+        changes: super::changes::offers(req, group, seat),
         recovery_plan: (keys.filter(|keys| !keys.plan.is_empty()))
             .map(|keys| words.recovery_plan(&keys.plan)),
         technical: req.facts([("wallet", words.holder(&seat.holder).into())]),
@@ -165,6 +167,7 @@ fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -
         (actions.into_iter()).filter_map(|(kind, applies)| (may_act && applies).then_some(kind));
     let actions = actions.map(|kind| req.action_link(group, kind, &[]));
     let own_pages = [
+        ("my-name", true),
         ("backup", true),
         ("bank-details", req.books_denom(group).is_some()),
     ]
@@ -178,7 +181,23 @@ fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -
     });
     let is_person = seat.left_at.is_none() && matches!(seat.holder, Holder::Keys { .. });
     let restore = restore_link(req, group, seat.seat).filter(|_| is_person);
-    Buttons::new(own_pages.chain(actions).chain(restore))
+    let delegate = delegate_link(req, group, seat).filter(|_| is_person && may_delegate);
+    Buttons::new(own_pages.chain(actions).chain(delegate).chain(restore))
+}
+
+/// Returns the link with which another member lets this one vote for them.
+fn delegate_link(req: &RequestContext, group: &Group, seat: &SeatView) -> Option<Text> {
+    let own = req.seat_in(group)?;
+    let are_voters = own.standing.is_core() && seat.standing.is_core();
+    if own.seat == seat.seat || !are_voters || req.is_frozen_in(group) {
+        return None;
+    }
+    let form = req.action_link(group, "delegate", &[("seat", &seat.seat.to_string())]);
+    let name = req.member_name(group, seat.seat);
+    Some(Text::link(
+        say!(req.words, "member-delegate-to", name = name),
+        form.href,
+    ))
 }
 
 /// Returns the link with which another member helps this one back in.

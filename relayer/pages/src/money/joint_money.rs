@@ -125,7 +125,14 @@ fn exits(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Button
         "page-books-close",
         paths::below(joint.address(), "books/close"),
     );
-    Buttons::new(leave.into_iter().chain([close]))
+    let has_choice = books::partners(req.services(), joint).len() > 1;
+    let holder = has_choice.then(|| {
+        req.link(
+            "page-books-holder",
+            paths::below(joint.address(), "books/holder"),
+        )
+    });
+    Buttons::new(holder.into_iter().chain(leave).chain([close]))
 }
 
 fn tiles(

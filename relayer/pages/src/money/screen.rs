@@ -81,6 +81,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let accounts = AccountCard::own(req, group).await?;
     let cx = req.services();
     let has_stakes = take_back_limit(cx, group).is_ok() && offers_stakes(cx, group).await?;
+    let has_dues = folkmoot_services::books::has_dues(cx, group).await?;
     let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
     sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
     sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
@@ -118,7 +119,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         start_books: partners_denom(req.services(), group)
             .is_ok()
             .then(|| paths::below(group.address(), "books/start")),
-        other_actions: other_actions(req, group, has_stakes),
+        other_actions: other_actions(req, group, has_stakes, has_dues),
         balances: (sums.iter().take(MAX_CARDS))
             .map(|sum| Balance::new(req, group, sum))
             .collect(),
@@ -166,7 +167,12 @@ impl Balance {
     }
 }
 
-fn other_actions(req: &RequestContext, group: &Group, has_stakes: bool) -> Vec<Text> {
+fn other_actions(
+    req: &RequestContext,
+    group: &Group,
+    has_stakes: bool,
+    has_dues: bool,
+) -> Vec<Text> {
     let stakes = &group.state.treasury.stakes;
     let page = |name| {
         Text::link(
@@ -184,10 +190,11 @@ fn other_actions(req: &RequestContext, group: &Group, has_stakes: bool) -> Vec<T
         let record = may_record.then(|| req.link("page-funding-record", href));
         let report = cx.may(group, Operation::ReadBooks) && req.books_denom(group).is_some();
         let has_account = report && group.budget().is_none();
-        return [page("bank-details"), page("dues")]
+        return [page("bank-details")]
             .into_iter()
+            .chain(has_dues.then(|| page("dues")))
             .chain(has_account.then(|| page("bank-account")))
-            .chain(has_account.then(|| {
+            .chain((has_account && (has_dues || has_stakes)).then(|| {
                 req.link(
                     "page-capital",
                     paths::below(group.address(), "dues/capital"),
@@ -202,6 +209,8 @@ fn other_actions(req: &RequestContext, group: &Group, has_stakes: bool) -> Vec<T
     let direct = ["stake"].into_iter().chain(own);
     [req.propose_link(group, "spend-several", &[])]
         .into_iter()
+        .chain(req.offer(group, "give", &[]))
+        .chain(req.offer(group, "cycle", &[]))
         .chain(direct.map(|kind| req.action_link(group, kind, &[])))
         .chain([page("dues")])
         .filter(|link| !link.text.is_empty())

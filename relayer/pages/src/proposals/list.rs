@@ -10,7 +10,6 @@ use folkmoot_services::groups::wording;
 
 use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
-use crate::paths;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Page, Pager, ProposalCard, Table, Text};
@@ -21,7 +20,6 @@ const COLUMNS: [&str; 4] = ["proposal", "status", "turnout", "until"];
 #[template(path = "screens/proposals.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    propose: Option<String>,
     filter: Form<'a>,
     proposals: Vec<ProposalCard>,
     pager: Pager,
@@ -57,7 +55,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let unpaid = Unpaid::in_group(req, group, &shown).await?;
     page.screen(&Screen {
         req,
-        propose: (!req.only_reads(group)).then(|| paths::below(group.address(), "propose")),
         filter: form,
         proposals: shown
             .into_iter()

@@ -74,6 +74,7 @@ struct Screen<'a> {
     discussion: Discussion<'a>,
     timeline: Timeline,
     actions: Vec<Text>,
+    undo: Option<Text>,
     requirements: Facts,
     steps: Table,
 }
@@ -141,6 +142,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
         timeline: timeline::of(req, group, proposal, is_unpaid),
         actions: action_buttons(req, group, proposal),
+        undo: withdrawal::rescission(req, group, proposal),
         requirements,
         steps: tables::steps(&mut page, group, proposal),
     };

@@ -1,4 +1,4 @@
-//! The button with which a representative withdraws their group's joint proposal.
+//! The buttons that withdraw a group's joint proposal, or cancel a decision.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::Origin;
@@ -21,17 +21,32 @@ pub(super) fn button(req: &RequestContext, group: &Group, proposal: &Proposal) -
         .get(seat)
         .filter(|seat| seat.left_at.is_none())?;
     let home = folkmoot_services::membership::group_in_seat(&req.model, partner)?;
-    let own = req.seat_in(home)?;
-    if !proposal.is_undecided() || !home.state.about.representatives.contains(&own.seat) {
+    if !proposal.is_undecided() || !req.belongs_to(home) {
         return None;
     }
     let path = paths::proposal(joint.address(), proposal.view.proposal);
     let fields = [("proposal", path.as_str())];
-    let link = match is_from_decision(home, joint, proposal) {
-        true => req.propose_link(home, "withdraw-upstream", &fields),
-        false => req.action_link(home, "withdraw-joint", &fields),
-    };
+    let representatives = &home.state.about.representatives;
+    let is_representative = req
+        .seat_in(home)
+        .is_some_and(|own| representatives.contains(&own.seat));
+    if !is_representative || is_from_decision(home, joint, proposal) {
+        return req.offer(home, "withdraw-upstream", &fields);
+    }
+    let link = req.action_link(home, "withdraw-joint", &fields);
     Some(link).filter(|link| !link.text.is_empty())
+}
+
+/// Links to the form that cancels a decision which has passed, but hasn't taken effect.
+pub(super) fn rescission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Text> {
+    let id = proposal.view.proposal;
+    let is_pending = group
+        .approved()
+        .any(|approved| approved.view.proposal == id);
+    if !is_pending || proposal.receipt.is_none() || proposal.mirrors().is_some() {
+        return None;
+    }
+    req.offer(group, "rescind", &[("proposal", &id.to_string())])
 }
 
 /// Whether the group voted to make this proposal, so that only another vote can withdraw it.

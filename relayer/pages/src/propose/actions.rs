@@ -25,66 +25,59 @@ const STANDINGS: [Standing; 3] = [Standing::Core, Standing::Contributor, Standin
 
 /// The forms, grouped by topic. A proposal for a joint group is written in that group's forms.
 #[rustfmt::skip]
-pub(super) const KINDS: [(&str, &[Kind]); 6] = [
-    ("topic-everyday", &[
-        ("statement", |_, _| None),
-        ("spend", spend),
-        ("spend-several", |_, _| None),
-        ("document", document::read),
-        ("rescind", rescind),
-    ]),
-    ("topic-members", &[
-        ("admit", admit),
-        ("change", change),
-        ("remove", |form, group| Some(Action::RemoveSeat { seat: form.seat(group, |_| true)? })),
-        ("appoint", |form, group| appoint(form, group, false)),
-        ("apprentice", |form, group| appoint(form, group, true)),
-        ("representative", |form, group| form.seat(group, |seat| !seat.holder.is_group()).map(Action::appoint)),
-        ("release", release),
-        ("cancel-invitations", cancel_invitations),
-        ("settle-recovery", settlement::read),
-    ]),
-    ("topic-rules", &[
-        ("rule", rule::change),
-        ("role", charter::add_role),
-        ("meeting-rules", motions::rules_form),
-        ("charter", charter::replace_charter),
-        (keys::KIND, keys::change),
-        ("cycle", |form, group| form.denom(group).zip(form.date("until")).map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at })),
-    ]),
-    ("topic-groups", &[
-        ("join", |form, own| form.other_group(own).zip(form.days("lead-time")).map(|(group, lead_time)| Action::Join { group, lead_time })),
-        ("admit-group", admit_group),
-        ("committee", |_, _| None),
-        ("top-up", |_, _| None),
-        ("end-committee", |_, _| None),
-        ("subgroup", charter::found_subgroup),
-        ("give", give),
-        ("stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, coin)| Action::Stake { group, amount: vec![coin] })),
-        ("pledge", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::Pledge { group, amount })),
-        ("take-stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::TakeStake { group, amount })),
-        ("withdraw-upstream", withdraw_upstream),
-        ("leave-group", |form, own| Some(Action::Leave { group: above(form, own)? })),
-    ]),
-    ("topic-houses", &[
-        ("veto", veto),
-        ("answer", answer),
-        ("appoint-house", |_, _| None),
-        ("become-house", |form, own| {
-            form.other_group(own).zip(form.days("response-time")).map(|(group, response_time)| Action::BecomeHouse { group, response_time })
-        }),
-        ("guard", oversight::forms::start_reviews),
-        ("dismiss-house", |form, own| {
-            Some(Action::DismissHouse { group: form.group_among(own.state.about.houses.iter().map(|link| &link.group))? })
-        }),
-        ("end-review", |form, own| {
-            Some(Action::EndReview { group: form.group_among(own.state.about.reviewed.iter().map(|link| &link.group))? })
-        }),
-    ]),
-    ("topic-technical", &[
-        ("upgrade", |form, _| Some(Action::Upgrade { code_id: form.number("code", 1..=u32::MAX.into())? })),
-        ("call", call),
-    ]),
+pub(super) const KINDS: &[Kind] = &[
+    ("statement", |_, _| None),
+    ("spend", spend),
+    ("spend-several", |_, _| None),
+    ("document", document::read),
+    ("rescind", rescind),
+
+    ("admit", admit),
+    ("change", change),
+    ("remove", |form, group| Some(Action::RemoveSeat { seat: form.seat(group, |_| true)? })),
+    ("appoint", |form, group| appoint(form, group, false)),
+    ("apprentice", |form, group| appoint(form, group, true)),
+    ("representative", |form, group| form.seat(group, |seat| !seat.holder.is_group()).map(Action::appoint)),
+    ("release", release),
+    ("cancel-invitations", cancel_invitations),
+    ("settle-recovery", settlement::read),
+
+    ("rule", rule::change),
+    ("role", charter::add_role),
+    ("meeting-rules", motions::rules_form),
+    ("charter", charter::replace_charter),
+    (keys::KIND, keys::change),
+    ("cycle", |form, group| form.denom(group).zip(form.date("until")).map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at })),
+
+    ("join", |form, own| form.other_group(own).zip(form.days("lead-time")).map(|(group, lead_time)| Action::Join { group, lead_time })),
+    ("admit-group", admit_group),
+    ("committee", |_, _| None),
+    ("top-up", |_, _| None),
+    ("end-committee", |_, _| None),
+    ("subgroup", charter::found_subgroup),
+    ("give", give),
+    ("stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, coin)| Action::Stake { group, amount: vec![coin] })),
+    ("pledge", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::Pledge { group, amount })),
+    ("take-stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::TakeStake { group, amount })),
+    ("withdraw-upstream", withdraw_upstream),
+    ("leave-group", |form, own| Some(Action::Leave { group: above(form, own)? })),
+
+    ("veto", veto),
+    ("answer", answer),
+    ("appoint-house", |_, _| None),
+    ("become-house", |form, own| {
+        form.other_group(own).zip(form.days("response-time")).map(|(group, response_time)| Action::BecomeHouse { group, response_time })
+    }),
+    ("guard", oversight::forms::start_reviews),
+    ("dismiss-house", |form, own| {
+        Some(Action::DismissHouse { group: form.group_among(own.state.about.houses.iter().map(|link| &link.group))? })
+    }),
+    ("end-review", |form, own| {
+        Some(Action::EndReview { group: form.group_among(own.state.about.reviewed.iter().map(|link| &link.group))? })
+    }),
+
+    ("upgrade", |form, _| Some(Action::Upgrade { code_id: form.number("code", 1..=u32::MAX.into())? })),
+    ("call", call),
 ];
 
 fn above(form: &mut Form<'_>, own: &Group) -> Option<String> {

@@ -3,6 +3,7 @@
 mod actions;
 mod direct;
 mod menu;
+mod title;
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::books::is_booked;
@@ -12,7 +13,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 use serde_json::json;
 
-use crate::describe::partners;
+use crate::describe::{partners, titles};
 use crate::error::Refusal;
 use crate::meetings::motions::add_meeting_field;
 use crate::money::{pay_in, payments};
@@ -306,22 +307,10 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
             form.preset("text", text);
         }
     }
-    if kind == "rule" {
-        form.preset("title", rule::title(form.req, group));
-    } else if let Some(title) = elections::forms::title(form.req, group, kind) {
-        form.preset("title", title);
-    } else if matches!(kind, "meeting-rules" | keys::KIND) {
-        form.preset("title", form.req.words.term("propose", kind));
-    } else if Update::of_kind(kind).is_some() {
-        form.preset("title", form.req.words.term("title", kind));
-    } else if kind == "admit" && !form.req.query_param("wallet").is_empty() {
-        form.preset("title", form.req.t("template-newcomer"));
-    }
-    let title = form.line("title", MAX_TITLE);
+    let title = title::read(form, group, kind);
     let actions = match (
         actions::KINDS
             .iter()
-            .flat_map(|(_, kinds)| *kinds)
             .chain(&elections::forms::ALL)
             .find(|(name, _)| *name == kind),
         old,
@@ -350,8 +339,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         .chain(form.optional(|form| form.lines("text", MAX_TEXT)))
         .reduce(|payee, text| format!("{payee}\n\n{text}"))
         .map_or(Written::None, Written::Stored);
-    Ok(title.zip(actions).map(|(title, actions)| ProposalSpec {
-        title,
+    Ok(actions.map(|actions| ProposalSpec {
+        title: title.unwrap_or_else(|| titles::write(form.req, kind, &form.text("name"), &actions)),
         text,
         actions,
         parties: old.map(|old| old.view.parties.clone()).unwrap_or_default(),

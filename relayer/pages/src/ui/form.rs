@@ -207,12 +207,6 @@ impl<'v> Form<'v> {
             && self.fields.iter().any(|field| !field.error.is_empty())
     }
 
-    /// Whether a required choice has no options, so that the form can't be completed.
-    pub(crate) fn has_empty_choice(&self) -> bool {
-        let mut required = self.fields.iter().filter(|field| field.is_required);
-        required.any(|field| matches!(&field.control, Control::Choice(all) if all.is_empty()))
-    }
-
     /// Returns the fields' errors, for a screen that draws the form itself.
     pub(crate) fn errors(&self) -> Vec<String> {
         let errors = self.fields.iter().map(|field| field.error.clone());

@@ -2,13 +2,10 @@
 
 use askama::Template;
 use axum::http::StatusCode;
-use folkmoot_api::charter::Delegating;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_chain::clock::Pace;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
-use folkmoot_services::membership::has_closed;
-use folkmoot_services::remote::has_page;
 use folkmoot_words::say;
 
 use super::components::{Avatar, Icon, Link};
@@ -19,8 +16,6 @@ use crate::{assets, paths};
 
 /// How long the notice appears after a restore.
 const RESTORE_NOTICE_PERIOD: Seconds = Seconds::days(28);
-/// The most tabs in a row. Further links go under "More".
-const MAX_TABS: usize = 6;
 
 #[derive(Template)]
 #[template(path = "frame.html")]
@@ -38,14 +33,14 @@ struct Layout<'a> {
     as_of: String,
 }
 
-/// The header of a group, or of another part of the site that has tabs.
+/// The header of a group, or of another part of the site.
 struct Section {
     name: String,
     avatar: Option<Avatar>,
     purpose: Option<String>,
     action: Option<Link>,
-    tabs: Vec<Link>,
-    more: Vec<Link>,
+    /// Each tab, with whether the current page belongs under it.
+    tabs: Vec<(Link, bool)>,
 }
 
 impl<'a> Layout<'a> {
@@ -70,11 +65,13 @@ impl<'a> Layout<'a> {
                 (req.wallet.as_ref()).map_or(0, |wallet| req.model.inbox(wallet.key()).len())
             }),
             section: section.or_else(|| {
-                let (name, links) = page.sections.clone()?;
-                let links = links.into_iter().map(Link::from);
+                let name = page.heading.clone()?;
                 Some(Section {
+                    name: name.text,
+                    avatar: None,
                     purpose: Some(name.note).filter(|note| !note.is_empty()),
-                    ..Section::new(name.text, links.collect())
+                    action: None,
+                    tabs: Vec::new(),
                 })
             }),
             notices: pause_notice(req)
@@ -98,79 +95,24 @@ impl<'a> Layout<'a> {
         paths::with(path, &[("back", back)])
     }
 
-    /// Whether the current page has no tab of its own, and belongs under this one.
-    fn is_parent(&self, tab: &Link) -> bool {
-        let parent = match self.req.section() {
-            "seats" | "invitations" | "backup" => "/seats",
-            "books" | "funding" | "own-money" | "payments" | "bank-account" | "bank-details"
-            | "ledger" | "dues" | "statement" | "report" => "/treasury",
-            "meetings" | "threads" | "documents" => "/talk",
-            _ => return false,
-        };
-        tab.href.ends_with(parent)
-    }
-
     fn is_within(&self, link: &Link) -> bool {
         self.req.uri.path().starts_with(&link.href)
     }
 }
 
 impl Section {
-    fn new(name: String, mut tabs: Vec<Link>) -> Self {
-        Self {
-            name,
-            avatar: None,
-            purpose: None,
-            action: None,
-            more: tabs.split_off(tabs.len().min(MAX_TABS)),
-            tabs,
-        }
-    }
-
     fn of_group(req: &RequestContext, group: &Group) -> Self {
-        let (words, about) = (&req.words, &group.state.about);
-        let link = |name| Link {
-            label: words.term("page", name),
-            href: paths::below(group.address(), name),
-        };
-        // An oversight group's reviews come before the pages that fold away.
-        let is_only_reviewed = !about.houses.is_empty() && about.reviewed.is_empty();
-        let has_delegation = about.charter.charter.delegation != Delegating::Nowhere;
-        let is_member = req.belongs_to(group);
-        let pages = [
-            ("proposals", true),
-            ("seats", true),
-            ("treasury", true),
-            ("house", !about.reviewed.is_empty()),
-            ("talk", is_member),
-            ("charter", true),
-            ("roles", !about.roles.is_empty()),
-            ("elections", about.group.group_electorate.seats == 0),
-            ("polls", is_member),
-            ("house", is_only_reviewed),
-            ("delegations", has_delegation),
-            ("health", true),
-            ("privacy", true),
-            ("logo", is_member),
-        ];
-        let mut tabs = vec![req.nav_link("page-overview", paths::group(group.address()))];
-        let pages = pages.into_iter();
-        let pages = pages.filter(|(name, has_it)| *has_it && has_page(&req.chain, group, name));
-        tabs.extend(pages.map(|(name, _)| link(name)));
-        let mut documents = about.documents.iter();
+        let words = &req.words;
+        let mut documents = group.state.about.documents.iter();
         let purpose = documents.find(|one| one.kind == DocumentKind::Purpose);
-        let action = link("propose");
-        let is_active =
-            !has_closed(group) && req.services().require_active(group.address()).is_ok();
-        let is_offered = is_active
-            && has_page(&req.chain, group, "propose")
-            && !req.only_reads(group)
-            && !req.uri.path().starts_with(&action.href);
+        let offers_new = req.is_open_to_proposals(group) && req.section() != "propose";
         Self {
+            name: words.foreign(group.name()),
             avatar: Some(req.group_avatar(group).large()),
             purpose: purpose.map(|purpose| words.foreign(&req.resolver().shown(&purpose.title))),
-            action: is_offered.then_some(action),
-            ..Self::new(words.foreign(group.name()), tabs)
+            action: offers_new
+                .then(|| req.nav_link("nav-new", paths::below(group.address(), "propose"))),
+            tabs: super::tabs::of(req, group),
         }
     }
 }

@@ -24,6 +24,7 @@ mod prose;
 mod sentence;
 mod suspension;
 mod table;
+mod tabs;
 mod text;
 mod unreached;
 mod waiting;

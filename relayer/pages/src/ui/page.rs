@@ -49,8 +49,8 @@ pub(crate) struct Page<'v> {
     pub(crate) lead: Option<String>,
     /// The group whose navigation is shown.
     pub(super) group: Option<&'v Group>,
-    /// The heading and navigation links of a section of the site, for pages outside a group.
-    pub(crate) sections: Option<(Text, Vec<Text>)>,
+    /// The heading of a section of the site, for pages outside a group.
+    pub(crate) heading: Option<Text>,
     /// Whether the header and tabs of the group or section are shown.
     pub(crate) shows_section: bool,
     /// The number of things that need the visitor, if the page knows it. Otherwise the frame counts those on the chain.
@@ -82,7 +82,7 @@ impl<'v> Page<'v> {
             title,
             lead: None,
             group,
-            sections: None,
+            heading: None,
             shows_section: true,
             waiting: None,
             return_to: None,

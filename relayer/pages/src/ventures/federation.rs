@@ -9,7 +9,7 @@ use folkmoot_words::say;
 use crate::describe::{other_sites, review_state};
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Chip, Link, Page, ProposalCard, Tone};
+use crate::ui::{Avatar, Buttons, Chip, Link, Page, ProposalCard, Tone};
 
 /// The most groups on one map. Each group's own page shows its branch.
 const MAX_SHOWN: usize = 200;
@@ -107,8 +107,9 @@ fn links<'g>(req: &'g RequestContext, group: &'g Group) -> Vec<(&'static str, &'
     links.chain(founded).chain(founder).collect()
 }
 
-/// Returns the linked groups that neither the map nor the list of committees shows, and exports all links.
-pub(crate) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
+/// Returns the linked groups that neither the map nor the list of committees shows, each with the proposals about it.
+/// Also exports all links.
+pub(crate) fn related(page: &mut Page<'_>, group: &Group) -> Vec<(ProposalCard, Buttons)> {
     let (req, links) = (page.req, links(page.req, group));
     let status = |state| {
         req.say(if state == LinkState::Linked {
@@ -158,5 +159,7 @@ pub(crate) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
             action: None,
         }
     };
-    others.map(card).collect()
+    others
+        .map(|link| (card(link), super::link_offers::of(req, group, link.1)))
+        .collect()
 }

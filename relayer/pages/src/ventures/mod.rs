@@ -4,13 +4,12 @@ mod components;
 pub(crate) mod federation;
 mod host;
 pub(crate) mod invitation;
+mod link_offers;
 pub(crate) mod new;
 pub(crate) mod other_site;
 pub(crate) mod oversight;
-mod overview;
+pub(crate) mod overview;
 mod pairings;
 pub(crate) mod silent_partners;
 pub(crate) mod status;
 mod terms_form;
-
-pub(crate) use overview::Collaboration;

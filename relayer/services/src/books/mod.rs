@@ -86,7 +86,7 @@ mod types;
 mod updates;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
-pub(crate) use accounts::has_dues;
+pub use accounts::has_dues;
 pub use accounts::{
     DuesAccount, DuesRate, DuesTerms, Frequency, NewDues, OwnDues, arrears_page, own_dues, set_dues,
 };

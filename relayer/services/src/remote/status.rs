@@ -55,7 +55,7 @@ pub fn has_page(chain: &Model, group: &Group, section: &str) -> bool {
     let side = chain.proxy(&remote.proxy).map(|proxy| proxy.side);
     let is_joint = side == Some(LinkSide::Below);
     match section {
-        "" | "proposals" | "charter" | "feed.atom" | "calendar.ics" => true,
+        "" | "about" | "proposals" | "charter" | "feed.atom" | "calendar.ics" => true,
         "treasury" | "meetings" => is_joint || is_overseen_copy(chain, group),
         "seats" | "books" | "report" | "payments" | "propose" | "talk" | "threads" | "polls"
         | "documents" => is_joint,

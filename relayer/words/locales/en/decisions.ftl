@@ -3,7 +3,6 @@
 nav-commons = Shared
 nav-sign-in = Sign in
 nav-you = You
-nav-more = More
 nav-sections = Sections
 your-groups = Your groups
 export = Export
@@ -260,10 +259,6 @@ available = Available
 after-promised = after { $amount } approved and not yet paid
 in-common-fund = of the group's own money
 turnout = Turnout
-turnout-sample = { $count ->
-        [one] in the last decision
-       *[other] in the last { $count } decisions
-    }
 how-we-decide = How we decide
 most-proposals = For most proposals
 read-the-rules = Read the rules
@@ -293,19 +288,14 @@ member-voting = { $count ->
        *[other] Member with { $count } votes
     }
 member-left = Left { $day }
-add-members = Add members
-add-members-how = Paste names and email addresses. The group decides once on the whole list, and each person gets a link.
 
 ## New proposal
 
 menu-statement = Agree on something. No money moves.
 menu-spend = Pay an invoice, or repay a member.
-menu-admit = Let somebody join the group.
 menu-poll = Offer several choices or candidates. The result isn't binding.
 menu-rule = Change how many must vote or agree, or for how long.
 menu-document = Approve minutes, a policy or an agreement.
-menu-start-poll = Start a poll
-menu-more = More kinds of proposal
 
 ## Rules
 

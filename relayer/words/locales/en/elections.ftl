@@ -235,7 +235,6 @@ inbox-count = Count
 # Setting up
 
 page-elections = Elections
-menu-hold-election = Hold an election
 menu-election = Members stand and vote. The winners take office.
 elections-explained = Members stand during a notice period, and then everybody votes. The winners take office automatically.
 elections-first = Before you can call an election

@@ -116,7 +116,7 @@ fault-overspent = This allowance has { $left } left, and this payment needs { $n
 fault-hash = Enter 64 characters, using 0 to 9 and a to f.
 fault-address = That address isn't valid. Check for typos. It should start with { $prefix }.
 fault-group-unknown = No other group on this site is called { $name }. Enter its whole name, or choose a suggestion.
-fault-group-namesakes = { $count } groups are called { $name }. Choose one. Its members can find its ID on its overview.
+fault-group-namesakes = { $count } groups are called { $name }. Choose one. Its members can find its ID on its About tab.
 fault-other-chain = That address is for another network. It starts with { $found } instead of { $prefix }.
 fault-wallet = That address isn't valid. Check for typos. A passkey's address starts with 02 or 03, and a wallet's with 0x or { $prefix }.
 fault-email-in-name = Names are public, so leave out the email address.
@@ -342,12 +342,6 @@ preset-federation = Federation
 
 ## What can be proposed
 
-topic-everyday = Everyday matters
-topic-members = Members and roles
-topic-rules = Rules and funding rounds
-topic-groups = Other groups
-topic-houses = Oversight
-topic-technical = For developers
 propose-statement = Ask for a decision
 propose-spend = Propose a payment
 propose-spend-several = Propose several payments
@@ -473,7 +467,6 @@ committee-title-create = Create the committee { $group }
 committee-title-top-up = Top up the budget of { $group }
 committee-title-end = End the committee on { $day }
 committees = Committees
-committee-own = This committee
 committee-own-budget = { $budget }. The money belongs to { $group }, whose treasurer makes the payments.
 committee-left = { $left } left of { $total }
 committee-spent = Spent { $total }
@@ -525,15 +518,6 @@ often-digest = Only my to-do list, once a day
 
 ## Proposals that most groups make
 
-topic-templates = Start from a template
-template-invoice = Pay an invoice
-outline-invoice = Invoice number … of …, for …, due on …
-template-expenses = Repay expenses
-outline-expenses = Spent on … for … The receipts are with …
-template-newcomer = Welcome a newcomer
-outline-newcomer = They have taken part since …, and would like to …
-template-minutes = Approve the minutes
-outline-minutes = The meeting was on … The minutes were taken by …
 field-payee-name = Payee's name
 hint-payee-name = For someone outside the group. The name is added to the description. We don't verify it.
 payee-is = Payee: { $name }

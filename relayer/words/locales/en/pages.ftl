@@ -22,7 +22,6 @@ of = { $part } of { $all }
 block = block { $height }
 its-relayer = the group's server
 page-home = Home
-page-overview = Overview
 page-proposals = Decisions
 page-seats = Members
 page-roles = Roles

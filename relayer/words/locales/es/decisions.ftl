@@ -3,7 +3,6 @@
 nav-commons = Recursos
 nav-sign-in = Entrar
 nav-you = Tú
-nav-more = Más
 nav-sections = Secciones
 your-groups = Tus grupos
 export = Exportar
@@ -260,10 +259,6 @@ available = Disponible
 after-promised = tras restar { $amount } en pagos aprobados y pendientes
 in-common-fund = del dinero del grupo
 turnout = Participación
-turnout-sample = { $count ->
-        [one] en la última decisión
-       *[other] en las últimas { $count } decisiones
-    }
 how-we-decide = Cómo decidimos
 most-proposals = Para la mayoría de las propuestas
 read-the-rules = Leer las reglas
@@ -293,19 +288,14 @@ member-voting = { $count ->
        *[other] Miembro con { $count } votos
     }
 member-left = Baja: { $day }
-add-members = Añadir miembros
-add-members-how = Pega nombres y direcciones de correo. El grupo decide una sola vez sobre toda la lista, y cada persona recibe un enlace.
 
 ## New proposal
 
 menu-statement = Acordar algo, sin mover dinero.
 menu-spend = Pagar una factura o reembolsar a un miembro.
-menu-admit = Dejar que alguien entre en el grupo.
 menu-poll = Ofrecer varias opciones o candidaturas. El resultado no es vinculante.
 menu-rule = Cambiar cuántos deben votar o estar de acuerdo, o el plazo.
 menu-document = Aprueba un acta, una norma interna o un acuerdo.
-menu-start-poll = Crear una encuesta
-menu-more = Más tipos de propuesta
 
 ## Rules
 

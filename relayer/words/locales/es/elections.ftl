@@ -235,7 +235,6 @@ inbox-count = Contar
 # Setting up
 
 page-elections = Elecciones
-menu-hold-election = Celebrar una elección
 menu-election = Los miembros se presentan y votan. Quien gana asume el cargo.
 elections-explained = Los miembros se presentan durante el preaviso y después se vota. Quien gana asume el cargo automáticamente.
 elections-first = Antes de convocar una elección

@@ -116,7 +116,7 @@ fault-overspent = De esta asignación quedan { $left } y hacen falta { $needed }
 fault-hash = Escribe 64 caracteres, del 0 al 9 y de la a a la f.
 fault-address = Esa dirección no es válida. Comprueba que esté bien escrita. Debe empezar por { $prefix }.
 fault-group-unknown = Ningún otro grupo de este sitio se llama { $name }. Escribe su nombre completo o elige una sugerencia.
-fault-group-namesakes = Hay { $count } grupos que se llaman { $name }. Elige uno. Sus miembros pueden ver su ID en la página del grupo.
+fault-group-namesakes = Hay { $count } grupos que se llaman { $name }. Elige uno. Sus miembros pueden ver su ID en la pestaña Info del grupo.
 fault-other-chain = Esa dirección es de otra red. Empieza por { $found } en vez de { $prefix }.
 fault-wallet = Esa dirección no es válida. Comprueba que esté bien escrita. La de una llave de acceso empieza por 02 o 03, y la de una cartera por 0x o { $prefix }.
 fault-email-in-name = Los nombres son públicos, así que quita la dirección de correo.
@@ -343,12 +343,6 @@ preset-federation = Federación
 
 ## What can be proposed
 
-topic-everyday = Asuntos cotidianos
-topic-members = Miembros y cargos
-topic-rules = Reglas y rondas de financiación
-topic-groups = Otros grupos
-topic-houses = Supervisión
-topic-technical = Para desarrolladores
 propose-statement = Pedir una decisión
 propose-spend = Proponer un pago
 propose-spend-several = Proponer varios pagos
@@ -474,7 +468,6 @@ committee-title-create = Crear el comité { $group }
 committee-title-top-up = Ampliar el presupuesto de { $group }
 committee-title-end = Terminar el comité el { $day }
 committees = Comités
-committee-own = Este comité
 committee-own-budget = { $budget }. El dinero es de { $group }, cuya tesorería hace los pagos.
 committee-left = Quedan { $left } de { $total }
 committee-spent = Ha gastado { $total }
@@ -526,15 +519,6 @@ often-digest = Solo mis tareas pendientes, una vez al día
 
 ## Proposals that most groups make
 
-topic-templates = Empezar con una plantilla
-template-invoice = Pagar una factura
-outline-invoice = Factura número … del …, por …, con vencimiento el …
-template-expenses = Reembolsar gastos
-outline-expenses = Gastado el … en … Los recibos los tiene …
-template-newcomer = Acoger a una persona nueva
-outline-newcomer = Participa desde … y le gustaría …
-template-minutes = Aprobar el acta
-outline-minutes = La reunión fue el … El acta la redactó …
 field-payee-name = Nombre de quien cobra
 hint-payee-name = Para alguien de fuera del grupo. El nombre se añade a la descripción. No lo verificamos.
 payee-is = Cobra: { $name }

@@ -22,7 +22,6 @@ of = { $part } de { $all }
 block = bloque { $height }
 its-relayer = el servidor del grupo
 page-home = Inicio
-page-overview = Resumen
 page-proposals = Decisiones
 page-seats = Miembros
 page-roles = Cargos

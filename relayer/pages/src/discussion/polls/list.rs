@@ -6,7 +6,6 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, check_line};
 use folkmoot_services::discussion::polls::routes::NewPoll;
 use folkmoot_services::discussion::polls::{self, Listed, MAX_CHOICES, MAX_DAYS};
-use folkmoot_services::remote::has_page;
 use folkmoot_words::{Words, say};
 
 use crate::describe::authors::Names;
@@ -26,8 +25,6 @@ struct Screen<'a> {
     polls: Vec<ProposalCard>,
     pager: Pager,
     empty: EmptyState,
-    /// The page for binding elections, which a group on another site lacks here.
-    elections: Option<String>,
     new_poll: Form<'a>,
     /// Offered if the group has roles.
     new_election: Option<Form<'a>>,
@@ -64,8 +61,6 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
             text: req.t("none-polls"),
             action: None,
         },
-        elections: has_page(&req.chain, group, "elections")
-            .then(|| paths::below(group.address(), "elections")),
         new_poll,
         new_election,
     });
@@ -82,6 +77,27 @@ pub(crate) async fn matching(
     found.retain(|poll| sought.matches(&[&poll.post.text]));
     let names = authors(req, group, &found).await?;
     Ok(found.iter().map(|poll| card(req, &names, poll)).collect())
+}
+
+/// Returns the open polls and the `limit` newest, each with its closing time in Unix seconds.
+pub(crate) async fn latest(
+    req: &RequestContext,
+    group: &Group,
+    limit: usize,
+) -> Result<Vec<(u64, ProposalCard)>, Refusal> {
+    let mut latest = Vec::new();
+    for poll in polls::list(req.services(), group).await? {
+        if latest.len() < limit || poll.details.is_open(req.now()) {
+            latest.push(poll);
+        }
+    }
+    let names = authors(req, group, &latest).await?;
+    let dated = latest.iter().map(|poll| {
+        let mut card = card(req, &names, poll);
+        card.details.insert(0, req.t("new-choice-poll"));
+        (poll.details.closes_at, card)
+    });
+    Ok(dated.collect())
 }
 
 async fn authors<'a>(

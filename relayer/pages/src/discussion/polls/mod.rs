@@ -15,7 +15,7 @@ use crate::signing::author::require_author;
 use crate::ui::{Form, Page};
 
 pub(crate) use dates::ask_for_date;
-pub(crate) use list::{index, matching};
+pub(crate) use list::{index, latest, matching};
 pub(crate) use screen::show;
 
 /// Prefills a proposal form with the result of the poll that the query names, if any. Returns false if the visitor must

@@ -33,7 +33,7 @@ use crate::query::Query;
 const MAX_PERIODS: usize = 120;
 
 /// Whether the group has dues or share capital, so that its records show who is behind.
-pub(crate) async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+pub async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
     let (revision, has_plan) = store::status(cx.db.readers(), group.address()).await?;
     Ok(revision > 0 || has_plan)
 }

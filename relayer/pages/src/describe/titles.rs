@@ -1,0 +1,118 @@
+//! The titles that proposal forms write for themselves.
+//!
+//! A stored title may be public and can't be erased, so it never has a member's name. Pages add the name for each reader.
+
+use folkmoot_api::action::Action;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::books::member_name;
+use folkmoot_words::{Language, Words, say};
+
+use crate::request::RequestContext;
+
+/// Returns the kind of form that proposes an action, if that form can also write a new version of the proposal.
+pub(crate) fn form_of(action: &Action) -> Option<&'static str> {
+    Some(match action {
+        Action::AdmitSeat { seat } if seat.holder.is_group() => "admit-group",
+        Action::AdmitSeat { .. } => "admit",
+        Action::ChangeSeat { .. } => "change",
+        Action::RemoveSeat { .. } => "remove",
+        Action::Appoint { role: None, .. } => "representative",
+        Action::Appoint { apprentice, .. } if *apprentice => "apprentice",
+        Action::Appoint { .. } => "appoint",
+        Action::Release { .. } => "release",
+        Action::Spend { .. } => "spend-several",
+        Action::Contribute { .. } => "give",
+        Action::Stake { .. } => "stake",
+        Action::Pledge { .. } => "pledge",
+        Action::TakeStake { .. } => "take-stake",
+        Action::OpenCycle { .. } => "cycle",
+        Action::AmendCharter { .. } => "charter",
+        Action::ChangeRules { .. } => "role",
+        Action::SetMeetingRules(_) => "meeting-rules",
+        Action::FoundSubgroup(_) => "committee",
+        Action::Join { .. } => "join",
+        Action::AppointHouse { .. } => "appoint-house",
+        Action::BecomeHouse { .. } => "become-house",
+        Action::Veto { .. } => "veto",
+        Action::AnswerConcern { .. } => "answer",
+        Action::Upgrade { .. } => "upgrade",
+        Action::Call { .. } => "call",
+        _ => return None,
+    })
+}
+
+/// Returns the title to store, such as "Leave a group: Regatta". `name` is the name that was typed in the form, if any.
+pub(crate) fn write(req: &RequestContext, kind: &str, name: &str, actions: &[Action]) -> String {
+    let words = without_isolates(&req.words);
+    let subject = match kind {
+        "role" | "subgroup" => Some(name.to_owned()),
+        _ => actions.first().and_then(|action| subject(req, action)),
+    };
+    let action = words.term("propose", kind);
+    match subject {
+        Some(subject) => say!(words, "titled-about", action = action, subject = subject),
+        None => action,
+    }
+}
+
+fn subject(req: &RequestContext, action: &Action) -> Option<String> {
+    match action {
+        Action::AdmitSeat { seat } if seat.holder.is_group() => Some(seat.name.clone()),
+        Action::Rescind { proposal }
+        | Action::WithdrawUpstream { proposal, .. }
+        | Action::AnswerConcern { proposal, .. }
+        | Action::Veto { proposal, .. } => Some(format!("#{proposal}")),
+        Action::Join { group, .. }
+        | Action::Leave { group }
+        | Action::Contribute { group, .. }
+        | Action::Stake { group, .. }
+        | Action::Pledge { group, .. }
+        | Action::TakeStake { group, .. }
+        | Action::AppointHouse { group, .. }
+        | Action::BecomeHouse { group, .. }
+        | Action::DismissHouse { group }
+        | Action::EndReview { group } => Some(req.chain.group(group)?.name().to_owned()),
+        _ => None,
+    }
+}
+
+/// Returns a title such as "Appoint Ben as treasurer", if the proposal is about a member and its form wrote its title.
+pub(crate) fn with_name(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
+    let [action] = proposal.content.actions.as_slice() else {
+        return None;
+    };
+    let (seat, role) = match action {
+        Action::ChangeSeat { seat, .. } | Action::RemoveSeat { seat } => (*seat, None),
+        Action::Appoint { seat, role, .. } | Action::Release { seat, role } => {
+            (*seat, role.as_deref())
+        }
+        _ => return None,
+    };
+    let kind = form_of(action)?;
+    let is_written_in = |language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        words.term("propose", kind) == proposal.view.title
+    };
+    if !Language::ALL.into_iter().any(is_written_in) {
+        return None;
+    }
+    let words = without_isolates(words);
+    let key = match (kind, role) {
+        ("release", None) => "titled-release-representative".to_owned(),
+        _ => format!("titled-{kind}"),
+    };
+    let name = member_name(&words, group, seat);
+    let role = words.preset_text(role.unwrap_or_default());
+    Some(say!(words, key, name = name, role = role))
+}
+
+/// A title can't contain invisible characters, which include bidirectional isolates.
+fn without_isolates(words: &Words) -> Words {
+    Words {
+        isolates: false,
+        ..words.clone()
+    }
+}

@@ -77,6 +77,7 @@ fn settings(req: &RequestContext, group: &Group) -> Buttons {
                 .filter(|_| req.is_open_to_proposals(group)),
         );
         links.extend(req.page_link(group, "logo"));
+        links.extend(req.page_link(group, "invitations"));
     }
     links.extend(req.page_link(group, "privacy"));
     let is_committee = committees::parent_of(&req.chain, group).is_some();

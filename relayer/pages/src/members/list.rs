@@ -92,13 +92,8 @@ fn invitations(req: &RequestContext, group: &Group) -> Buttons {
     let mut links = Vec::new();
     // A partner's member has no seat from which to send invitations.
     let is_through_partner = req.seat_in(group).is_none() && req.belongs_to(group);
-    if !req.only_reads(group) && group.remote().is_none() {
-        let label = if is_through_partner {
-            "page-invitations"
-        } else {
-            "for-people"
-        };
-        links.push(req.link(label, paths::below(group.address(), "invitations")));
+    if !is_through_partner && !req.only_reads(group) && group.remote().is_none() {
+        links.push(req.link("for-people", paths::below(group.address(), "invitations")));
     }
     if has_partners(group) {
         links.extend(plan_link(req, group, "forming-invite", "/ventures/invite"));

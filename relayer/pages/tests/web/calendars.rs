@@ -35,9 +35,9 @@ async fn a_meeting_has_its_place_and_each_move_raises_its_sequence() {
         ("title", "Assembly"),
         ("meeting-place", "Mill Hall"),
     ];
-    eve.sign_in(&club.at("talk")).await;
+    eve.sign_in(&club.at("meetings")).await;
     eve.send("meeting", &fields).await;
-    eve.open(&club.at("talk")).await;
+    eve.open(&club.at("meetings")).await;
     let meeting = club.at(&format!(
         "meetings/{}",
         between(&eve.html, "/meetings/", "\"")

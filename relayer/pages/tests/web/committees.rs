@@ -28,6 +28,7 @@ impl Venture {
 async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
     let (site, mut hikers, [mut sam, ..]) = Venture::clubs().await;
     let club = format!("/groups/{}", site.hikers);
+    let people = at(&site.hikers, "seats");
     hikers[0]
         .open(&at(&site.hikers, "propose/committee"))
         .await
@@ -60,6 +61,8 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .open(&club)
         .await
         .shows(200, ">$700<")
+        .open(&people)
+        .await
         .shows(200, "$300 left of $300");
 
     let terms = super::venture::TERMS;
@@ -98,6 +101,8 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .open(&club)
         .await
         .shows(200, ">$650<")
+        .open(&people)
+        .await
         .shows(200, "$230 left of $350");
     assert_eq!(crawl(&mut hikers[0]).await.1, [""; 0]);
 
@@ -115,6 +120,8 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .open(&club)
         .await
         .shows(200, ">$880<")
+        .open(&people)
+        .await
         .shows(200, "Spent $120")
         .lacks("propose/top-up");
     hikers[0]
@@ -225,18 +232,15 @@ async fn a_committees_cancelled_payment_returns_to_the_funders() {
 async fn a_committee_is_funded_from_a_round_and_its_rest_is_owed_to_the_funders() {
     let (site, mut hikers, trails) = Box::pin(funded_from_a_round()).await;
     let club = site.hikers.as_str();
-    let overview = format!("/groups/{club}");
-    hikers[0].open(&overview).await.shows(
+    let people = at(club, "seats");
+    hikers[0].open(&people).await.shows(
         200,
         "$880 left of $1,000. Unspent money from the funding round",
     );
     assert_eq!(crawl(&mut hikers[0]).await.1, [""; 0]);
 
     end_round(&site, &trails).await;
-    hikers[0]
-        .open(&overview)
-        .await
-        .shows(200, "$0 left of $120");
+    hikers[0].open(&people).await.shows(200, "$0 left of $120");
     hikers[0]
         .open(&at(club, "books"))
         .await

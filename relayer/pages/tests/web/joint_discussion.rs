@@ -349,7 +349,7 @@ async fn a_draft_reaches_a_federation_and_is_readable_at_each_level() {
         .shows(200, "Only Hikers (0)");
     site.decide(&club, &mut rowers, "yes").await;
     swimmers[2]
-        .open(&format!("/groups/{league}"))
+        .open(&at(&league, "about"))
         .await
         .shows(200, "Lake rules");
     for group in [&site.hikers, &site.venture, &league] {
@@ -410,7 +410,7 @@ async fn the_last_partners_keep_a_closed_ventures_titles_and_discussion() {
     sue.open(&format!("/groups/{}", site.venture))
         .await
         .shows(200, "has ended")
-        .lacks("New proposal");
+        .lacks("/propose");
     hikers[1].open(&joint).await.shows(200, "Thank you all");
     site.signed_in("Zed")
         .await

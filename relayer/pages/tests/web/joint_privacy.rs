@@ -114,7 +114,7 @@ async fn a_private_group_is_chosen_by_name_and_namesakes_are_told_apart() {
         .await;
     let [code, other_code] =
         [&site.swimmers, &namesake].map(|address| format!("ID {}", &address[address.len() - 8..]));
-    sam.open(&format!("/groups/{}", site.swimmers))
+    sam.open(&at(&site.swimmers, "about"))
         .await
         .shows(200, &code);
     hana.open(&form)

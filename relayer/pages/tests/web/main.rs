@@ -58,6 +58,7 @@ mod member_accounts;
 mod minutes;
 mod motions;
 mod names;
+mod navigation;
 mod new_group;
 mod new_wallets;
 mod news;
@@ -172,6 +173,7 @@ impl Club {
                 "club's relayer",
                 "cell's relayer",
                 "house's relayer",
+                "trust's relayer",
                 "Ann",
             ])
             .await,
@@ -422,7 +424,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .send("sign", &signed)
         .await
         .shows(404, "expired");
-    eve.send("sign", &signed).await.shows(200, "Sharing rounds");
+    eve.send("sign", &signed).await.shows(200, "id=\"threads\"");
     eve.open(&paper)
         .await
         .send("sign", &signed)
@@ -714,7 +716,7 @@ async fn each_link_of_a_group_leads_to_a_page_and_no_empty_form_breaks_one() {
     );
     eve.sign_in(&format!("{group}/talk")).await;
     let mut pages = club.while_polling(eve.crawl(&group)).await;
-    // The menu leaves out the proposals that don't apply to this group.
+    // No page links to the proposals that don't apply to this group.
     let unlisted = "rescind appoint apprentice release representative leave-group stake pledge take-stake \
                     withdraw-upstream veto end-review answer guard dismiss-house";
     for kind in unlisted.split(' ') {

@@ -26,7 +26,7 @@ pub(super) async fn call(organiser: &mut Browser, group: &str, at: u64) -> Strin
         ("agenda-topics", "Any other business\nTreasurer's report"),
     ];
     organiser
-        .open(&format!("/groups/{group}/talk"))
+        .open(&format!("/groups/{group}/meetings"))
         .await
         .send("meeting", &fields)
         .await;

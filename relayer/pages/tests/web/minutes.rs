@@ -146,7 +146,7 @@ const MINUTES: [(&str, &str); 3] = [
 pub(super) async fn prepare(club: &Club, group: &str, organiser: &mut Browser) {
     let meeting = [("title", "Assembly"), ("when", "2026-01-03T19:30")];
     organiser
-        .open(&format!("/groups/{group}/talk"))
+        .open(&format!("/groups/{group}/meetings"))
         .await
         .send("meeting", &meeting)
         .await;

@@ -303,7 +303,7 @@ async fn minutes_wait_for_a_run_off_and_record_its_winner() {
 async fn the_suggested_time_for_debate_allows_an_amendment_from_the_floor() {
     let club = Club::assembly(&[]).await;
     let mut eve = club.member("Eve").await;
-    eve.open(&club.at("talk")).await;
+    eve.open(&club.at("meetings")).await;
     let field = between(&eve.html, "name=\"voting-after\"", ">");
     let minutes = between(field, "value=\"", "\"").to_owned();
     let meeting = [

@@ -149,7 +149,7 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
     );
     site.decide(&site.swimmers, &mut funders, "yes").await;
     for page in [
-        format!("/groups/{}", site.swimmers),
+        at(&site.swimmers, "about"),
         at(&site.swimmers, "house"),
         plan.page.clone(),
     ] {
@@ -176,7 +176,7 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
         .await
         .shows(200, "Reviews have started");
     funders[1]
-        .open(&format!("/groups/{}", site.swimmers))
+        .open(&at(&site.swimmers, "about"))
         .await
         .shows(200, "We review its decisions");
     funders[1]

@@ -93,7 +93,11 @@ async fn clubs_on_two_sites_vote_once_each_and_a_look_alike_proxy_gets_no_signat
         decision.shows(200, &code).lacks(OFFLINE_WARNING);
         let overview = format!("/groups/{}", site.venture);
         member.open(&overview).await.shows(200, "Summer Committee");
-        member.lacks("Share resources");
+        member
+            .open(&at(&site.venture, "about"))
+            .await
+            .shows(200, "")
+            .lacks("Share resources");
         let stake = member.open(&at(club, "propose/stake")).await;
         stake.lacks(&format!("value=\"{}\"", country.venture));
     }

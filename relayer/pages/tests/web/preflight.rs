@@ -13,9 +13,10 @@ const TO_SIGN: &str = "<pre lang=\"en\">";
 async fn a_group_with_books_is_offered_nothing_that_needs_coins() {
     let (mut coop, _) = Coop::with_members("members").await;
     for (page, offer) in [
-        ("propose", "propose/give"),
-        ("propose", "propose/cycle"),
-        ("propose", "propose/spend-several"),
+        ("about", "propose/admit\""),
+        ("treasury", "propose/give"),
+        ("treasury", "propose/cycle"),
+        ("treasury", "propose/spend-several"),
         ("propose/subgroup", "name=\"amount\""),
         ("propose/call", "name=\"amount\""),
     ] {

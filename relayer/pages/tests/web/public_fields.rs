@@ -211,7 +211,7 @@ async fn members_read_a_sealed_document_before_and_after_it_is_adopted() {
             .html;
     }
     members[1]
-        .open(&overview)
+        .open(&coop.at("about"))
         .await
         .shows(200, texts[0])
         .lacks("private:");

@@ -227,12 +227,12 @@ async fn meet(sites: &TwoSites, ([hana, hugo, _], [sam, sue, _]): &mut Members) 
         .send("meeting", &fields)
         .await;
     save_page(sam, "talk");
-    follow(sam, &country.venture, "talk", "Summer planning")
+    follow(sam, &country.venture, "meetings", "Summer planning")
         .await
         .shows(200, "they stay on this site");
     sites.settles().await;
     hana.open("/").await.shows(200, "Summer planning");
-    let there = follow(hana, &town.venture, "talk", "Summer planning")
+    let there = follow(hana, &town.venture, "meetings", "Summer planning")
         .await
         .path
         .clone();
@@ -261,11 +261,11 @@ async fn meet(sites: &TwoSites, ([hana, hugo, _], [sam, sue, _]): &mut Members) 
     sites.settles().await;
     let mail = country.club.mail_for("Sam").await;
     assert!(mail.contains("Site visit"), "{mail}");
-    follow(hugo, &town.venture, "talk", "Site visit").await;
+    follow(hugo, &town.venture, "meetings", "Site visit").await;
     hugo.send("cancel-meeting", &[("cancellation-reason", "Floods")])
         .await;
     sites.settles().await;
-    follow(sue, &country.venture, "talk", "Site visit")
+    follow(sue, &country.venture, "meetings", "Site visit")
         .await
         .shows(200, "Floods");
 }

@@ -216,7 +216,9 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
     save_page(hana, "silent");
     let (before, _) = hana.html.split_once(END_LINK).unwrap();
     let link = between(before.rsplit_once("<a ").unwrap().1, "href=\"", "\"").replace("&#38;", "&");
-    hana.open(&link).await.shows(200, "End the partnership with");
+    hana.open(&link)
+        .await
+        .shows(200, "End the partnership with");
     let ending = town
         .submit(hana, &town.hikers, "dismiss-house", &early)
         .await;

@@ -266,7 +266,9 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
         ("link", "https://meet.example.org/x"),
     ];
     eve.send("meeting", &meeting).await.shows(200, "Assembly");
-    eve.send("round", &[("question", "Who is leaving?")])
+    eve.open(&club.at("threads/round"))
+        .await
+        .send("round", &[("question", "Who is leaving?")])
         .await
         .shows(200, "Who is leaving?");
     let round = eve.path.clone();
@@ -289,10 +291,11 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
     assert_eq!(again, club.group);
     club.relay.refresh_pages().await.unwrap();
     let mut fay = club.signed_in("Fay", "talk").await;
-    assert_absent(
-        fay.shows(200, "Sharing rounds"),
-        &["Assembly", "Who is leaving?"],
-    );
+    fay.shows(200, "id=\"threads\"").lacks("Who is leaving?");
+    fay.open(&club.at("meetings"))
+        .await
+        .shows(200, "id=\"meetings\"")
+        .lacks("Assembly");
     fay.open(&round).await.shows(404, "");
 }
 

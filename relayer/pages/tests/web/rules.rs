@@ -166,18 +166,20 @@ async fn named_changes_turn_any_preset_into_any_other_except_on_an_older_contrac
 }
 
 #[tokio::test]
-async fn the_menu_offers_only_the_proposals_that_apply() {
+async fn the_pages_offer_only_the_proposals_that_apply() {
     for (club, has_roles) in [
         (Club::open().await, false),
         (Club::with_a_treasurer().await, true),
     ] {
-        let mut eve = Browser::of(&club.relay, "Eve").await;
-        eve.open(&club.at("propose"))
+        let mut eve = club.member("Eve").await;
+        eve.open(&club.at("about"))
             .await
-            .shows(200, "propose/spend")
-            .lacks("propose/veto")
+            .shows(200, "propose/document")
             .lacks("propose/leave-group");
-        assert_eq!(eve.html.contains("propose/appoint\""), has_roles);
+        eve.open(&club.at("seats/1"))
+            .await
+            .shows(200, "propose/remove");
+        assert_eq!(eve.html.contains("propose/appoint?"), has_roles);
     }
 }
 

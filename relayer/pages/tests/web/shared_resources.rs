@@ -75,7 +75,12 @@ impl Venture {
         self.conclude().await;
     }
 
-    async fn start_sharing(&self, venture: &str, club: &str, members: &mut [Browser; 3]) {
+    pub(super) async fn start_sharing(
+        &self,
+        venture: &str,
+        club: &str,
+        members: &mut [Browser; 3],
+    ) {
         let before = self.view(club).await.proposals;
         let page = at(venture, "sharing");
         assert_plain(members[0].open(&page).await.shows(200, "without a vote"));
@@ -115,9 +120,9 @@ impl Venture {
 #[tokio::test]
 async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
-    let overview = format!("/groups/{}", site.venture);
+    let about = at(&site.venture, "about");
     hikers[0]
-        .open(&overview)
+        .open(&about)
         .await
         .shows(200, &at(&site.venture, "sharing"));
     hikers[0].open("/commons").await.shows(404, "");

@@ -57,7 +57,7 @@ async fn a_group_adds_and_replaces_a_spare_key_and_keeps_the_sites_own() {
         assert_eq!(listed().await, expected, "{}", visible_text(&page.html));
     }
     let hana = &mut members[0];
-    hana.open(&at(&group, "propose")).await.shows(200, &path);
+    hana.open(&at(&group, "about")).await.shows(200, &path);
     hana.open(&path)
         .await
         .shows(

@@ -266,7 +266,7 @@ async fn an_uploaded_document_is_adopted_by_its_hash_and_then_belongs_to_the_gro
     erase(&coop, bo, 3).await;
     assert!(!coop.club.stores("Draft number").await);
     let (_relay, mut eve) = moved(&mut coop).await;
-    eve.open(&format!("/groups/{}", coop.group))
+    eve.open(&coop.at("about"))
         .await
         .shows(200, &format!("href=\"{path}\""));
     eve.open(&coop.at("documents"))

@@ -77,7 +77,7 @@ async fn a_partner_on_another_site_becomes_the_account_holder_by_a_decision() {
     let TwoSites { town, country } = &sites;
     let form = at(&country.venture, "books/holder");
     let sam = &mut members.1[0];
-    sam.open(&at(&country.venture, "propose"))
+    sam.open(&at(&country.venture, "treasury"))
         .await
         .shows(200, &form);
     save_page(sam.open(&form).await, "change-holder");

@@ -516,7 +516,7 @@ field-often = What to send
 often-each = Votes and tasks at once, and other news once a day
 often-digest = Only my to-do list, once a day
 
-## Proposals that most groups make
+## Payees
 
 field-payee-name = Payee's name
 hint-payee-name = For someone outside the group. The name is added to the description. We don't verify it.

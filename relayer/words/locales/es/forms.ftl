@@ -517,7 +517,7 @@ field-often = Qué enviar
 often-each = Votaciones y tareas al momento, y lo demás una vez al día
 often-digest = Solo mis tareas pendientes, una vez al día
 
-## Proposals that most groups make
+## Payees
 
 field-payee-name = Nombre de quien cobra
 hint-payee-name = Para alguien de fuera del grupo. El nombre se añade a la descripción. No lo verificamos.

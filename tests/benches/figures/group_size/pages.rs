@@ -13,7 +13,7 @@ pub enum Viewer {
 }
 
 /// The pages below the group's path that need nothing else to be opened.
-const OF_THE_GROUP: [(&str, &str); 30] = [
+const OF_THE_GROUP: [(&str, &str); 32] = [
     ("Proposals", "proposals"),
     ("Proposals, searched", "proposals?search=solar+roof"),
     ("Members", "seats"),
@@ -27,6 +27,8 @@ const OF_THE_GROUP: [(&str, &str); 30] = [
     ("Dues", "dues"),
     ("Delegations", "delegations"),
     ("Discussion", "talk"),
+    ("Meetings", "meetings"),
+    ("About", "about"),
     ("Polls", "polls"),
     ("Invitations", "invitations"),
     ("Privacy", "privacy"),

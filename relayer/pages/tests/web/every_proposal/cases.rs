@@ -2,7 +2,8 @@
 //!
 //! A case runs only if its page links to it. In an answer, `{lead}` is the group's lead time in days, `{date}` is a
 //! month from now, `{key}` is a newcomer's wallet, and `{code}` is the short code of a new device. In a page or a
-//! field's name, `{newest}` is the number of the newest member.
+//! field's name, `{newest}` is the number of the newest member. In a page, `{proposal}` and `{batch}` are the
+//! newest of their kind, and `{joint}` is the newest proposal of the joint group above.
 
 use Effect::{Adds, Fewer, Linked, More, Pays, Shows};
 
@@ -102,8 +103,8 @@ const ENDED_SEATS: Effect = Fewer("seats", "\"left_at\":null");
 #[rustfmt::skip]
 pub(super) const CASES: &[Case] = &[
     // The team's second proposal is the payment under review.
-    case("propose/answer", &[("answer", "It is for the seedlings")], Shows("proposals/2", "for the seedlings")),
-    case("propose/veto", &[], Linked("reviewed", "\"vetoed\"")),
+    case("propose/answer", &[("answer", "It is for the seedlings")], Shows("proposals/2", "for the seedlings")).on("proposals/2"),
+    case("propose/veto", &[], Linked("reviewed", "\"vetoed\"")).on("house"),
     case("propose/statement", &[], More("proposals", "\"executed\"")),
     case("propose/spend", PAYMENT, Pays(500)),
     case("payments/new", PAYMENT, Pays(500)).on("treasury"),
@@ -111,61 +112,63 @@ pub(super) const CASES: &[Case] = &[
     case("payments/new?payee=member", PAYMENT, Pays(500)).on("payments/new"),
     case("payments/new?payee=supplier", PAYMENT, Pays(500)).on("payments/new"),
     case("payments/new?payee=group", PAYMENT, Pays(500)).on("payments/new"),
-    case("propose/rescind", &[], More("proposals", "\"rescinded\"")).with(Extra::FailedPayment),
+    case("propose/rescind", &[], More("proposals", "\"rescinded\"")).on("proposals/{proposal}").with(Extra::FailedPayment),
     case("funding/accept", &[], Adds(1_000)).on("treasury").with(Extra::ContestedStake),
-    case("propose/cycle", &[("ends-on", "{date}")], ROUNDS).with(Extra::Stake),
-    case("propose/document", &[("document", "House rules"), ("text", "Be kind")], More("documents", "\"sha256\"")),
+    case("funding/round", &[("ends-on", "{date}")], ROUNDS).on("treasury").with(Extra::Stake),
+    case("propose/document", &[("document", "House rules"), ("text", "Be kind")], More("documents", "\"sha256\"")).on("about"),
 
-    case("invitations", &[("members", "Ivy Lane\tivy@example.org")], More("invitations", "\"claimed\"")).in_form("invite"),
-    case("propose/cancel-invitations", &[], Shows("invitations", "xpired")),
-    case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")),
-    case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")),
-    case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")),
-    case("propose/meeting-rules", &[], More("meetings", "\"notice\"")),
-    case("propose/apprentice", &[NEWCOMER, BOARD], Fewer("roles", "\"apprentices\":[]")),
-    case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)),
-    case("propose/release", &[NEWCOMER, BOARD], Fewer("roles", HOLDERS)),
+    case("invitations", &[("members", "Ivy Lane\tivy@example.org")], More("invitations", "\"claimed\"")).on("seats").in_form("invite"),
+    case("propose/cancel-invitations", &[], Shows("invitations", "xpired")).on("invitations/{batch}"),
+    // Only a group that uses coins links to this form, but its address works in every group.
+    case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")).on("propose/admit"),
+    case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")).on("seats/{newest}"),
+    case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")).on("roles"),
+    case("propose/meeting-rules", &[], More("meetings", "\"notice\"")).on("meetings"),
+    case("propose/apprentice", &[NEWCOMER, BOARD], Fewer("roles", "\"apprentices\":[]")).on("roles"),
+    case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)).on("seats/{newest}"),
+    case("propose/release", &[NEWCOMER, BOARD], Fewer("roles", HOLDERS)).on("seats/{newest}"),
     case("seats/N/restore", &[("short-code", "{code}")], More("keys", "\"initiator\""))
         .on("seats/{newest}").in_form("propose-recovery").with(Extra::Contest),
-    case("propose/settle-recovery", &[], Fewer("keys", "\"initiator\"")),
+    case("propose/settle-recovery", &[], Fewer("keys", "\"initiator\"")).on("seats/{newest}"),
 
-    case("propose/committee", &[("name", "Party"), ("committee-{newest}", "on"), ("committee-budget", "20")], More("subgroups", "\"group\"")).with(Extra::Committee),
-    case("propose/top-up", &[("amount", "5")], Pays(500)),
+    case("propose/committee", &[("name", "Party"), ("committee-{newest}", "on"), ("committee-budget", "20")], More("subgroups", "\"group\"")).on("about").with(Extra::Committee),
+    case("propose/top-up", &[("amount", "5")], Pays(500)).on("seats"),
 
-    case("propose/join", &[("group", "Divers"), ("lead-time", "{lead}")], More("uplinks", "\"offered\"")),
-    case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")),
-    case("propose/leave-group", &[("group", "Divers")], Fewer("uplinks", "\"offered\"")),
+    case("propose/join", &[("group", "Divers"), ("lead-time", "{lead}")], More("uplinks", "\"offered\"")).on("about"),
+    case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")).on("seats/{newest}"),
+    case("propose/leave-group", &[("group", "Divers")], Fewer("uplinks", "\"offered\"")).on("about"),
     // A joint group can oversee another only while a person is among its members.
-    case("/oversight/new?side=overseer", &[("other", "Anglers")], More("reviewed", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
-    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")),
-    case("propose/remove", &[NEWCOMER], ENDED_SEATS),
+    case("/oversight/new", &[("side", "overseer"), ("other", "Anglers")], More("reviewed", "\"linked\"")).on("about").in_form("terms").with(Extra::Link("Al")),
+    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")).on("about"),
+    case("propose/remove", &[NEWCOMER], ENDED_SEATS).on("seats/{newest}"),
 
-    case("propose/rule", &[("quorum", "61")], More("charter", "\"numerator\":61")),
+    case("propose/rule", &[("quorum", "61")], More("charter", "\"numerator\":61")).on("charter"),
     case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"notice\":86400")).on("charter"),
     case("propose/tellers", &[("tellers-1", "on"), ("tellers-2", "on"), ("tellers-3", "on")], More("bylaws", "\"threshold\"")).on("elections"),
     case("elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
-    case("propose/election", &[], More("roles", HOLDERS)).with(Extra::Election),
+    case("propose/election", &[], More("roles", HOLDERS)).on("roles").with(Extra::Election),
 
     case("funding/round", &[("ends-on", "{date}")], ROUNDS).on("treasury").with(Extra::Stake),
     // This follows the payments, because nobody accepts the handover, and it can't be spent until then.
-    case("books/holder", &[], More("joint_books", "\"from\"")),
+    case("books/holder", &[], More("joint_books", "\"from\"")).on("treasury"),
     case("books/ask", &[("amount", "30")], Fewer("joint_books", "\"requested\":\"0\"")).on("treasury"),
     case("books/pay-in", &[], More("joint_books", "\"entry\"")).on("treasury"),
-    case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),
+    case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("seats").in_form("terms").with(Extra::Link("Di")),
     case("books/leave", &[], ENDED_SEATS).on("treasury").with(Extra::ByTheDivers),
-    case("/ventures/new", &[("name", "Regatta"), ("partner-1", "Divers")], More("uplinks", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),
-    case("propose/withdraw-upstream", &[], Linked("uplinks", "\"withdrawn\"")).with(Extra::JointProposal),
+    case("/ventures/new", &[("name", "Regatta"), ("partner-1", "Divers")], More("uplinks", "\"linked\"")).on("about").in_form("terms").with(Extra::Link("Di")),
+    case("propose/withdraw-upstream", &[], Linked("uplinks", "\"withdrawn\"")).on("{joint}").with(Extra::JointProposal),
 
-    case("/oversight/new?side=team", &[("other", "Anglers")], More("houses", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
-    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"linked\"")).with(Extra::AnglersLeave),
+    case("/oversight/new", &[("side", "team"), ("other", "Anglers")], More("houses", "\"linked\"")).on("about").in_form("terms").with(Extra::Link("Al")),
+    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"linked\"")).on("about").with(Extra::AnglersLeave),
 
-    case("propose/charter", &[("preset", "consumer-cooperative")], More("charter", "\"budget\"")),
-    case("propose/admit-group", &[("group", "Divers"), ("lead-time", "1")], More("seats", "\"offered\"")),
+    case("propose/charter", &[("preset", "consumer-cooperative")], More("charter", "\"budget\"")).on("about"),
+    case("propose/admit-group", &[("group", "Divers"), ("lead-time", "1")], More("seats", "\"offered\"")).on("about"),
+    case("rename", &[("name", "Trekkers")], Shows("about", "· Trekkers ·")).on("about").in_form("rename"),
 ];
 
 /// The cases after which the group's pages offer little. They run after those pages have been visited.
 #[rustfmt::skip]
 pub(super) const LAST_CASES: &[Case] = &[
-    case("propose/end-committee", &[], More("charter", "\"sunset\":1")),
+    case("propose/end-committee", &[], More("charter", "\"sunset\":1")).on("about"),
     case("books/close", &[], Fewer("joint_books", "\"running\"")).on("treasury"),
 ];

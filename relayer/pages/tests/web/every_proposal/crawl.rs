@@ -12,7 +12,7 @@ const PROPOSAL_PATHS: [&str; 5] = [
     "books/",
     "/ventures/new",
     "/ventures/invite",
-    "/oversight/new?",
+    "/oversight/new",
 ];
 /// The starts of the IDs of forms that make a proposal.
 const PROPOSAL_FORMS: [&str; 3] = ["review", "invite", "propose"];
@@ -56,7 +56,7 @@ pub(super) fn kind_of(link: &str) -> String {
             Err(_) => segment,
         });
     let kind = Vec::from_iter(segments).join("/");
-    let picks_a_form = |pair: &&str| pair.starts_with("payee=") || pair.starts_with("side=");
+    let picks_a_form = |pair: &&str| pair.starts_with("payee=");
     match query.split('&').find(picks_a_form) {
         Some(pair) => format!("{kind}?{pair}"),
         None => kind,

@@ -97,18 +97,15 @@ impl Scene {
     }
 
     async fn run(&mut self, proposer: &mut Browser, case: &Case) -> Result<(), String> {
-        let mut diver = None;
-        let member = match case.extra {
-            Extra::ByTheDivers => diver.insert(self.site.signed_in(DIVERS[0]).await),
-            _ => proposer,
-        };
         match case.extra {
-            Extra::FailedPayment => self.overspend(member).await?,
-            Extra::JointProposal => self.propose_jointly(member).await?,
-            Extra::Stake | Extra::ContestedStake => self.stake(member, case.extra).await?,
+            Extra::FailedPayment => self.overspend(proposer).await?,
+            Extra::JointProposal => self.propose_jointly(proposer).await?,
+            Extra::Stake | Extra::ContestedStake => self.stake(proposer, case.extra).await?,
             Extra::AnglersLeave => self.disband_anglers().await,
             _ => {}
         }
+        let mut other = self.other_proposer(case.extra).await;
+        let member = other.as_mut().unwrap_or(proposer);
         let Some(link) = self.find_link(member, case).await else {
             return Ok(());
         };
@@ -159,11 +156,25 @@ impl Scene {
         Ok(())
     }
 
+    async fn other_proposer(&self, extra: Extra) -> Option<Browser> {
+        let name = match extra {
+            Extra::ByTheDivers => DIVERS[0],
+            // The usual proposer is the representative, who withdraws without a vote.
+            Extra::JointProposal => *self.voters.of(&self.group).get(1)?,
+            _ => return None,
+        };
+        Some(self.site.signed_in(name).await)
+    }
+
     async fn find_link(&mut self, member: &mut Browser, case: &Case) -> Option<String> {
-        let from = self.expand(case.from).await;
-        member
-            .open(at(&self.group, &from).trim_end_matches('/'))
-            .await;
+        let from = match case.from {
+            "{joint}" => {
+                let uplinks = self.query("uplinks").await;
+                self.site.newest(uplinks[0]["group"].as_str()?).await
+            }
+            page => at(&self.group, &self.expand(page).await),
+        };
+        member.open(&from).await;
         self.findings.inspect(member);
         if case.kind == case.from {
             return action(&member.html, case.form).map(|_| member.path.clone());
@@ -231,6 +242,17 @@ impl Scene {
                     .await;
                 between(&phone.html, "class=\"well secret center\">", "<").to_owned()
             }
+            "proposals/{proposal}" => {
+                format!("proposals/{}", self.site.view(&self.group).await.proposals)
+            }
+            "invitations/{batch}" => {
+                let batches = self.query("invitations").await;
+                let newest = batches.as_array().unwrap().last();
+                format!(
+                    "invitations/{}",
+                    newest.map_or(&Value::Null, |batch| &batch["batch"])
+                )
+            }
             _ if answer.contains("{newest}") => {
                 let seats = self.query("seats").await;
                 let newest = seats.as_array().unwrap().last().unwrap();
@@ -248,7 +270,10 @@ impl Scene {
         answers: &[(&str, &str)],
     ) -> Result<(), String> {
         self.findings.inspect(member);
-        let mut all = vec![("title".to_owned(), "A proposal".to_owned())];
+        let mut all = Vec::new();
+        if !member.html.contains("type=\"hidden\" name=\"title\"") {
+            all.push(("title".to_owned(), "A proposal".to_owned()));
+        }
         for (name, answer) in answers {
             all.push((self.expand(name).await, self.expand(answer).await));
         }

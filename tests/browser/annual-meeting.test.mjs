@@ -17,8 +17,9 @@ const MEETING = 'Annual general meeting';
 const THREAD = 'Do the dues cover the rent?';
 const MOTION = 'Raise the dues to $45';
 const AMENDED = 'Raise the dues to $40';
-const RULE_CHANGES = ['Raise the turnout to 40%', 'Vote on rules for 21 days'];
-const ELECTION = 'Elect the board';
+/** The titles that the forms wrote. */
+const ruleChanges = [];
+const ELECTION = 'Election: board';
 /** Days from the co-op's founding. */
 const [AUTUMN, FIRST_DATE, FINAL_DATE] = [300, 350, 357];
 
@@ -41,7 +42,7 @@ async function inspect({ page }, name) {
 }
 
 async function openThread(member) {
-  await member.follows(COOP, /^Discussion/);
+  await member.follows(COOP, 'All discussions');
   await member.followsInContent(THREAD);
 }
 
@@ -73,7 +74,7 @@ step('the dues arrive in two overlapping statements, and each payment counts onc
 });
 
 step('the members appoint tellers, who set up the key for secret ballots', async () => {
-  await maya.follows(COOP, 'New proposal', 'Hold an election', 'Appoint tellers');
+  await maya.follows(COOP, /^About$/, /^Elections$/, 'Appoint tellers');
   for (const teller of tellers) await maya.ticks(teller.name);
   await maya.follows('Review and sign');
   await maya.signs();
@@ -85,7 +86,7 @@ step('the members appoint tellers, who set up the key for secret ballots', async
 step('in the autumn, they discuss the dues, share the accounts and find a date', async () => {
   await host.pass(AUTUMN - 8.5);
   await signIn(everybody);
-  await olga.follows(COOP, /^Discussion/, 'Start a discussion');
+  await olga.follows(COOP, /^New$/, /^Discussion /);
   await olga.types({ Title: THREAD, Message: 'The rent went up in June. I think that we need **$45** a year.' });
   await olga.follows('Start discussion');
   await openThread(rosa);
@@ -94,17 +95,17 @@ step('in the autumn, they discuss the dues, share the accounts and find a date',
   await olga.follows(/^Home/);
   await olga.sees('That is a lot for some of us.');
 
-  await maya.follows(COOP, /^Discussion/, 'Documents');
+  await maya.follows(COOP, /^About$/, /^Documents$/);
   await maya.page.getByLabel('File').setInputFiles({ name: 'Accounts.txt', mimeType: 'text/plain', buffer: Buffer.from('Dues: $150') });
   await maya.follows('Upload');
   await maya.sees('Accounts.txt', 'Propose to adopt');
   await inspect(maya, 'documents');
-  await maya.follows(/^Discussion/, 'Make an announcement');
+  await maya.follows(/^New$/, /^Discussion /, /^Announcement$/);
   await maya.types({ Title: 'The accounts are ready', Message: 'Please read them before the annual meeting.' });
   await inspect(maya, 'announcement');
   await maya.follows('Send announcement');
 
-  await maya.follows(/^Discussion/, 'Find a date');
+  await maya.follows(/^New$/, /^Poll /, 'Find a date');
   await maya.types({ 'What is the date for?': 'When shall we meet?', 'First date': `${inDays(FIRST_DATE)}T19:00`, 'Second date': `${inDays(FINAL_DATE)}T19:00` });
   await maya.follows('Start poll');
   await rosa.signsIn();
@@ -140,18 +141,18 @@ step('the thread becomes a motion, which gets an amendment, and two rule changes
   await openThread(olga);
   await olga.waitsFor(MOTION);
   await inspect(olga, 'thread');
-  await olga.follows(/^Discussion/);
+  await olga.follows(/^Activity$/, 'All discussions');
   await inspect(olga, 'discussion');
 
   await rosa.signsIn();
   await openMeeting(rosa);
   await meetings.suggestAmendment(rosa, MOTION, { Title: AMENDED, Description: 'From January, the dues are $40 a year.' });
 
-  await meetings.proposeMotion(maya, ['Change a rule'], { Title: RULE_CHANGES[0], 'must take part': '40' });
+  ruleChanges.push(await meetings.proposeMotion(maya, ['Change a rule'], { 'must take part': '40' }));
   await openMeeting(maya);
-  await meetings.proposeMotion(maya, ['Change a rule', /rule changes/i], { Title: RULE_CHANGES[1], 'Voting stays open': '21' });
+  ruleChanges.push(await meetings.proposeMotion(maya, ['Change a rule', /rule changes/i], { 'Voting stays open': '21' }));
   await openMeeting(maya);
-  await meetings.proposeMotion(maya, ['Hold an election', /^\s*board\s*$/i], { Title: ELECTION });
+  await meetings.proposeMotion(maya, ['Call an election', /^\s*board\s*$/i]);
   for (const candidate of [rosa, olga, pablo, quinn]) {
     if (candidate === rosa) await rosa.signsIn();
     await openMeeting(candidate);
@@ -169,7 +170,7 @@ step('the meeting is moved, and nothing is decided on its first date', async () 
   await meetings.waitForMeeting(host, maya, FIRST_DATE, 45);
   await signIn(withPasskeys);
   await openMeeting(nils);
-  await nils.followsInContent(RULE_CHANGES[0]);
+  await nils.followsInContent(ruleChanges[0]);
   assert.equal(await nils.page.locator('#form-vote').count(), 0);
   await mail.mailTo(rosa.email, /./, 'Moved from');
 });
@@ -181,7 +182,7 @@ step('at the meeting, the amendment, the amended motion and both rule changes pa
   await openMeeting(maya);
   await meetings.takeAttendance(maya, everybody);
   await vote(AMENDED, 'yes', [rosa, nils, pablo, quinn]);
-  for (const title of RULE_CHANGES) await vote(title, 'yes', [maya, nils, olga]);
+  for (const title of ruleChanges) await vote(title, 'yes', [maya, nils, olga]);
 
   await meetings.waitForMeeting(host, maya, FINAL_DATE, 35);
   await rosa.signsIn();
@@ -228,7 +229,7 @@ step('the minutes have each result, and are signed with a card and a passkey', a
   const expected = [/Present \(6\)/, /the dues are \$40 a year.*?Status: done/s, /suggested by Rosa Lind/, /40%.*?Status: done/s, /21 days.*?Status: done/s, /Elected: .*Rosa Lind/, /Tea was served/];
   for (const part of expected) assert.match(verified, part);
 
-  await nils.follows(COOP, /^Rules$/);
+  await nils.follows(COOP, /^About$/, 'Read the rules');
   await nils.sees('at least 40%', 'open for 21 days');
   assert.deepEqual([...log.jargon], []);
 });

@@ -30,7 +30,7 @@ step('the clubs are founded from spreadsheets', async () => {
 holdBarbecue(clubs);
 
 step('the venture joins a federation, and votes there', async () => {
-  await wren.follows(ROWERS, 'Start a joint venture');
+  await wren.follows(ROWERS, /^About$/, 'Start a joint venture');
   await wren.types({ 'Name of the venture': FEDERATION, 'Name of partner 1': VENTURE, 'Email their link': maya.email });
   await wren.follows('Send invitation');
   await maya.opens(linkIn(await mail.mailTo(maya.email, /Harbour Rowers invites/), '/partner/'));
@@ -43,7 +43,7 @@ step('the venture joins a federation, and votes there', async () => {
 
   await wren.follows(/^Home/);
   await wren.waitsFor('Your joint venture has started');
-  await wren.follows(FEDERATION, 'New proposal', 'Ask for a decision');
+  await wren.follows(FEDERATION, /^New$/, /^Decision /);
   await wren.types({ Title: 'Keep the lake open' });
   await wren.follows('Review and sign');
   await wren.signs();

@@ -48,7 +48,7 @@ async function decides(person, path) {
 }
 
 test('an exchange is proposed, voted on by both, executed and paid', async () => {
-  await baker.press('Find and book', 'Fruit press', 'Propose an exchange');
+  await baker.press('Shared resources', 'Fruit press', 'Propose an exchange');
   pages['commons-terms'] = baker.path;
   const path = await does(baker, baker.path, 'Propose an exchange', { 'what-for': HOSTILE, 'first-day': '2026-09-01', 'last-day': '2026-09-03', money: '45.50' });
   await decides(baker, path);
@@ -106,7 +106,7 @@ test('a resource is offered, found, booked once, handed over and returned', asyn
   for (const line of [/DTSTART:\d+T070000Z/, /DTEND:\d+T090000Z/, /STATUS:CONFIRMED/]) assert.match(events.find((one) => one.includes('SUMMARY:Lathe')), line);
   await baker.forward(3);
   for (const button of ['Confirm the hand-over', 'Confirm the return']) await both((person) => does(person, booking, button));
-  await baker.press('Costs');
+  await baker.press('Shared resources', /^Costs$/);
   await baker.sees(/Still to pay.*Lathe.*€8/s);
   Object.assign(pages, { 'commons-resource': lathe, 'commons-booking': booking });
 });

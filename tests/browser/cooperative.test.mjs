@@ -148,7 +148,7 @@ step('income counts once a second member has confirmed it', async () => {
 
 step('the members elect a treasurer and pass a repayment, which she marks as paid', async () => {
   await secretary.open(`${group}/propose/appoint`);
-  const election = await secretary.proposes({ title: `Elect ${ROWS[0].name}`, role: 'treasurer', seat: ROWS[0].name });
+  const election = await secretary.proposes({ role: 'treasurer', seat: ROWS[0].name });
 
   await dimitri.open(`${group}/propose/spend`);
   await dimitri.press('Add bank details');

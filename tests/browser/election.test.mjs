@@ -95,8 +95,8 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
   }
   [luis, ana, ben, priya, tom] = joined;
 
-  await maya.open(`${group}/propose`);
-  await maya.press('Hold an election');
+  await maya.open(`${group}/about`);
+  await maya.press(/^Elections$/);
   await maya.sees('Before you can call an election');
   await audit(maya, { 'elections-setup': maya.path, 'tellers-form': `${group}/propose/tellers`, 'bylaws-form': `${group}/propose/bylaws` });
   await maya.press('Appoint tellers');
@@ -171,7 +171,7 @@ step('the secretary calls an election, one member stands and another accepts a n
 
   await maya.open(`${group}/propose/statement`);
   motion = await maya.proposes({ title: 'Open on Sundays' });
-  await maya.open(`${group}/talk`);
+  await maya.open(`${group}/meetings`);
   await maya.fill({ title: 'Annual meeting', when: `${inDays(35)}T19:00` });
   await maya.press('Schedule meeting', 'Annual meeting');
   for (const item of ['Election: chair', 'Open on Sundays']) await tick(maya, item);
@@ -281,7 +281,7 @@ step('the chair and the secretary sign the minutes with their passkeys', async (
 step('under bylaws with open elections, members rank the candidates and see the rounds', async () => {
   await maya.open(`${group}/propose/bylaws`);
   await tick(maya, 'Elections are secret');
-  const bylaws = await maya.proposes({ title: 'Elect in the open' });
+  const bylaws = await maya.proposes();
   await host.skip(8);
   for (const voter of [maya, priya]) {
     await voter.finds(bylaws, 'form-vote');

@@ -65,7 +65,7 @@ step('the founder and two invited members each start in a different role', async
   await administrator.context.close();
   await Promise.all([found(FELLOWSHIP, members, founderLink(host, FELLOWSHIP)), found(NEIGHBOURS, [wren], founderLink(host, NEIGHBOURS))]);
 
-  await ada.follows(FELLOWSHIP, /^Members/);
+  await ada.follows(FELLOWSHIP, /^People$/);
   const links = await ada.page.locator('main a[href*="/seats/"]').evaluateAll((all) => all.map((link) => [link.textContent, link.getAttribute('href')]));
   const numberOf = ({ name }) => Number(links.find(([text]) => text.includes(name))[1].split('/').pop());
   circle.push(...members.toSorted((one, other) => numberOf(one) - numberOf(other)));
@@ -76,7 +76,7 @@ step('the founder and two invited members each start in a different role', async
 });
 
 step('everybody hears of a sharing round, and speaks once', async () => {
-  await ben.follows(/^Home/, FELLOWSHIP, /^Discussion/);
+  await ben.follows(/^Home/, FELLOWSHIP, /^New$/, /^Discussion /, /^Sharing round$/);
   await ben.types({ 'Question for a new round': ROUND });
   await ben.follows('Start a sharing round');
   for (const member of members) {
@@ -89,7 +89,7 @@ step('everybody hears of a sharing round, and speaks once', async () => {
 });
 
 step('the fellowship joins a federation, and sends a delegate', async () => {
-  await wren.follows(NEIGHBOURS, 'Start a joint venture');
+  await wren.follows(NEIGHBOURS, /^About$/, 'Start a joint venture');
   await wren.types({ 'Name of the venture': FEDERATION, 'Name of partner 1': FELLOWSHIP, 'Email their link': ada.email });
   await wren.follows('Send invitation');
   await ada.opens(linkIn(await mail.mailTo(ada.email, /to work together/), '/partner/'));
@@ -103,12 +103,12 @@ step('the fellowship joins a federation, and sends a delegate', async () => {
 
   await dev.follows(/^Home/);
   await dev.waitsFor('Your joint venture has started');
-  await dev.follows(FEDERATION, 'New proposal', 'Ask for a decision');
+  await dev.follows(FEDERATION, /^New$/, /^Decision /);
   await dev.sees('as a representative of');
 });
 
 step("the delegate brings the federation's question home, and the members answer it", async () => {
-  await wren.follows(/^Home/, FEDERATION, 'New proposal', 'Ask for a decision');
+  await wren.follows(/^Home/, FEDERATION, /^New$/, /^Decision /);
   await wren.types({ Title: QUESTION });
   await wren.follows('Review and sign');
   await wren.signs();

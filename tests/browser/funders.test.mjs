@@ -83,7 +83,7 @@ async function markAsPaid(payee, amount) {
  * @param {string} group
  */
 async function countVotes(member, group) {
-  await member.follows(group, /^Decisions/);
+  await member.follows(group, 'All decisions');
   return member.page.locator('main .proposal-card').count();
 }
 
@@ -97,7 +97,7 @@ step('both groups are founded, and the team has $1,000 of its own', async () => 
 });
 
 step('oversight starts with one link, and one decision in each group', async () => {
-  await gia.follows(TEAM, 'Set up oversight');
+  await gia.follows(TEAM, /^About$/, 'Set up oversight');
   await gia.types({ 'Name of the other group': FUNDERS, 'Email their link': maya.email });
   await gia.follows('Send invitation');
 
@@ -174,7 +174,7 @@ step('both groups discuss a second payment, and the funders stop it', async () =
 });
 
 step('the first payment passes by silence, and so does the budget of a committee', async () => {
-  await gia.follows(TEAM, 'Create a committee');
+  await gia.follows(TEAM, /^About$/, 'Create a committee');
   await gia.types({ Name: COMMITTEE, Budget: '500', 'Ends on': inDays(today + 20) });
   await gia.ticks(hal.name);
   await gia.ticks(ines.name);
@@ -193,7 +193,7 @@ step('the committee spends $200 of its $500, and the rest returns', async () => 
   await requestPayment(hal, 'Marquee', '200');
   await vote('Marquee', 'yes', [hal, ines]);
   await markAsPaid('Timber Yard', '$200');
-  await gia.follows(TEAM);
+  await gia.follows(TEAM, /^People$/);
   await gia.sees('$300 left of $500');
   await wait(7);
   await gia.waitsFor('Spent $200');
@@ -202,7 +202,7 @@ step('the committee spends $200 of its $500, and the rest returns', async () => 
 step('a funder leaves with $2,000 at once, and her part of the round when it ends', async () => {
   await maya.follows(TEAM, /^Money$/);
   await maya.sees('$1,100 spent', 'Of $7,000 committed', /Yours to take back\s*\$2,000/);
-  await maya.follows(/^Members/);
+  await maya.follows(/^People$/);
   await maya.followsInContent(maya.name);
   await maya.follows('Leave the group');
   await submit(maya);

@@ -16,7 +16,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   const fifty = [bob.wallet, ...Array.from({ length: 49 }, (_, nth) => ethereum(`enthusiast ${nth}`))];
   folkmoot('keys', 'fund', joe.wallet.address, '1000000ustake');
 
-  await joe.press('Create a group', 'A joint venture');
+  await joe.press(/^Groups$/, 'Create a group', 'A joint venture');
   for (const [name, members] of [['Enthusiasts', fifty], ['Swim Buddies', [joe.wallet, bob.wallet, sam.wallet, tony]]]) {
     await joe.press('Create a new group');
     await joe.plans(name, 'association', members);

@@ -116,7 +116,7 @@ test('what members write is shown as text, and forges nothing', async () => {
 test('a joint venture of three new groups is founded and decides within ten minutes of its founder', async (t) => {
   const people = await Promise.all([passkey('Pia'), ethereum('Quin'), await cosmos('Rui')].map((one) => Person.with(one, site)));
   const [pia, groups, second] = [people[0], ['Bakery', 'Mill', 'Farm'], ethereum('Sol')];
-  await pia.press('Create a group', 'A joint venture');
+  await pia.press(/^Groups$/, 'Create a group', 'A joint venture');
   for (const [nth, name] of groups.entries()) {
     await pia.press('Create a new group');
     await pia.plans(name, 'worker-cooperative', [people[nth].wallet, second]);
@@ -144,7 +144,7 @@ test('a joint venture of three new groups is founded and decides within ten minu
   }
   await people[1].open(invitations);
   assert.equal((await people[1].text()).match(/\baccepted/g).length, 3);
-  await people[1].press('New proposal', 'Ask for a decision');
+  await people[1].press(/^New$/, /^Decision /);
   await decides(people[1], { title: 'Rye from next spring' });
   for (const person of [pia, people[2]]) await othersVote(site, await person.answers('Rye from next spring', 'yes'), [second]);
   await pia.finds(`${joint}/proposals/1/record`, 'Outcome');
@@ -158,13 +158,13 @@ test('an office goes round, and a round is shared', async () => {
   await ann.open('/found/group');
   await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
   const { group } = ann;
-  await ann.press('Roles', 'Start my turn', 'Confirm');
+  await ann.press(/^People$/, /^Roles$/, 'Start my turn', 'Confirm');
   await ann.sees(/chair(?:(?!secretary)[^])*Ann\s*(Since|Until)/);
   await ann.forward(92);
   await ann.open(`${group}/roles`);
   await ann.press('Pass the role to the next', 'Confirm');
   await ann.sees(/chair(?:(?!secretary)[^])*Ben\s*(Since|Until)/);
-  await ann.press('Discussion');
+  await ann.press(/^New$/, /^Discussion /, /^Sharing round$/);
   await ann.fill({ question: 'How was your month?' });
   await ann.press('Start a sharing round');
   await ann.fill({ words: 'Hard, and I am glad to be here.' });
@@ -174,8 +174,8 @@ test('an office goes round, and a round is shared', async () => {
   await audit(ann, { roles: `${group}/roles`, talk: `${group}/talk`, round: ann.path, 'my-words': '/my-words' });
 
   await ann.open(`${group}/propose`);
-  await ann.press(/^Pay an invoice$/);
-  await ann.fill({ to: ann.wallet.address, amount: '5', 'payee-name': 'The card shop' });
+  await ann.press(/^Payment /);
+  await ann.fill({ title: 'Cards', text: 'Invoice number 12', to: ann.wallet.address, amount: '5', 'payee-name': 'The card shop' });
   await ann.press('Save as a shared draft');
   await ann.sees('Payee: The card shop', 'Invoice number');
   await audit(ann, { draft: ann.path, 'mail-confirm': '/mail/any/confirm', 'mail-stop': '/mail/any/stop' });
@@ -186,11 +186,11 @@ test('a subgroup that is founded by a decision has pages, and decides', async ()
   await kim.open('/found/group');
   await kim.founds('Allotments', 'worker-cooperative', [kim.wallet]);
   await kim.open(`${kim.group}/propose/subgroup`);
-  const path = await kim.proposes({ title: 'A team', name: 'Composters', preset: 'worker-cooperative', members: `Kim\t${kim.wallet.address}` });
+  const path = await kim.proposes({ name: 'Composters', preset: 'worker-cooperative', members: `Kim\t${kim.wallet.address}` });
   await kim.votes('yes');
   await audit(kim, { thread: `${path}/talk` });
-  await kim.finds('/', 'Composters');
-  await kim.press('Composters');
+  await kim.finds('/groups', 'Composters');
+  await kim.press(/^\w*Composters$/, /^About$/);
   await kim.sees(/Allotments\s*Created our group/);
   await kim.open(`${kim.group}/propose/statement`);
   await kim.proposes({ title: 'Turn the heap' });

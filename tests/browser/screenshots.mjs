@@ -22,7 +22,7 @@ const MARGIN = 16;
 
 const COOP = 'Riverside Food Co-op';
 const MEETING = 'Annual general meeting';
-const ELECTION = 'Elect the board';
+const ELECTION = 'Election: board';
 /** Days from the co-op's founding. A sign-in lasts 30. */
 const MEETING_DAY = 24;
 
@@ -92,7 +92,8 @@ async function visitDemo() {
   await saveDownTo(page, 'joint-decision', 'main .tree');
   await save(page, 'vote-on-a-phone', PHONE);
   await follow(page.getByRole('banner'), /Food Co-op/);
-  await follow(page, /^Rules$/);
+  await follow(page, /^About$/);
+  await follow(page, 'Read the rules');
   await follow(page, /^Change: /);
   await save(page, 'change-a-rule');
   await page.close();
@@ -125,7 +126,7 @@ async function keepBooks([treasurer, ...others]) {
  */
 async function appointTellers(host, tellers) {
   const [proposer] = tellers;
-  await proposer.follows(COOP, 'New proposal', 'Hold an election', 'Appoint tellers');
+  await proposer.follows(COOP, /^About$/, /^Elections$/, 'Appoint tellers');
   for (const teller of tellers) await proposer.ticks(teller.name);
   await proposer.follows('Review and sign');
   await proposer.signs();
@@ -142,7 +143,7 @@ async function holdMeeting(host, [secretary, ...candidates]) {
   await callMeeting(secretary, COOP, { title: MEETING, days: MEETING_DAY, place: 'Village hall', topics: ["Treasurer's report"] });
   await proposeMotion(secretary, ['Ask for a decision'], { Title: 'Raise the dues to $45' });
   await openMeeting(secretary, COOP, MEETING);
-  await proposeMotion(secretary, ['Hold an election', /^\s*board\s*$/i], { Title: ELECTION });
+  await proposeMotion(secretary, ['Call an election', /^\s*board\s*$/i]);
   await openMeeting(secretary, COOP, MEETING);
   await secretary.waitsFor(ELECTION);
   await saveDownTo(secretary.page, 'meeting', 'main .wide > section');
@@ -180,7 +181,7 @@ async function runCooperative(host, members) {
 async function reviewPayment(host, [gia, hal, val]) {
   const [team, funders, payment] = ['Garden Team', 'Garden Funders', 'Raised beds'];
   await Promise.all([foundWithMoney(team, [gia, hal], founderLink(host, team)), found(funders, [val], founderLink(host, funders))]);
-  await gia.follows(team, 'Set up oversight');
+  await gia.follows(team, /^About$/, 'Set up oversight');
   await gia.types({ 'Name of the other group': funders, 'Email their link': val.email });
   await gia.follows('Send invitation');
   await val.opens(linkIn(await mail.mailTo(val.email, /to review its payments/), '/partner/'));
@@ -213,7 +214,7 @@ async function reviewPayment(host, [gia, hal, val]) {
 async function bookVan(host, [ada, joe]) {
   const [owner, borrower, venture, van] = ['Outdoor Enthusiasts', 'Swim Buddies', 'Lakeside Partners', 'Club van'];
   await Promise.all([found(owner, [ada], founderLink(host, owner)), found(borrower, [joe], founderLink(host, borrower))]);
-  await ada.follows(owner, 'Start a joint venture');
+  await ada.follows(owner, /^About$/, 'Start a joint venture');
   await ada.types({ 'Name of the venture': venture, 'Name of partner 1': borrower, 'Email their link': joe.email });
   await ada.follows('Send invitation');
   await joe.opens(linkIn(await mail.mailTo(joe.email, /to work together/), '/partner/'));
@@ -226,7 +227,7 @@ async function bookVan(host, [ada, joe]) {
   await ada.follows(/^Home/);
   await ada.waitsFor('Your joint venture has started');
 
-  await ada.follows(venture, 'Share resources', `Ask ${owner} to vote`);
+  await ada.follows(venture, /^About$/, 'Share resources', `Ask ${owner} to vote`);
   await ada.signs();
   await vote('Start sharing resources', 'yes', [ada]);
   await joe.takesUp('Ask your group to share resources');

@@ -131,7 +131,7 @@ step("$300 of tickets go from the holder's statement into the venture's books", 
 });
 
 step('the paddlers join with $150, and share nothing earlier', async () => {
-  await maya.follows(VENTURE, 'Invite another group');
+  await maya.follows(VENTURE, /^People$/, 'Invite another group');
   await maya.types({ 'Name of': PADDLERS, 'They put in': '150', 'Email their link': tara.email });
   await maya.follows('Send invitation');
   await tara.opens(linkIn(await mail.mailTo(tara.email, /to work together/), '/partner/'));

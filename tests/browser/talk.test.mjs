@@ -24,7 +24,7 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.founds('Choir', 'worker-cooperative', [ann.wallet, ben]);
   const { group } = ann;
   await ann.open(`${group}/propose/role`);
-  const path = await ann.proposes({ title: 'A librarian', name: 'librarian', filling: 'decision', term: '90', allowance: '40' });
+  const path = await ann.proposes({ name: 'librarian', filling: 'decision', term: '90', allowance: '40' });
   // A change to the rules needs a week's notice.
   await ann.forward(7);
   await ann.finds(path, 'form-vote');
@@ -42,8 +42,8 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.page.setInputFiles('[type=file]', { name: 'film.mp4', mimeType: 'video/mp4', buffer: Buffer.alloc(9_000_000) });
   assert.match(await ann.page.locator('[type=file]').evaluate((input) => input.validationMessage), /is 9 MB, and the limit is 2 MB/);
 
-  await ann.open(`${group}/talk`);
-  await ann.press('Polls');
+  await ann.open(group);
+  await ann.press(/^New$/, /^Poll /);
   await ann.fill({ 'poll-question': 'When do we rehearse?', choices: `Monday\nFriday <img src=x>\n${'W'.repeat(100)}` });
   await ann.press('Start poll');
   await ann.fill({ 'poll-answer': 'Friday' });

@@ -62,7 +62,7 @@ test("a house's year in twenty steps", async (t) => {
     await hana.finds(checklist, 'Approve the working agreements: done');
     assert.doesNotMatch(await hana.text(), /to do/);
   });
-  await step('a stakeholder looks on', () => decides(ada, [`${cell}/propose/admit`], { title: 'Hana looks on', name: 'Hana', wallet: hana.wallet.address, standing: 'observer' }));
+  await step('a stakeholder looks on', () => decides(ada, [`${cell}/propose/admit`], { name: 'Hana', wallet: hana.wallet.address, standing: 'observer' }));
   await step('she stakes and pledges', async () => {
     await hana.press('Playground', 'play money');
     await hana.open(`${cell}/do/stake`);
@@ -70,7 +70,7 @@ test("a house's year in twenty steps", async (t) => {
     await hana.press('Money', 'Pledge');
     await hana.sends({ amount: '6000' });
   });
-  await step('a cycle opens', () => decides(ada, [`${cell}/propose/cycle`], { title: 'This year', until: inDays(360) }));
+  await step('a cycle opens', () => decides(ada, [`${cell}/propose/cycle`], { until: inDays(360) }));
   await step('a budget is objected to, and amended', async () => {
     await ada.open(`${cell}/propose/spend`);
     budget = await ada.proposes({ title: 'Greenhouse', to: builder.address, amount: '3000', cycle: '1' });
@@ -89,7 +89,7 @@ test("a house's year in twenty steps", async (t) => {
     await hana.finds(`${house}/house`, 'review was extended');
   });
   await step('the team answers', async () => {
-    await decides(ada, [budget, 'Answer a concern'], { title: 'The builder', answer: 'She built our first one' });
+    await decides(ada, [budget, 'Answer a concern'], { answer: 'She built our first one' });
     await hana.finds(`${house}/house`, 'She built our first one');
     await audit(hana, { house: hana.path, reviewed: `${cell}/house`, amended: budget, partnership: checklist, veto: `${house}/propose/veto` });
   });
@@ -120,15 +120,15 @@ test("a house's year in twenty steps", async (t) => {
     assert.deepEqual(movements.map((one) => [one.in, one.out, one.balance].join()), [',4000,0', ',4000,4000', ',2000,8000', '10000,,10000']);
   });
 
-  const pages = ['charter', 'seats', 'seats/1', 'proposals', 'health', 'propose', 'propose/subgroup'];
+  const pages = ['about', 'meetings', 'charter', 'seats', 'seats/1', 'proposals', 'health', 'propose', 'propose/subgroup'];
   await audit(ada, { group: cell, ...Object.fromEntries(pages.map((page) => [page.replace('/', '-'), `${cell}/${page}`])) });
 
   // All forms are made of the same fields. Each is there in both languages, and takes garbage without harm.
-  await ada.open(`${cell}/propose`);
-  // The menu leaves out kinds that don't apply to the group, and their forms still open.
+  await ada.open(`${cell}/about`);
+  // A form opens even if no page links to it.
   // An election needs bylaws, which this group lacks. election.test.mjs checks that form.
   const offered = await ada.page.locator('main a[href*="/propose/"]:not([href$="/election"])').evaluateAll((links) => links.map((link) => link.href));
-  const proposals = kindsIn('actions.rs', /^ {8}\("([\w-]+)", /gm).map((kind) => `${site}${cell}/propose/${kind}`);
+  const proposals = kindsIn('actions.rs', /^ {4}\("([\w-]+)", /gm).map((kind) => `${site}${cell}/propose/${kind}`);
   assert.ok(offered.length > 0 && offered.every((url) => proposals.some((one) => one === url.split('?')[0])), `${offered}`);
   const forms = [...new Set([...offered, ...proposals])];
   const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';

@@ -27,7 +27,7 @@ step('two clubs are partners in a venture', async () => {
   await administrator.context.close();
   await Promise.all([foundWithMoney(OUTDOORS, outdoors, founderLink(host, OUTDOORS)), foundWithMoney(SWIMMERS, swimmers, founderLink(host, SWIMMERS))]);
 
-  await maya.follows(OUTDOORS, 'Start a joint venture');
+  await maya.follows(OUTDOORS, /^About$/, 'Start a joint venture');
   await maya.types({ 'Name of the venture': VENTURE, 'Name of partner 1': SWIMMERS, 'Email their link': joe.email });
   await maya.follows('Send invitation');
   await joe.opens(linkIn(await mail.mailTo(joe.email, /to work together/), '/partner/'));
@@ -44,7 +44,7 @@ step('two clubs are partners in a venture', async () => {
 
 step("each club votes to share resources, from the venture's page", async () => {
   await maya.follows(VENTURE);
-  await maya.follows('Share resources');
+  await maya.follows(/^About$/, 'Share resources');
   await maya.sees('You will offer the resources');
   await maya.follows(`Ask ${OUTDOORS} to vote`);
   await maya.signs();

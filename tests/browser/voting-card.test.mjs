@@ -75,7 +75,7 @@ step('on a shared tablet, she signs in by camera, proposes and votes', async () 
   await rosa.sees('No member of this site has that voting card');
 
   await rosa.signsIn();
-  await rosa.follows(CLUB, 'New proposal', 'Ask for a decision');
+  await rosa.follows(CLUB, /^New$/, /^Decision /);
   await rosa.types({ Title: 'Row on Sundays' });
   await rosa.follows('Review and sign');
   await rosa.signs();
@@ -151,7 +151,7 @@ step('after she loses the card, her recovery code lets her back in with a new on
   await rosa.person.finds('/recover', 'Complete the recovery');
   await rosa.follows('Complete the recovery');
   await rosa.signs();
-  await rosa.follows(/^Home/, CLUB, /^Decisions/, 'Row on Sundays');
+  await rosa.follows(/^Home/, CLUB, 'All decisions', 'Row on Sundays');
   await rosa.sees('You voted yes');
   await rosa.follows('Finish and sign out');
   await rosa.page.getByRole('button', { name: 'Sign in with a voting card' }).click();

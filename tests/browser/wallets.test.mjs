@@ -76,7 +76,7 @@ test('a member signs in with one prompt, and gets back what they typed after bei
   [pat.wallet.address] = await pat.wallet.addresses();
   await pat.open('/found/group');
   await pat.founds('Bike Kitchen', 'worker-cooperative', [pat.wallet]);
-  await pat.open(`${pat.group}/talk`);
+  await pat.open(`${pat.group}/threads/round`);
   await pat.fill({ question: 'Who has the spare key?' });
   await pat.context.clearCookies({ name: /session|wallet/ });
   await pat.press('Start a sharing round');

@@ -23,7 +23,7 @@ async function photograph(page, name, language) {
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
 export async function check(page, name, language) {
   await photograph(page, name, language);
-  await page.evaluate(() => document.querySelectorAll('details:not(nav *)').forEach((one) => (one.open = true)));
+  await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
   await page.evaluate(axe.source);
   for (const [colorScheme, width] of [['dark', 320], ['light', 1280]]) {
     const isWhole = (language === 'en') === (colorScheme === 'light');
@@ -31,12 +31,10 @@ export async function check(page, name, language) {
     await page.setViewportSize({ width, height: width * 0.8 });
     const found = await page.evaluate(async (runOnly) => {
       const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
-      // An open menu covers part of the page, so it is checked by itself.
-      const menu = document.querySelector('nav details');
-      menu?.toggleAttribute('open', true);
-      if (menu) violations.push(...(await axe.run(menu, { runOnly, preload: false, resultTypes: ['violations'] })).violations);
       const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
-      menu?.toggleAttribute('open', false);
+      const rows = new Set([...document.querySelectorAll('.section .tabs a')].map((tab) => tab.offsetTop));
+      const tabs = document.querySelector('.section .tabs > div');
+      if (rows.size > 1 || tabs?.scrollWidth > tabs?.clientWidth) sideways.push("the tabs don't fit in one row");
       return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`), ...sideways];
     }, isWhole ? RULES : OF_COLOUR);
     assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);

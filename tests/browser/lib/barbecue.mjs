@@ -74,7 +74,7 @@ export function holdBarbecue({ outdoors, swimmers, majorities }, differences = {
   const [joe, kim] = swimmers;
 
   step('they form a venture with $400 and $200', async () => {
-    await maya.follows(OUTDOORS, 'Start a joint venture');
+    await maya.follows(OUTDOORS, /^About$/, 'Start a joint venture');
     await maya.types({ 'Name of the venture': VENTURE, 'We put in': '400', 'Name of partner 1': SWIMMERS, 'They put in': '200', 'Email their link': joe.email });
     await maya.follows('Send invitation');
 

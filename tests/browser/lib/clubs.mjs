@@ -109,6 +109,6 @@ export async function confirmEntry(member) {
  * @param {string} club
  */
 export async function countVotes(member, club) {
-  await member.follows(club, /^Decisions/);
+  await member.follows(club, 'All decisions');
   return member.page.locator('main .proposal-card').count();
 }

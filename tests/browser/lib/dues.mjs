@@ -16,8 +16,7 @@ const opensBooks = (member, club) => member.follows(club, /^Money$/, 'Bookkeepin
  * @param {string} amount Such as `30`.
  */
 export async function setDues(treasurer, club, amount) {
-  await opensBooks(treasurer, club);
-  await treasurer.follows(/^Dues$/);
+  await treasurer.follows(club, /^About$/, /^Dues$/);
   await treasurer.types({ 'Amount for each member': amount, "The group's bank details": 'DE89 3704 0044 0532 0130 00' });
   await treasurer.follows('Set the dues');
   await treasurer.sees('The dues are set');

@@ -10,7 +10,7 @@ import { inDays } from './site.mjs';
  * @param {string} title
  */
 export async function openMeeting(member, club, title) {
-  await member.follows(club, /^Discussion/);
+  await member.follows(club, /^Meetings$/);
   await member.followsInContent(title);
 }
 
@@ -31,7 +31,7 @@ async function unfold(member, label) {
  * @param {{ title: string, days: number, place: string, topics: string[] }} meeting `days` counts from the real today.
  */
 export async function callMeeting(organiser, club, { title, days, place, topics }) {
-  await organiser.follows(club, /^Discussion/);
+  await organiser.follows(club, /^Meetings$/);
   await unfold(organiser, 'Schedule a meeting');
   const form = organiser.page.locator('#form-meeting');
   await form.getByLabel('Minutes until voting opens').fill('0');
@@ -54,17 +54,19 @@ export async function proposeMeetingRules(member) {
 }
 
 /**
- * From a meeting's page, proposes a motion.
+ * From a meeting's page, proposes a motion. Returns its title.
  * @param {Visitor} member
  * @param {(string | RegExp)[]} links The links from the menu of proposals to the form.
- * @param {Record<string, string>} values The form's fields, by label.
+ * @param {Record<string, string>} [values] The form's fields, by label.
  */
-export async function proposeMotion(member, links, values) {
+export async function proposeMotion(member, links, values = {}) {
   await member.follows('Propose a motion', ...links);
   await member.types(values);
+  const title = await member.page.locator('[name=title]').inputValue();
   await member.follows(/^Review/);
   await member.sees('Voting opens at the meeting');
   await member.signs();
+  return title;
 }
 
 /**

@@ -91,6 +91,22 @@ fn cycles_in(src: &Path) -> Result<Vec<Vec<String>>> {
     Ok(found)
 }
 
+/// Returns each module of a library with each path in that library that it names, including in re-exports.
+pub fn local_imports(src: &Path) -> Result<BTreeMap<ItemPath, BTreeSet<ItemPath>>> {
+    let modules = Modules::load(src, src.join("lib.rs"))?;
+    let mut found = BTreeMap::new();
+    for (module, imports) in &modules.imports {
+        let mut paths = BTreeSet::new();
+        for path in imports.iter().filter_map(|import| modules.absolute(import)) {
+            // A name that the crate root exports stands for its origin.
+            let origin = path.get(..1).and_then(|name| modules.reexports.get(name));
+            paths.insert(origin.cloned().unwrap_or(path));
+        }
+        found.insert(module.clone(), paths);
+    }
+    Ok(found)
+}
+
 /// The modules of one crate that have their own file.
 #[derive(Default)]
 struct Modules {

@@ -3,6 +3,7 @@
 mod cycles;
 mod functions;
 mod imports;
+mod layers;
 mod lexer;
 mod markdown;
 
@@ -39,6 +40,7 @@ pub fn run(root: &Path) -> Result<()> {
         }
     }
     cycles::check(root, &mut problems)?;
+    layers::check(root, &mut problems)?;
     check_style(root, &mut problems)?;
     for file in files(root, &["md"])? {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;

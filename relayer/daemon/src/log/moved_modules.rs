@@ -75,6 +75,18 @@ const MOVED_ELSEWHERE: &[(&str, &str)] = &[
         "folkmoot_journal::follower::rollback",
     ),
     ("folkmoot_journal::reading", "folkmoot_journal::reader"),
+    (
+        "folkmoot_pages::attachments",
+        "folkmoot_pages::app::attachments",
+    ),
+    (
+        "folkmoot_pages::forms::updates",
+        "folkmoot_pages::rules::updates",
+    ),
+    (
+        "folkmoot_pages::views::proposal::record",
+        "folkmoot_pages::proposals::record",
+    ),
     ("folkmoot_pages::talk::store", "folkmoot_pages::database"),
     (
         "folkmoot_pages::invitations::mail",

@@ -5,6 +5,7 @@ use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_mail::{Handover, Letter};
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PlanStage, VentureVotes};
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::ventures::{self, Issued, MAX_INVITED, Plan, PlanKind};
 use folkmoot_words::say;
 
@@ -71,6 +72,7 @@ async fn show(mut page: Page<'_>, kind: PlanKind) -> Reply {
     let Some(group) = choose_group(&mut page).await? else {
         return page.finish();
     };
+    req.services().require_role(group, Operation::PlanVenture)?;
     let title = page.title.clone();
     let is_admission = kind == PlanKind::Admission;
     let denom = match is_admission {

@@ -4,6 +4,7 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{NewOversight, OversightSide, PlanStage};
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::ventures::{self, Issued, PlanKind, REVIEW_DAYS};
 
 use super::components::steps;
@@ -33,6 +34,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let Some(group) = choose_group(&mut page).await? else {
         return page.finish();
     };
+    req.services()
+        .require_role(group, Operation::PlanOversight)?;
     let mut screen = Screen::new(req, group);
     if req.form_value("form") == "terms" {
         match screen.submit().await {

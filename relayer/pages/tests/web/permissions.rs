@@ -16,33 +16,40 @@ use super::{Browser, DAY, charter, ethereum, member, signer};
 
 /// The columns are those of `Role::ALL`.
 const TABLE: &str = "
-                          visitor invited observer member officer partner frozen former
-    ReadPrivateTexts         .       .       x       x       x       x      x      .
-    CreateToken              .       .       x       x       x       x      .      .
-    ReadBooks                .       .       x       x       x       x      x      .
-    KeepBooks                .       .       .       .       x       .      .      .
-    MarkPaid                 .       .       .       .       x       .      .      .
-    ConfirmEntry             .       .       .       x       x       .      .      .
-    ManageOwnBankDetails     .       .       x       x       x       .      .      .
-    ManageOwnStake           .       .       x       x       x       .      .      .
-    ContestStake             .       .       x       x       x       .      x      .
-    ReadOwnMoney             .       .       x       x       x       .      x      x
-    ReadArrears              .       .       .       .       x       .      .      .
-    ReadInvitations          .       .       x       x       x       .      x      .
-    ProposeInvitations       .       .       .       x       x       .      .      .
-    SendInvitations          .       .       .       .       x       .      .      .
-    ManageJoinRequests       .       .       .       x       x       .      .      .
-    ReadDiscussion           .       .       x       x       x       x      x      .
-    Comment                  .       .       x       x       x       x      x      .
-    AskOrAnswerPoll          .       .       x       x       x       x      x      .
-    ChangeLogo               .       .       x       x       x       x      x      .
-    CallMeeting              .       .       x       x       x       x      x      .
-    SignMinutes              .       .       x       x       x       x      .      .
-    CorrectOwnName           .       .       x       x       x       .      .      .
-    ReadFormerNames          .       .       .       .       x       .      .      .
-    DownloadRegister         .       .       .       .       x       .      .      .
-    MoveGroup                .       .       .       .       x       .      .      .
-    EraseOwnData             .       .       x       x       x       .      .      x
+                          visitor invited observer member officer partner partner's-observer overseer frozen former
+    ReadPrivateTexts         .       .       x       x       x       x            x             .       x      .
+    CreateToken              .       .       x       x       x       x            x             .       .      .
+    ReadLedger               .       .       x       x       x       x            x             x       x      .
+    ReadBooks                .       .       x       x       x       x            x             .       x      .
+    KeepBooks                .       .       .       .       x       .            .             .       .      .
+    MarkPaid                 .       .       .       .       x       .            .             .       .      .
+    ConfirmEntry             .       .       .       x       x       .            .             .       .      .
+    ManageOwnBankDetails     .       .       x       x       x       .            .             .       .      .
+    ManageOwnStake           .       .       x       x       x       .            .             .       .      .
+    ContestStake             .       .       x       x       x       .            .             .       x      .
+    ReadOwnMoney             .       .       x       x       x       .            .             .       x      x
+    ReadArrears              .       .       .       .       x       .            .             .       .      .
+    ReadInvitations          .       .       x       x       x       .            .             .       x      .
+    ProposeInvitations       .       .       .       x       x       .            .             .       .      .
+    SendInvitations          .       .       .       .       x       .            .             .       .      .
+    ManageJoinRequests       .       .       .       x       x       .            .             .       .      .
+    ReadDiscussion           .       .       x       x       x       x            x             .       x      .
+    Comment                  .       .       x       x       x       x            x             .       x      .
+    AskOrAnswerPoll          .       .       x       x       x       x            x             .       x      .
+    ChangeLogo               .       .       x       x       x       x            x             .       x      .
+    CallMeeting              .       .       x       x       x       x            x             .       x      .
+    SignMinutes              .       .       x       x       x       x            x             .       .      .
+    ReadPlans                .       .       x       x       x       x            x             .       x      .
+    PlanVenture              .       .       .       x       x       x            .             .       .      .
+    PlanOversight            .       .       .       x       x       x            .             .       .      .
+    AgreeToPlan              .       .       .       x       x       x            .             .       .      .
+    PairWithSite             .       .       .       x       x       x            .             .       .      .
+    JoinSharedDiscussion     .       .       x       x       x       x            x             x       x      .
+    CorrectOwnName           .       .       x       x       x       .            .             .       .      .
+    ReadFormerNames          .       .       .       .       x       .            .             .       .      .
+    DownloadRegister         .       .       .       .       x       .            .             .       .      .
+    MoveGroup                .       .       .       .       x       .            .             .       .      .
+    EraseOwnData             .       .       x       x       x       .            .             .       .      x
 ";
 
 /// Zoe doesn't join, so the batch stays open.
@@ -69,7 +76,9 @@ const fn person_in(role: Role) -> &'static str {
         Role::Observer => "Bo",
         Role::Member => "Ada",
         Role::Officer => "Eve",
-        Role::PartnersMember => "Pia",
+        Role::PartnersMember => "Pat",
+        Role::PartnersObserver => "Pia",
+        Role::Overseer => "Oz",
         Role::Frozen => "Cy",
         Role::Former => "Di",
     }
@@ -79,6 +88,10 @@ const fn person_in(role: Role) -> &'static str {
 struct Site {
     coop: Coop,
     meeting: i64,
+    /// A meeting to which the oversight group is invited.
+    shared_meeting: i64,
+    /// The ID of a venture's plan that nobody has answered.
+    plan: String,
     /// The ID of an entry that Flo has recorded, and that nobody has confirmed.
     entry: String,
     /// The ID of the form that confirms the entry.
@@ -108,20 +121,37 @@ impl Site {
             role: Some("treasurer".to_owned()),
             apprentice: false,
         };
-        pass(&coop, vec![appoint, admit(&partner), admit(&invited)]).await;
+        let oversight = offer_oversight(&coop).await;
+        pass(
+            &coop,
+            vec![appoint, oversight, admit(&partner), admit(&invited)],
+        )
+        .await;
         let recover = Action::RecoverSeat {
             seat: SeatId(4),
             wallet: Wallet::Ethereum(ethereum("Cy's new phone").address()),
         };
         pass(&coop, vec![recover]).await;
-        join(&coop, &partner).await;
+        let join = Action::Join {
+            group: coop.group.clone(),
+            lead_time: Seconds::days(2),
+        };
+        ann_decides(&coop, &partner, join).await;
+        let seat = signer("Pat");
+        ann_decides(&coop, &partner, Action::AdmitSeat { seat }).await;
 
         let mut eve = coop.club.member("Eve").await;
         let meeting = json!({ "title": "Assembly", "at": 1_800_000_000 });
         let meeting = post(&eve, &coop.api("meetings"), meeting).await;
+        let shared = json!({ "title": "Site visit", "at": 1_800_000_000, "with_oversight": true });
+        let shared = post(&eve, &coop.api("meetings"), shared).await;
+        let terms = json!({ "name": "Regatta", "partners": [{ "name": "Divers" }] });
+        let plan = post(&eve, &coop.api("ventures"), terms).await;
         let (_, books) = eve.api_get(&coop.api("books")).await;
         Self {
             meeting: meeting["id"].as_i64().unwrap(),
+            shared_meeting: shared["id"].as_i64().unwrap(),
+            plan: plan["id"].as_str().unwrap().to_owned(),
             entry: books["to_confirm"][0]["id"].as_str().unwrap().to_owned(),
             confirm_form: form(eve.open(&coop.at("books")).await, "confirm-entry"),
             payment: books["to_pay"][0]["id"].as_str().unwrap().to_owned(),
@@ -188,19 +218,30 @@ fn admit(group: &str) -> Action {
     Action::AdmitSeat { seat }
 }
 
-async fn join(coop: &Coop, partner: &str) {
-    let world = &coop.club.world;
-    let join = Action::Join {
+/// Creates an oversight group, and returns the action with which the group accepts it.
+async fn offer_oversight(coop: &Coop) -> Action {
+    let overseer = other_group(coop, "trust", "Oz").await;
+    let response_time = Seconds::days(7);
+    let offer = Action::BecomeHouse {
         group: coop.group.clone(),
-        lead_time: Seconds::days(2),
+        response_time,
     };
-    let proposal = world.propose("Ann", partner, "Join", vec![join]).await;
-    world.vote("Ann", partner, proposal, Choice::Yes).await;
+    ann_decides(coop, &overseer, offer).await;
+    Action::AppointHouse {
+        group: overseer,
+        response_time,
+    }
+}
+
+async fn ann_decides(coop: &Coop, group: &str, action: Action) {
+    let world = &coop.club.world;
+    let proposal = world.propose("Ann", group, "A change", vec![action]).await;
+    world.vote("Ann", group, proposal, Choice::Yes).await;
     world.advance(1).await;
     // The relayer may have been quicker.
     drop(
         world
-            .call("Ann", partner, &ExecuteMsg::Execute { proposal })
+            .call("Ann", group, &ExecuteMsg::Execute { proposal })
             .await,
     );
     coop.wait(1).await;
@@ -299,7 +340,7 @@ impl Site {
     }
 
     /// A form with missing or invalid fields gets 422 once the caller has passed the permission check.
-    fn on_page(&self, operation: Operation) -> Probe {
+    fn on_page(&self, operation: Operation) -> Option<Probe> {
         let meeting = format!("meetings/{}", self.meeting);
         let mark_paid = format!("mark-paid{}", self.payment);
         let too_long = "x".repeat(500);
@@ -310,10 +351,15 @@ impl Site {
         let erase = Request::Form("/my-data".into(), erase, Vec::new());
         let link_on = [("button", "on")];
         let words = [("words", "I agree")];
-        match operation {
+        let shared = format!("meetings/{}", self.shared_meeting);
+        let former = format!("books/former/{}", self.coop.group);
+        let plan = Request::Page(format!("/ventures/{}", self.plan));
+        let start = |kind: &str| Request::Page(format!("/{kind}/new?group={}", self.coop.group));
+        Some(match operation {
             Operation::ReadPrivateTexts => Probe(self.page("privacy?download=texts"), 200, "Quill"),
             Operation::CreateToken => Probe(create_token, 422, ""),
-            Operation::ReadBooks => Probe(self.page("books"), 200, "Millstone"),
+            Operation::ReadBooks => Probe(self.page(&former), 404, ""),
+            Operation::ReadLedger => Probe(self.page("books"), 200, "Millstone"),
             Operation::KeepBooks => Probe(self.form("books", "record-income", &[]), 422, ""),
             Operation::MarkPaid => Probe(self.form("books", &mark_paid, &reference), 422, ""),
             Operation::ConfirmEntry => Probe(
@@ -356,6 +402,12 @@ impl Site {
             Operation::SignMinutes => {
                 Probe(self.form(&meeting, "sign-minutes", &[]), 403, SIGNERS_ONLY)
             }
+            Operation::ReadPlans => Probe(plan, 200, "Regatta"),
+            Operation::PlanVenture => Probe(start("ventures"), 200, "form-terms"),
+            Operation::PlanOversight => Probe(start("oversight"), 200, "form-terms"),
+            // Pages leave these forms out for other roles, and so have nothing to refuse.
+            Operation::AgreeToPlan | Operation::PairWithSite => return None,
+            Operation::JoinSharedDiscussion => Probe(self.page(&shared), 200, "Site visit"),
             Operation::DownloadRegister => Probe(
                 self.page("privacy?table=register&format=csv"),
                 200,
@@ -367,10 +419,10 @@ impl Site {
             }
             Operation::MoveGroup => Probe(self.page("move?download=archive"), 200, "Ada Quill"),
             Operation::EraseOwnData => Probe(erase, 200, "has been erased"),
-        }
+        })
     }
 
-    /// Returns `None` for an operation that has no route.
+    /// Returns `None` for an operation that has no route, or whose route only filters a list.
     fn over_rest(&self, operation: Operation) -> Option<Probe> {
         let income = json!({ "amount": 1, "description": "Tea" });
         let paid = json!({ "id": self.payment, "reference": "x".repeat(500) });
@@ -384,6 +436,15 @@ impl Site {
         let meeting = json!({ "title": "Picnic", "at": 1_800_000_000 });
         let signatures = format!("meetings/{}/signatures", self.meeting);
         let unsigned = json!({ "signatures": [] });
+        let shared = format!("meetings/{}", self.shared_meeting);
+        let own_meeting = format!("meetings/{}", self.meeting);
+        let former = format!("books/former/{}", self.coop.group);
+        let venture = json!({ "name": "Fair", "partners": [], "voting_days": 0 });
+        let oversight = json!({ "side": "team", "other": "Funders", "review_days": 0 });
+        let secret = json!({ "secret": "unknown" });
+        // The plan has no such partner, so no site is called.
+        let site = json!({ "partner": 9, "site": "" });
+        let name_site = Request::Post(format!("/api/v1/ventures/{}/sites", self.plan), site);
         Some(match operation {
             Operation::ReadPrivateTexts => Probe(self.get("private-texts"), 200, "Quill"),
             Operation::CreateToken => Probe(
@@ -391,7 +452,8 @@ impl Site {
                 200,
                 "secret",
             ),
-            Operation::ReadBooks => Probe(self.get("books"), 200, "Millstone"),
+            Operation::ReadBooks => Probe(self.get(&former), 404, "no-books"),
+            Operation::ReadLedger => Probe(self.get("books"), 200, "Millstone"),
             Operation::KeepBooks => Probe(self.post("books/income", income), 200, "record_entry"),
             Operation::MarkPaid => Probe(self.post("books/mark-paid", paid), 400, "500"),
             Operation::ConfirmEntry => {
@@ -410,12 +472,21 @@ impl Site {
             Operation::ProposeInvitations => Probe(self.post("invitation-lists", people), 200, ""),
             Operation::SendInvitations => Probe(self.post("invitations/1/links", links), 200, ""),
             Operation::ManageJoinRequests => Probe(self.get("join-requests"), 200, "items"),
-            Operation::ReadDiscussion => Probe(self.get("meetings"), 200, "Assembly"),
+            Operation::ReadDiscussion => Probe(self.get(&own_meeting), 200, "Assembly"),
             Operation::Comment => Probe(self.post("proposals/1/comments", comment), 200, "readers"),
             Operation::AskOrAnswerPoll => Probe(self.post("polls", poll), 200, "Hall"),
-            Operation::ChangeLogo => return None,
+            Operation::ChangeLogo | Operation::ReadPlans => return None,
             Operation::CallMeeting => Probe(self.post("meetings", meeting), 200, "Picnic"),
             Operation::SignMinutes => Probe(self.post(&signatures, unsigned), 403, "signers-only"),
+            Operation::PlanVenture => Probe(self.post("ventures", venture), 400, "plan-terms"),
+            Operation::PlanOversight => Probe(self.post("oversight", oversight), 400, "plan-terms"),
+            Operation::AgreeToPlan => Probe(
+                self.post("partner-links", secret),
+                404,
+                "partner-link-unknown",
+            ),
+            Operation::PairWithSite => Probe(name_site, 404, "partner-link-unknown"),
+            Operation::JoinSharedDiscussion => Probe(self.get(&shared), 200, "Site visit"),
             Operation::DownloadRegister => Probe(self.get("register"), 200, "ada@example.org"),
             Operation::CorrectOwnName => Probe(
                 self.post("my-name", json!({ "name": "" })),
@@ -435,11 +506,18 @@ impl Site {
 const SIGNERS_ONLY: &str = "Only the chair and the secretary";
 
 /// Returns what is wrong with a response, if anything.
-async fn check(probe: &Probe, caller: &mut Browser, is_permitted: bool) -> Option<String> {
+async fn check(
+    probe: &Probe,
+    caller: &mut Browser,
+    role: Role,
+    is_permitted: bool,
+) -> Option<String> {
     let Probe(request, expected_status, expected_text) = probe;
     let (status, body) = request.send(caller).await;
     let has_passed = status == *expected_status && body.contains(expected_text);
-    let is_refused = status == 403 && !has_passed;
+    // An overseer attends some meetings, and isn't told that the others exist.
+    let is_hidden = role == Role::Overseer && status == 404;
+    let is_refused = (status == 403 || is_hidden) && !has_passed;
     if (is_permitted && has_passed) || (!is_permitted && is_refused) {
         return None;
     }
@@ -461,12 +539,16 @@ async fn pages_and_rest_follow_the_table_for_every_role() {
         assert_eq!(operation.permission().roles, permitted, "{operation:?}");
         let probes = [
             ("REST", site.over_rest(operation)),
-            ("page", Some(site.on_page(operation))),
+            ("page", site.on_page(operation)),
         ];
         for (interface, probe) in probes {
             let Some(probe) = probe else { continue };
             for (role, caller) in &mut callers {
-                let fault = check(&probe, caller, permitted.contains(role)).await;
+                // The same route calls shared meetings, and an overseer's is always shared.
+                let is_shared = (operation, *role, interface)
+                    == (Operation::CallMeeting, Role::Overseer, "REST");
+                let is_permitted = is_shared || permitted.contains(role);
+                let fault = check(&probe, caller, *role, is_permitted).await;
                 faults.extend(
                     fault.map(|fault| format!("{operation:?}, {role:?}, {interface}: {fault}")),
                 );

@@ -3,7 +3,7 @@
 use folkmoot_api::accounts::Period;
 use folkmoot_api::books::{self, Entry};
 use folkmoot_api::joint_books::{EntryStep, VentureStage};
-use folkmoot_api::msg::{ExecuteMsg, LinkState, SeatView};
+use folkmoot_api::msg::{ExecuteMsg, SeatView};
 use folkmoot_journal::Group;
 
 use super::custody::{self, NOW};
@@ -40,19 +40,6 @@ pub(super) fn has_own_account(group: &Group) -> bool {
     group.joint_books().is_none() && group.budget().is_none()
 }
 
-/// Whether the caller reads a group as a member of its parent, or of a group that oversees it.
-fn is_accountable_to_caller(cx: Context<'_>, group: &Group) -> bool {
-    let houses = group.state.about.houses.iter();
-    let linked = houses.filter(|house| house.state == LinkState::Linked);
-    let parent = group.budget().map(|budget| &budget.parent);
-    let mut above = linked.map(|house| &house.group).chain(parent);
-    cx.readable.contains_key(group.address())
-        && above.any(|address| {
-            let other = cx.chain.group(address);
-            other.is_some_and(|other| cx.may(other, Operation::ReadBooks))
-        })
-}
-
 /// Whether the caller belongs to a group, directly or through its partners.
 pub(super) fn belongs_to(cx: Context<'_>, group: &Group) -> bool {
     let through_partner = |wallet| !memberships(cx.chain, wallet, group.address()).is_empty();
@@ -61,10 +48,12 @@ pub(super) fn belongs_to(cx: Context<'_>, group: &Group) -> bool {
 
 /// Returns the denomination of books that the caller may read.
 pub(super) fn require_books(cx: Context<'_>, group: &Group) -> Result<String, Error> {
-    // The last partners of a closed venture go on reading it.
-    let reads_joint = group.joint_books().is_some() && cx.readable.contains_key(group.address());
-    if !reads_joint && !is_accountable_to_caller(cx, group) {
-        cx.require(group, Operation::ReadBooks)?;
+    match cx.readable.contains_key(group.address()) {
+        // The last partners of a closed venture go on reading it.
+        true if group.joint_books().is_some() => {}
+        true => cx.require(group, Operation::ReadLedger)?,
+        // An overseer reads the books only together with the group's register.
+        false => cx.require(group, Operation::ReadBooks)?,
     }
     denom(cx, group).ok_or_else(|| Error::missing("no-books"))
 }
@@ -225,4 +214,12 @@ pub(super) fn joint_order(
     let mut message = ExecuteMsg::JointEntry { path, step, entry };
     address_to_partner(cx.chain, &mut message);
     Order { group, message }
+}
+
+/// Returns a payment's ID in `to_pay`. That list can have several groups' payments.
+pub(super) fn payment_id(payer: &Group, key: &str) -> String {
+    match has_own_account(payer) {
+        true => key.to_owned(),
+        false => format!("{key}-{}", payer.address()),
+    }
 }

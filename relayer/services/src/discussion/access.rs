@@ -47,6 +47,7 @@ pub fn participant_in<'a>(
         let guest = outsider.and_then(|wallet| as_overseer(cx.model, wallet, group, thread));
         let guest = guest.ok_or(refusal)?;
         cx.require_covered(group.address())?;
+        cx.require(group, Operation::JoinSharedDiscussion)?;
         cx.require(guest.home, operation)?;
         Ok(guest)
     })

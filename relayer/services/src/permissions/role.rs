@@ -7,12 +7,12 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
 use crate::context::Context;
-use crate::membership::{last_membership, memberships, offers_to};
+use crate::membership::{Membership, last_membership, memberships, offers_to};
 
 /// The preset role that keeps the register.
 const SECRETARY_ROLE: &str = "secretary";
 
-/// A column of the permission table. A caller has exactly one role for each operation.
+/// A column of the permission table. A caller's own seat decides their role, or else their group's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
     /// Signed out, or signed in with a key that the group doesn't know.
@@ -24,8 +24,12 @@ pub enum Role {
     Member,
     /// A member who holds the [`Office`] that the operation needs.
     Officer,
-    /// A member of one of a joint group's partners, at any depth.
+    /// A voting member of one of a joint group's partners, at any depth.
     PartnersMember,
+    /// A partner's member without a vote, or any member of a closed joint group's last partners.
+    PartnersObserver,
+    /// A member of one of the group's oversight groups, or of a committee's parent. This adds to any other role.
+    Overseer,
     /// A member whose account is being recovered, so that the key may be a thief's.
     Frozen,
     Former,
@@ -46,13 +50,15 @@ pub enum Office {
 }
 
 impl Role {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 10] = [
         Self::Visitor,
         Self::Invited,
         Self::Observer,
         Self::Member,
         Self::Officer,
         Self::PartnersMember,
+        Self::PartnersObserver,
+        Self::Overseer,
         Self::Frozen,
         Self::Former,
     ];
@@ -65,9 +71,12 @@ impl Role {
             return Self::of_seat(group, seat, office, cx.now());
         }
         let address = group.address();
-        let through_partner = memberships(cx.chain, wallet, address).into_iter().next();
-        if through_partner.is_some() || last_membership(cx.chain, wallet, address).is_some() {
+        let found = memberships(cx.chain, wallet, address);
+        if found.iter().any(has_vote) {
             return Self::PartnersMember;
+        }
+        if !found.is_empty() || last_membership(cx.chain, wallet, address).is_some() {
+            return Self::PartnersObserver;
         }
         if group.state.seats.last_of(wallet).is_some() {
             return Self::Former;
@@ -90,6 +99,18 @@ impl Role {
             Self::Observer
         }
     }
+}
+
+fn has_vote(membership: &Membership<'_>) -> bool {
+    membership.seat.standing.is_core()
+}
+
+/// Whether the caller has a vote in the group, or in one of its partners.
+pub(super) fn votes_in(cx: Context<'_>, group: &Group) -> bool {
+    let wallet = cx.caller.wallet().unwrap_or_default();
+    memberships(cx.chain, wallet, group.address())
+        .iter()
+        .any(has_vote)
 }
 
 fn is_invited(cx: Context<'_>, wallet: &str, joint: &str) -> bool {

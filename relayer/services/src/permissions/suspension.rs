@@ -11,7 +11,10 @@ impl Operation {
         matches!(
             self,
             Self::ReadPrivateTexts
+                | Self::ReadLedger
                 | Self::ReadBooks
+                | Self::ReadPlans
+                | Self::JoinSharedDiscussion
                 | Self::ReadOwnMoney
                 | Self::ReadArrears
                 | Self::ReadInvitations

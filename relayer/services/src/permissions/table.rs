@@ -1,6 +1,8 @@
 //! The table of who may perform each operation in a members-only group.
 
-use super::role::Role::{Former, Frozen, Member, Observer, Officer, PartnersMember};
+use super::role::Role::{
+    Former, Frozen, Member, Observer, Officer, Overseer, PartnersMember, PartnersObserver,
+};
 use super::role::{Office, Role};
 
 /// A row of the table.
@@ -12,7 +14,24 @@ pub struct Permission {
 }
 
 /// The group's own members, and those of its partners.
-const ALL_MEMBERS: Permission = anyone_of(&[Observer, Member, Officer, PartnersMember, Frozen]);
+const ALL_MEMBERS: Permission = anyone_of(&[
+    Observer,
+    Member,
+    Officer,
+    PartnersMember,
+    PartnersObserver,
+    Frozen,
+]);
+const MEMBERS_AND_OVERSEERS: Permission = anyone_of(&[
+    Observer,
+    Member,
+    Officer,
+    PartnersMember,
+    PartnersObserver,
+    Overseer,
+    Frozen,
+]);
+const VOTERS: Permission = anyone_of(&[Member, Officer, PartnersMember]);
 const OWN_MEMBERS: Permission = anyone_of(&[Observer, Member, Officer, Frozen]);
 const TREASURER: Permission = only(Office::Treasurer);
 const SECRETARY: Permission = only(Office::Secretary);
@@ -56,9 +75,12 @@ table! {
     ReadPrivateTexts => ALL_MEMBERS,
 
     // Tokens for scripts
-    CreateToken => anyone_of(&[Observer, Member, Officer, PartnersMember]),
+    CreateToken => anyone_of(&[Observer, Member, Officer, PartnersMember, PartnersObserver]),
 
     // The books
+    /// Read the balance, the payments and the reports.
+    ReadLedger => MEMBERS_AND_OVERSEERS,
+    /// Also read the rest of the books, such as those of ventures that the group has left.
     ReadBooks => ALL_MEMBERS,
     /// Record or reverse income, record transfers between groups, and import and read the bank's statement. In joint
     /// books, it applies in the partner for which the caller acts.
@@ -96,7 +118,20 @@ table! {
     /// Only a meeting's organiser, chair and secretary can then edit it.
     CallMeeting => ALL_MEMBERS,
     /// The caller must also be the meeting's chair or secretary.
-    SignMinutes => anyone_of(&[Observer, Member, Officer, PartnersMember]),
+    SignMinutes => anyone_of(&[Observer, Member, Officer, PartnersMember, PartnersObserver]),
+
+    // Joint ventures, oversight and other sites
+    ReadPlans => ALL_MEMBERS,
+    /// Set a venture's terms or invite a further partner. Also replace that plan's links, and cancel it.
+    PlanVenture => VOTERS,
+    /// Ask for oversight or offer it. Also replace that plan's link, and cancel it.
+    PlanOversight => VOTERS,
+    /// Answer another group's invitation, and prepare the group's decision on a plan.
+    AgreeToPlan => VOTERS,
+    /// Make this site call another one, to send or fetch an invitation.
+    PairWithSite => VOTERS,
+    /// Take part in a reviewed decision's discussion or a shared meeting. A committee shares neither with its parent.
+    JoinSharedDiscussion => MEMBERS_AND_OVERSEERS,
 
     // The register and personal data
     CorrectOwnName => anyone_of(&[Observer, Member, Officer]),

@@ -7,44 +7,48 @@ use super::plan::Plan;
 use super::store;
 use crate::context::Context;
 use crate::error::Error;
-use crate::membership::{Membership, all_memberships, memberships};
+use crate::membership::{Membership, all_memberships};
+use crate::permissions::Operation;
 
 /// How long after its deadline a plan still counts as current.
 const AFTERMATH: Seconds = Seconds::days(14);
 
-/// Refuses a caller who has no vote in the group, or in one of its partners.
-pub(super) fn require_voter(cx: Context<'_>, group: &str) -> Result<(), Error> {
-    let found = memberships(cx.model, cx.wallet()?, group);
-    if found.is_empty() {
-        return Err(Error::members_only());
-    }
-    cx.require_active(group)?;
-    match found
-        .iter()
-        .any(|membership| membership.seat.standing.is_core())
-    {
-        true => Ok(()),
-        false => Err(Error::forbidden("plan-voters-only")),
-    }
+/// Refuses a caller who may not change or cancel a plan.
+pub(super) fn require_inviter(cx: Context<'_>, plan: &Plan) -> Result<(), Error> {
+    let operation = match plan.oversight {
+        Some(_) => Operation::PlanOversight,
+        None => Operation::PlanVenture,
+    };
+    require_in_inviter(cx, plan, operation)
 }
 
-pub(super) fn require_inviter(cx: Context<'_>, plan: &Plan) -> Result<(), Error> {
-    let is_inviter = plan.original.is_none() && require_voter(cx, plan.inviter()).is_ok();
-    match is_inviter {
+pub(super) fn require_in_inviter(
+    cx: Context<'_>,
+    plan: &Plan,
+    operation: Operation,
+) -> Result<(), Error> {
+    let inviter = cx.model.group(plan.inviter());
+    match plan.original.is_none() && inviter.is_some_and(|group| cx.may(group, operation)) {
         true => Ok(()),
         false => Err(Error::forbidden("plan-inviter-only")),
     }
 }
 
+/// Returns the groups in which the caller's role allows an operation, nearest first.
+fn groups_for(cx: Context<'_>, operation: Operation) -> Vec<&Group> {
+    let all = all_memberships(cx.model, cx.caller.wallet().unwrap_or_default());
+    let groups = all.iter().map(Membership::group);
+    groups
+        .filter(|group| cx.require_role(group, operation).is_ok())
+        .collect()
+}
+
 /// Returns the groups for which the caller can start a venture or answer a link, nearest first.
 pub fn own_groups(cx: Context<'_>) -> Vec<&Group> {
-    let all = all_memberships(cx.model, cx.caller.wallet().unwrap_or_default());
-    let voting = all
-        .iter()
-        .filter(|membership| membership.seat.standing.is_core());
-    let groups = voting.map(Membership::group);
+    let mut groups = groups_for(cx, Operation::AgreeToPlan);
     // A joint group's plans are made on its own site.
-    groups.filter(|group| group.remote().is_none()).collect()
+    groups.retain(|group| group.remote().is_none());
+    groups
 }
 
 /// Returns the numbers of the partners for which the caller can act.
@@ -57,12 +61,14 @@ pub fn own_numbers(cx: Context<'_>, plan: &Plan) -> Vec<usize> {
 
 /// Returns a plan to a member of the inviting group, or of a group that has answered.
 pub async fn plan(cx: Context<'_>, id: &str) -> Result<Plan, Error> {
-    let own = all_memberships(cx.model, cx.wallet()?);
+    cx.wallet()?;
     let plan = store::by_id(cx.db, id).await?;
     let plan = plan.ok_or_else(|| Error::missing("plan-unknown"))?;
-    let is_party =
-        |membership: &Membership<'_>| plan.number_of(membership.group().address()).is_some();
-    match own.iter().any(is_party) {
+    let is_party = |group: &Group| plan.number_of(group.address()).is_some();
+    match groups_for(cx, Operation::ReadPlans)
+        .into_iter()
+        .any(is_party)
+    {
         true => Ok(plan),
         false => Err(Error::members_only()),
     }
@@ -79,9 +85,10 @@ pub async fn current_plans(cx: Context<'_>) -> Result<Vec<Plan>, Error> {
 }
 
 async fn plans_since(cx: Context<'_>, since: u64) -> Result<Vec<Plan>, Error> {
+    cx.wallet()?;
     let mut plans = Vec::new();
-    for membership in all_memberships(cx.model, cx.wallet()?) {
-        plans.extend(store::of_group(cx.db, membership.group().address(), since).await?);
+    for group in groups_for(cx, Operation::ReadPlans) {
+        plans.extend(store::of_group(cx.db, group.address(), since).await?);
     }
     plans.sort_by_cached_key(|plan| (std::cmp::Reverse(plan.created_at), plan.id.clone()));
     plans.dedup();

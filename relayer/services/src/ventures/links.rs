@@ -6,7 +6,7 @@ use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PartnerLinkChange, PlanStage};
 
-use super::access::{self, own_numbers, require_inviter, require_voter};
+use super::access::{self, own_numbers, require_inviter};
 use super::host::Host;
 use super::pairing::record::Pairing;
 use super::pairing::site::split_link;
@@ -19,6 +19,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::founding::links as founder_links;
 use crate::membership::with_partners_at;
+use crate::permissions::Operation;
 use crate::secret::{id_of, random_token};
 
 /// The most links for one partner. Each may be mailed, and may allow creating a group.
@@ -188,7 +189,7 @@ pub async fn accept<H: Host>(
     group: &Group,
     secret: &str,
 ) -> Result<Plan, H::Error> {
-    require_voter(cx, group.address())?;
+    cx.require(group, Operation::AgreeToPlan)?;
     let Invitation {
         plan: before,
         number,

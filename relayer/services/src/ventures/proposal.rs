@@ -13,7 +13,7 @@ use folkmoot_protocol::site_api::ventures::PartnerState;
 use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::{Words, say};
 
-use super::access::{self, require_voter};
+use super::access;
 use super::creation::{Member, ensure_venture};
 use super::host::Host;
 use super::oversight::Sides;
@@ -24,6 +24,7 @@ use super::terms::proposal_text;
 use crate::context::Context;
 use crate::error::Error;
 use crate::oversight::rules_to_amend;
+use crate::permissions::Operation;
 
 /// The least time for a question and its answer to cross between two sites.
 const MIN_REMOTE_BUFFER: Seconds = Seconds::days(1);
@@ -37,7 +38,7 @@ pub async fn proposal<H: Host>(
     id: &str,
     representative: Option<SeatId>,
 ) -> Result<ProposalSpec, H::Error> {
-    require_voter(cx, group.address())?;
+    cx.require(group, Operation::AgreeToPlan)?;
     let mut plan = access::plan(cx, id).await?;
     let number = plan
         .number_of(group.address())

@@ -12,7 +12,6 @@ use folkmoot_protocol::site_api::ventures::{
 use folkmoot_rules::Seconds;
 use folkmoot_words::Words;
 
-use super::access::require_voter;
 use super::host::Host;
 use super::links::{check_ready, issue};
 use super::names::name_fault;
@@ -23,6 +22,7 @@ use crate::books;
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_partners;
+use crate::permissions::Operation;
 use crate::register::Privacy;
 use crate::secret::{id_of, random_token};
 
@@ -45,7 +45,7 @@ pub async fn start<H: Host>(
     terms: NewVenture,
     key: Option<&str>,
 ) -> Result<Issued, H::Error> {
-    require_voter(cx, group.address())?;
+    cx.require(group, Operation::PlanVenture)?;
     if group.budget().is_some() {
         return Err(Error::conflict("plan-committee").into());
     }
@@ -96,7 +96,7 @@ pub async fn invite(
     partner: NewPartner,
     key: Option<&str>,
 ) -> Result<Issued, Error> {
-    require_voter(cx, joint.address())?;
+    cx.require(joint, Operation::PlanVenture)?;
     if !has_partners(joint) {
         return Err(Error::conflict("plan-not-joint"));
     }
@@ -138,7 +138,7 @@ pub async fn start_oversight(
     terms: NewOversight,
     key: Option<&str>,
 ) -> Result<Issued, Error> {
-    require_voter(cx, group.address())?;
+    cx.require(group, Operation::PlanOversight)?;
     let days = terms.review_days.unwrap_or(USUAL_REVIEW_DAYS);
     let (least, most) = REVIEW_DAYS.into_inner();
     check_range("the number of days to review", days, least, most)?;

@@ -13,6 +13,7 @@ use super::wire::{Answer, Body, Closure, Heard, Invitation, MAX_PERIOD, Offer, R
 use crate::context::Context;
 use crate::error::Error;
 use crate::oversight::response_time;
+use crate::permissions::Operation;
 use crate::secret::{id_of, random_token};
 use crate::ventures::host::Host;
 use crate::ventures::plan::{
@@ -31,8 +32,9 @@ pub async fn start(
     cx.wallet()?;
     let group = access::own_groups(cx)
         .into_iter()
+        .filter(|group| cx.may(group, Operation::PairWithSite))
         .map(Group::address)
-        .find(|group| host.relays_for(group) && cx.require_active(group).is_ok());
+        .find(|group| host.relays_for(group));
     let group = group.ok_or_else(|| Error::forbidden("plan-voters-only"))?;
     check_allowed(cx, &site)?;
     let link = id_of(secret);

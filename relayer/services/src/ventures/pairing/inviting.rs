@@ -15,6 +15,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::founding::links as founder_links;
 use crate::oversight::response_time;
+use crate::permissions::Operation;
 use crate::secret::id_of;
 use crate::ventures::agreed::member_cap;
 use crate::ventures::host::Host;
@@ -31,7 +32,7 @@ pub async fn name_site(
     named: PartnerSite,
 ) -> Result<Plan, Error> {
     let plan = access::plan(cx, id).await?;
-    access::require_inviter(cx, &plan)?;
+    access::require_in_inviter(cx, &plan, Operation::PairWithSite)?;
     check_open(cx, &plan, named.partner)?;
     start(cx, host, &plan, named.partner, origin_of(&named.site)?).await?;
     Ok(plan)

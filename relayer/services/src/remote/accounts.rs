@@ -13,19 +13,21 @@ use super::scope::Scope;
 use super::summary;
 use crate::books::MAX_DETAILS;
 use crate::books::bank_account::{self, Published};
-use crate::books::late_money::MAX_DELAY;
+use crate::books::late_money;
 use crate::database::Database;
 use crate::membership::has_joined;
+use crate::register::Registers;
 
 pub(super) const KEY: &str = "account/";
 
 /// Returns the key and the JSON of each account. Without joint books, a member group gets only the account for its dues.
 pub(super) async fn to_send(
     db: &Database,
+    registers: &Registers,
     scope: &Scope<'_>,
 ) -> sqlx::Result<Vec<(String, String)>> {
     let joint = match scope.proxy.side {
-        LinkSide::Above if can_owe(scope) => scope.shared.clone(),
+        LinkSide::Above if can_owe(db, registers, scope).await? => scope.shared.clone(),
         LinkSide::Below => scope.written_in(),
         _ => Vec::new(),
     };
@@ -59,10 +61,10 @@ pub(super) async fn to_send(
 }
 
 /// Whether a partner can have to transfer money. After leaving, that is an unpaid share, money that it held,
-/// or for a year its fraction of a late cost.
-fn can_owe(scope: &Scope<'_>) -> bool {
+/// or its fraction of a late cost.
+async fn can_owe(db: &Database, registers: &Registers, scope: &Scope<'_>) -> sqlx::Result<bool> {
     if scope.until == 0 {
-        return false;
+        return Ok(false);
     }
     let books = scope.local.joint_books();
     let owes_share = books.is_some_and(|books| {
@@ -72,14 +74,23 @@ fn can_owe(scope: &Scope<'_>) -> bool {
             .any(|due| due.group == scope.proxy.address())
     });
     let mut debts = scope.local.history.settlements().debts.iter();
-    let may_owe_claim = MAX_DELAY.after(scope.until) > scope.chain.now.at;
     let owes_refund = debts.any(|debt| debt.debtor == scope.proxy.address());
-    !scope.is_former() || owes_share || owes_refund || may_owe_claim || has_held(scope, scope.local)
+    if !scope.is_former() || owes_share || owes_refund || has_held(scope, scope.local) {
+        return Ok(true);
+    }
+    let claims = late_money::claims(db, registers, scope.chain, scope.local).await?;
+    Ok(claims
+        .iter()
+        .any(|claim| claim.debtor == scope.proxy.address()))
 }
 
 /// Returns a number that changes whenever the items do, which the passing of time can cause.
-pub(super) async fn version(db: &Database, scope: &Scope<'_>) -> sqlx::Result<i64> {
-    let items = to_send(db, scope).await?;
+pub(super) async fn version(
+    db: &Database,
+    registers: &Registers,
+    scope: &Scope<'_>,
+) -> sqlx::Result<i64> {
+    let items = to_send(db, registers, scope).await?;
     let mut hasher = DefaultHasher::new();
     items.hash(&mut hasher);
     Ok(hasher.finish().cast_signed())

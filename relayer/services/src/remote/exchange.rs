@@ -152,7 +152,7 @@ impl Exchange {
             counts.extend([posts, length, marks]);
             counts.push(self.edits(group.address()).await?);
         }
-        counts.push(accounts::version(&self.db, scope).await?);
+        counts.push(accounts::version(&self.db, &self.registers, scope).await?);
         counts.push(self.dues.version(chain, scope).await?);
         for group in &scope.shared {
             let silences = silence::lasting(group, chain.now.at);

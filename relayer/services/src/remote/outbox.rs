@@ -78,7 +78,7 @@ impl Outbox {
         for (key, json) in transfers::to_send(db, scope).await? {
             outbox.add_json(key, json);
         }
-        for (key, json) in accounts::to_send(db, scope).await? {
+        for (key, json) in accounts::to_send(db, registers, scope).await? {
             outbox.add_json(key, json);
         }
         let authors = Authors {

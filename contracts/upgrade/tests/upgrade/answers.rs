@@ -33,9 +33,16 @@ pub fn differences(path: &str, released: &Value, current: &Value) -> Vec<String>
                 .flat_map(|(index, (old, new))| differences(&format!("{path}[{index}]"), old, new))
                 .collect()
         }
+        _ if is_simulator_error(released) && is_simulator_error(current) => Vec::new(),
         _ if released == current => Vec::new(),
         _ => vec![format!("{path} was {released} and is {current}")],
     }
+}
+
+/// The text of a cw-multi-test error depends on `RUST_BACKTRACE` and on the build, so only its presence is compared.
+fn is_simulator_error(value: &Value) -> bool {
+    let text = value.as_str().unwrap_or_default();
+    text.starts_with("StdError(InnerError { backtrace:")
 }
 
 /// Applies the changes that release f30740b made to answers, and drops the contract's version.

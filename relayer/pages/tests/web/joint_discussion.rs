@@ -280,7 +280,8 @@ async fn a_large_partners_members_are_named_as_signers_by_typing() {
     hana.open(&at(&site.venture, "meetings/1"))
         .await
         .shows(200, "Hugo (Hikers) #2")
-        .lacks("Walker 90");
+        // The roll call lists her own club, without the club's name.
+        .lacks("Walker 90 (Hikers)");
     hana.send(
         "minutes",
         &[("chair", "Hugo (Hikers) #2"), ("secretary", "Sol")],

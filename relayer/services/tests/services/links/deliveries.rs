@@ -41,7 +41,7 @@ fn each_delivery_has_its_stated_outcome() {
         assert_eq!(step["outcome"], outcome, "{}: {delivered:?}", step["about"]);
         before = after;
     }
-    assert_eq!(before.accepted.number, 4);
+    assert_eq!(before.accepted.number, 5);
 }
 
 fn fields(value: &Value) -> Vec<String> {

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmwasm_std::{Event, coin};
+use cosmwasm_std::{Event, coin, from_json};
+use folkmoot_api::accounts::Period;
 use folkmoot_api::joint_books::{EntryStep, ShareRequest};
 use folkmoot_group::action::Action;
 use folkmoot_group::books::{Entry, PendingEntry};
@@ -54,6 +55,15 @@ fn cents(event: &Event, key: &str) -> u128 {
     number.unwrap().parse().unwrap()
 }
 
+/// The last partner's own entries count when it leaves, because they affect nobody else.
+fn settles_sole_partner(event: &Event) -> bool {
+    if event.ty != "wasm-period_settled" {
+        return false;
+    }
+    let period: Period = from_json(attribute(event, "period")).unwrap();
+    period.accounts.len() == 1
+}
+
 fn is_repeated_share(joint: &Group, entry: &Entry) -> bool {
     let is_due = books(joint).due.iter().any(|due| due.entry == *entry);
     !is_due && !entry.reference.starts_with(INCOME)
@@ -96,7 +106,9 @@ impl History {
                 }
                 "entry_confirmed" => {
                     let recorder = &self.recorders[&reference()];
-                    if self.overdue_holder.as_ref() != Some(recorder) {
+                    if self.overdue_holder.as_ref() != Some(recorder)
+                        && !response.events.iter().any(settles_sole_partner)
+                    {
                         assert_ne!(recorder, attribute(event, "seat"), "an own entry counted");
                     }
                     if reference().starts_with(INCOME) {

@@ -1,4 +1,4 @@
-//! The entry point for all queries. [`crate::contract::query`] keeps its released signature, and so knows only `QueryMsg`.
+//! Internal: the entry point for all queries. [`crate::contract::query`] keeps its released signature, and knows only `QueryMsg`.
 
 #[cfg(not(feature = "library"))]
 use cosmwasm_std::entry_point;

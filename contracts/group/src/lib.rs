@@ -11,6 +11,7 @@ pub mod charter;
 mod checks;
 pub mod contract;
 mod documents;
+#[doc(hidden)]
 pub mod entry;
 mod joint;
 pub mod migrations;

@@ -10,7 +10,7 @@ use crate::discussion::Author;
 use crate::error::Error;
 use crate::subscriptions::reach::{self, Unreached};
 
-/// Reports on the latest notice, which may be a cancellation. Returns `None` once the meeting has ended, and unless the
+/// Reports on the latest notice, which may be a cancellation. Returns `None` once the meeting has begun, and unless the
 /// caller organises it or is an officer.
 pub async fn unreached_members(
     cx: Context<'_>,
@@ -24,7 +24,7 @@ pub async fn unreached_members(
             || meeting.organiser == Author::direct(own.seat)
             || reach::acts_as_secretary(cx, group, own.seat)
     });
-    if !may_ask || meeting.has_ended(cx) {
+    if !may_ask || meeting.has_begun(cx) {
         return Ok(None);
     }
     let found = reach::unreached(cx, group, &meeting.notice_key(), meeting.at).await?;

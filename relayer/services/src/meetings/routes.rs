@@ -364,7 +364,7 @@ pub struct Attendee {
 pub struct MeetingNotice {
     /// The time, the place and the agenda with each motion's wording, in the caller's language.
     pub text: String,
-    /// Only for the organiser, the chair and the secretary, until the meeting ends.
+    /// Only for the organiser, the chair and the secretary, until the meeting begins.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unreached: Option<Unreached>,
 }

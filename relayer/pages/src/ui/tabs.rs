@@ -15,7 +15,7 @@ const TABS: [(&str, &str, &[&str]); 5] = [
     ("page-treasury", "treasury", &[
         "books", "funding", "own-money", "payments", "bank-account", "bank-details", "dues", "statement", "report",
     ]),
-    ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name"]),
+    ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name", "former-names"]),
     ("page-about", "about", &["charter", "documents", "privacy", "logo", "health", "move", "sharing", "rename"]),
 ];
 

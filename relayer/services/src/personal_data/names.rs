@@ -11,6 +11,7 @@ use folkmoot_rules::{SeatId, Seconds, Status};
 use folkmoot_words::say;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization;
 
 use super::subject::Subject;
 use super::texts;
@@ -98,7 +99,11 @@ async fn is_taken(
     name: &str,
 ) -> Result<bool, Error> {
     let wanted = skeleton(name);
-    let is_alike = |other: &str| skeleton(other) == wanted;
+    let spelled_out = skeleton(&name.replace('0', "o").replace(['1', '|'], "l"));
+    let is_alike = |other: &str| {
+        let other = skeleton(other);
+        other == wanted || other == spelled_out
+    };
     let others = || {
         group
             .state
@@ -127,7 +132,7 @@ fn skeleton(name: &str) -> String {
             .find(|pair| pair.0 == letter)
             .map_or(letter, |pair| pair.1)
     };
-    let simple = simplified(name);
+    let simple = simplified(&String::from_iter(name.nfkc()));
     let letters = simple.chars().filter(|letter| letter.is_alphabetic());
     letters.map(latin).collect()
 }

@@ -13,6 +13,7 @@ use folkmoot_rules::{ReviewMode, Status};
 
 use self::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
 use self::need::{Matter, Need};
+use crate::model::state::Proposal;
 use crate::model::{Group, Model};
 
 impl Model {
@@ -38,8 +39,21 @@ impl Model {
         for group in self.groups.values() {
             all.extend(recovery::tasks(group, wallet, now));
         }
+        all.retain(|item| {
+            item.proposal()
+                .is_none_or(|one| !self.is_called_off(item.group, one))
+        });
         all.sort_by_key(|item| item.until);
         all
+    }
+
+    /// Whether this is a group's vote on a joint proposal that was withdrawn. It stays open, but can't count. Internal.
+    #[doc(hidden)]
+    pub fn is_called_off(&self, group: &Group, vote: &Proposal) -> bool {
+        vote.mirrors().is_some()
+            && self
+                .original(group, vote)
+                .is_some_and(|(_, joint)| joint.view.status == Status::Withdrawn)
     }
 
     /// Returns the items of [`Model::inbox`] that a [`Matter`] can describe, nearest deadline first.

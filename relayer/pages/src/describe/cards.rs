@@ -41,9 +41,9 @@ pub(crate) fn with_details(
 /// Builds the row for a list on the proposal's own group's pages.
 pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
     let (words, view, now) = (&req.words, &proposal.view, req.now());
-    let is_waiting = req
-        .seat_in(group)
-        .is_some_and(|own| proposal.waits_for(own.seat));
+    let is_waiting = req.seat_in(group).is_some_and(|own| {
+        proposal.waits_for(own.seat) && !req.model.is_called_off(group, proposal)
+    });
     let when = match &proposal.receipt {
         _ if status::is_voting(proposal) => {
             words.time_left(own_votes::deadline(req, group, proposal), now)

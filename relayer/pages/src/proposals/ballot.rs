@@ -65,6 +65,16 @@ impl<'a> VotePanel<'a> {
     ) -> Option<Self> {
         let req = page.req;
         report_late_vote(page, proposal);
+        let is_withdrawn =
+            proposal.view.status == Status::Withdrawn || req.model.is_called_off(group, proposal);
+        if is_withdrawn && req.form_value("choice").is_empty() {
+            return None;
+        }
+        Self::build(page, group, proposal).await
+    }
+
+    async fn build(page: &mut Page<'a>, group: &'a Group, proposal: &'a Proposal) -> Option<Self> {
+        let req = page.req;
         let receipt = req.query_param("receipt");
         let is_receipt = !receipt.is_empty() && hex::decode(receipt).is_ok();
         let mut panel = Self {

@@ -81,7 +81,9 @@ fn find<'a>(
     let own = req.seat_in(group).map(|seat| seat.seat);
     let is_wanted = |one: &&Proposal| match wanted {
         Some("open") => one.until().is_some(),
-        Some("unvoted") => own.is_some_and(|own| one.waits_for(own)),
+        Some("unvoted") => {
+            own.is_some_and(|own| one.waits_for(own) && !req.model.is_called_off(group, one))
+        }
         Some("passed") => matches!(
             decision_status(req, group, one),
             Some(Status::Passed | Status::Executed | Status::ExecutionFailed)

@@ -79,7 +79,9 @@ async fn another_members_name_needs_a_decision() {
         .await
         .shows(200, "Hedwig");
     // The fourth starts with a Cyrillic letter, and the last is a former name.
-    for taken in ["Hugo", "h u g ó", "Hugo (2)", "Нugo", "HEDWIG", "Hedy"] {
+    for taken in [
+        "Hugo", "h u g ó", "Hugo (2)", "Нugo", "Hug0", "𝖧ugo", "HEDWIG", "Hedy",
+    ] {
         correct(&mut hikers[0], club, taken)
             .await
             .shows(409, "Ask the group for this name");
@@ -186,6 +188,7 @@ async fn a_representative_withdraws_her_proposal_but_not_her_groups() {
     site.act(&mut hikers[0], &rename, "rename", &[("name", "Typo")])
         .await;
     site.wait(1).await;
+    swimmers[1].open("/").await.shows(200, ">Vote</a>");
     let joint = at(&site.venture, "proposals/1");
     for other in [&mut hikers[1], &mut swimmers[0]] {
         other.open(&joint).await.shows(200, "Typo").lacks(WITHDRAW);
@@ -211,6 +214,11 @@ async fn a_representative_withdraws_her_proposal_but_not_her_groups() {
         .await
         .shows(200, "ithdrawn")
         .lacks(WITHDRAW);
+    swimmers[1]
+        .open("/")
+        .await
+        .shows(200, "")
+        .lacks(">Vote</a>");
     let vote = site.newest(&site.swimmers).await;
     swimmers[1]
         .open(&vote)

@@ -24,7 +24,13 @@ pub fn of_group(
     seat: Option<SeatId>,
     since: u64,
 ) -> Vec<Notice> {
-    let events = group.recent_news(seat, since, reader.cx.now());
+    let mut events = group.recent_news(seat, since, reader.cx.now());
+    events.retain(|event| match event.what {
+        NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
+            !reader.cx.model.is_called_off(group, vote)
+        }
+        _ => true,
+    });
     let notices = events.iter().map(|event| {
         let kind = match event.what {
             NewsKind::Closing(_) | NewsKind::OfficeEnding(..) => Kind::Reminder,

@@ -178,6 +178,26 @@ fn group_routes() -> Router<Pages> {
         .route("/backup", page!(recovery::backup::show, await))
         .route("/privacy", page!(register::privacy::show, await))
         .route("/move", page!(transfer::show, await))
+        .merge(books_routes())
+        .route("/invitations", page!(invitations::overview::show, await))
+        .route("/invitees/{list}", page!(invited_names::show))
+        .route("/invitations/{id}", page!(invitations::batch::show, await))
+        .route(
+            "/invitations/{id}/print",
+            page!(invitations::print::show, await),
+        )
+        .route("/feed.atom", page!(notifications::group_feed))
+        .route("/calendar.ics", page!(notifications::group_calendar))
+        .route("/events", get(notifications::stream))
+        .route("/logo", page!(discussion::logo::edit, await))
+        .merge(discussion_routes())
+        .route("/propose", page!(propose::menu))
+        .route("/propose/{kind}", page!(propose::propose, await))
+        .route("/do/{kind}", page!(propose::act, await))
+}
+
+fn books_routes() -> Router<Pages> {
+    Router::new()
         .route("/books", page!(books::screen::show, await))
         .route("/books/{kind}", page!(books::decisions::show, await))
         .route("/books/former/{id}", page!(books::former::show))
@@ -195,21 +215,6 @@ fn group_routes() -> Router<Pages> {
             "/payments/receipts/{id}",
             page!(books::request::receipt, await),
         )
-        .route("/invitations", page!(invitations::overview::show, await))
-        .route("/invitees/{list}", page!(invited_names::show))
-        .route("/invitations/{id}", page!(invitations::batch::show, await))
-        .route(
-            "/invitations/{id}/print",
-            page!(invitations::print::show, await),
-        )
-        .route("/feed.atom", page!(notifications::group_feed))
-        .route("/calendar.ics", page!(notifications::group_calendar))
-        .route("/events", get(notifications::stream))
-        .route("/logo", page!(discussion::logo::edit, await))
-        .merge(discussion_routes())
-        .route("/propose", page!(propose::menu))
-        .route("/propose/{kind}", page!(propose::propose, await))
-        .route("/do/{kind}", page!(propose::act, await))
 }
 
 fn dues_routes() -> Router<Pages> {

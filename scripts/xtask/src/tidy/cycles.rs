@@ -24,8 +24,9 @@ const RECURSIVE: [(&str, &[&str], &str); 2] = [
             "charter::check",
             "charter::roles",
             "msg::specs",
+            "reserved",
         ],
-        "an action may hold a charter or a whole proposal, and those hold or name actions",
+        "an action may hold a charter, a reserved document or a whole proposal, and those hold or name actions",
     ),
     (
         "contracts/api",

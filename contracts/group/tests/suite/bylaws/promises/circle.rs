@@ -27,10 +27,11 @@ impl Cooperative {
         };
         let rules = charter().decides_in(round).upstream(Rule::majority(), WEEK);
         let club = world.group("Club").people([self.member(2)]).found();
-        let founding = world
-            .group("Circle")
-            .charter(&rules)
-            .people([self.member(3), self.member(4)]);
+        let founding = world.group("Circle").charter(&rules).people([
+            self.member(3),
+            self.member(4),
+            self.member(1),
+        ]);
         let circle = founding.group_seat(&club, LEAD_TIME).found();
         self.arena.neighbours.extend([club.clone(), circle.clone()]);
 
@@ -53,6 +54,7 @@ impl Cooperative {
             club.receives(1);
             club.decides(&[self.member(2)], "A decision", vec![action]);
         }
+        self.take_idea_back(&club, &circle);
         self.seek_consent(dice, &club, &circle);
 
         self.member(2).leaves(&club).ok();
@@ -67,7 +69,17 @@ impl Cooperative {
         }
     }
 
-    /// One member blocks both versions and then gives way, and the other leaves.
+    fn take_idea_back(&self, club: &Group, circle: &Group) {
+        let representative = self.member(2);
+        let idea = representative.proposes_upstream(club, circle, "A hasty idea", vec![]);
+        let withdraw = Action::WithdrawUpstream {
+            group: circle.address.to_string(),
+            proposal: idea.id,
+        };
+        club.decides(&[representative], "Take it back", vec![withdraw]);
+    }
+
+    /// One member blocks both versions and then gives way, and another leaves.
     fn seek_consent(&self, dice: &Dice, club: &Group, circle: &Group) {
         let (representative, objector) = (self.member(2), self.member(3));
         let proposal = representative.proposes_upstream(club, circle, "An idea", vec![]);
@@ -92,6 +104,7 @@ impl Cooperative {
             seats: vec![SeatId(2)],
         };
         objector.sends(circle, &absent).ok();
+        self.member(1).votes(&proposal, Choice::Yes);
         objector.blocks(&proposal, "Too soon");
         self.attack(dice);
         self.wait_until(proposal.deadline());

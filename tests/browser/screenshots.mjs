@@ -5,9 +5,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { linkFor, mail, setUp } from './lib/cooperative.mjs';
-import { importStatement, setDues } from './lib/dues.mjs';
+import { duesReference, importStatement, setDues } from './lib/dues.mjs';
 import { callMeeting, openMeeting, proposeMotion, waitForMeeting } from './lib/meetings.mjs';
-import { browser } from './lib/person.mjs';
+import { VOTE, browser } from './lib/person.mjs';
 import { demo, hosted } from './lib/site.mjs';
 import { setUpKey } from './lib/tellers.mjs';
 import { Visitor } from './lib/visitor.mjs';
@@ -250,7 +250,50 @@ async function bookVan(host, [ada, joe]) {
   await save(joe.page, 'booking');
 }
 
+/**
+ * @param {Host} host
+ * @param {Visitor[]} members
+ */
+async function runCircle(host, members) {
+  const [ann, ben, ...others] = members;
+  const title = 'Replace the walk-in cooler';
+  await found(COOP, members, founderLink(host, COOP), 'Sociocratic circle');
+  await save(ben.page, 'lost-device');
+
+  await ann.follows(COOP, /^New$/, /^Decision /);
+  await ann.types({ Title: title, Description: 'The shop would close for one Saturday.' });
+  await ann.follows('Review and sign');
+  await ann.signs();
+  for (const member of [ann, ...others]) {
+    await member.takesUp(title);
+    await member.ticks(/^\s*consent/i);
+    await member.presses(VOTE, 'You consented');
+  }
+  await ben.takesUp(title);
+  await ben.ticks(/^\s*object/i);
+  await ben.page.getByText('Add a reason').click();
+  await ben.types({ Reason: 'We make half of our sales on Saturdays.' });
+  await save(ben.page, 'objecting');
+  await ben.presses(VOTE, 'You objected');
+  await ann.takesUp('Your proposal is blocked');
+  await save(ann.page, 'resolving');
+
+  await setDues(ann, COOP, '30');
+  await duesReference(ben);
+  await save(ben.page, 'dues');
+
+  await ann.follows(COOP, /^About$/, 'Start a joint venture');
+  await ann.types({ 'Name of the venture': 'Summer Fair', 'Name of partner 1': 'Swimmers', 'Email their link': 'sam@example.org' });
+  await ann.follows('Send invitation');
+  const stranger = await browser.newPage({ locale: 'en' });
+  await stranger.goto(linkIn(await mail.mailTo('sam@example.org', /to work together/), '/partner/'));
+  await stranger.getByText('Our group is on another site').click();
+  await saveDownTo(stranger, 'other-site', 'main details');
+  await stranger.close();
+}
+
 const scenes = {
+  circle: () => onNewSite(['Ann Reed', 'Ben Cho', 'Cleo Park', 'Dan Moss', 'Eva Stone'], runCircle),
   cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),
   oversight: () => onNewSite(['Gia Romano', 'Hal Berg', 'Val Tanaka'], reviewPayment),
   sharing: () => onNewSite(['Ada Quinn', 'Joe Marsh'], bookVan),

@@ -110,7 +110,7 @@ fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
     if let Some(error) = to.and_then(|to| cap_error(form.req, group, to)) {
         form.add_error("seat", error);
     }
-    let until = form.date("until");
+    let until = form.last_day("until");
     let procedures = delegated_procedures(form, group);
     Some(Act::Delegate {
         to: Some(to?),

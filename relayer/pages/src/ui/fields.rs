@@ -9,7 +9,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_input::members::{has_email, has_full_email};
 use folkmoot_journal::Group;
 use folkmoot_rules::{Seconds, visible};
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::{Control, Form, Layout};
 use crate::request::{FILE, RequestContext};
@@ -196,8 +196,27 @@ impl Form<'_> {
         self.instant(name, Control::Date)
     }
 
+    /// The last second of a day within the next year, so that a period includes the day and is shown with its date.
+    pub(crate) fn last_day(&mut self, name: &'static str) -> Option<u64> {
+        self.within_a_year(name, Control::Date, |words, text| {
+            if text.contains(':') {
+                return words.read_date(text);
+            }
+            words.read_end_of_day(text)?.checked_sub(1)
+        })
+    }
+
     /// A time within the next year, in Unix seconds.
     pub(crate) fn instant(&mut self, name: &'static str, control: Control) -> Option<u64> {
+        self.within_a_year(name, control, Words::read_date)
+    }
+
+    fn within_a_year(
+        &mut self,
+        name: &'static str,
+        control: Control,
+        read: fn(&Words, &str) -> Option<u64>,
+    ) -> Option<u64> {
         let (words, now) = (&self.req.words, self.req.now());
         let last = now + MAX_DAYS * Seconds::days(1).0;
         let error = say!(
@@ -207,8 +226,7 @@ impl Form<'_> {
             last = words.full_moment(last)
         );
         self.field(name, control, |text| {
-            words
-                .read_date(text)
+            read(words, text)
                 .filter(|at| (now + 1..=last).contains(at))
                 .ok_or(error)
         })

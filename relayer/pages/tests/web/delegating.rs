@@ -50,6 +50,7 @@ async fn a_delegation_covers_joint_decisions_by_default_and_the_delegate_is_told
         let given: Vec<DelegationView> =
             club.world.client.smart(&club.group, &query).await.unwrap();
         assert_eq!(given[0].procedures, procedures);
+        assert_eq!(given[0].until, 1_772_409_599, "2026-03-01 23:59:59 UTC");
         eve.open("/")
             .await
             .shows(200, "Lou has delegated their vote to you")

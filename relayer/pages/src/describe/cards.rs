@@ -33,7 +33,7 @@ pub(crate) fn with_details(
 ) -> ProposalCard {
     ProposalCard {
         details,
-        chip: Some(status::chip(req, proposal)),
+        chip: Some(status::chip(req, group, proposal)),
         ..ProposalCard::new(title_link(req, group, proposal))
     }
 }
@@ -67,7 +67,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
             .chain(wording::joint_progress(req.services(), group, proposal))
             .collect(),
         bar: (status::meters(words, proposal).into_iter().next()).map(|meter| meter.bar),
-        chip: (!is_waiting).then(|| status::chip(req, proposal)),
+        chip: (!is_waiting).then(|| status::chip(req, group, proposal)),
         action: is_waiting.then(|| req.t("cast-vote")),
     }
 }

@@ -11,7 +11,8 @@ pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
 pub(crate) use folkmoot_services::groups::wording::{
-    abstains, abstains_after, abstention, kind, may_propose, opens_at, outcome, own_vote,
+    abstains, abstains_after, abstention, is_outvoted, kind, may_propose, opens_at, outcome,
+    own_vote,
 };
 use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
@@ -71,7 +72,7 @@ pub(crate) fn has_lapsed_unreviewed(proposal: &Proposal) -> bool {
 }
 
 /// Returns the message that replaces the name of the group's status.
-fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
+fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)> {
     Some(match stage(proposal) {
         Some(VoteStage::Notice) if election(proposal).is_some() => {
             ("status-nominating", Tone::Info)
@@ -83,6 +84,7 @@ fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
         {
             ("outcome-may-propose", Tone::Neutral)
         }
+        _ if is_outvoted(group, proposal) => ("amendment-outcome-outvoted", Tone::Neutral),
         _ if abstains(proposal) => ("status-abstained", Tone::Neutral),
         Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
         Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),
@@ -102,23 +104,23 @@ pub(crate) fn waiting_for(req: &RequestContext, proposal: &Proposal) -> Option<S
     Some(say!(req.words, "remote-waiting-for", group = group))
 }
 
-pub(crate) fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+pub(crate) fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
     if let Some(text) = waiting_for(req, proposal) {
         return Chip::new(text, Tone::Warn);
     }
     if let Some(vote) = own_vote(proposal) {
         return Chip::new(req.words.term("own-vote", vote), Tone::Neutral);
     }
-    match status_key(proposal) {
+    match status_key(group, proposal) {
         Some((key, tone)) => Chip::new(req.t(key), tone),
         None => req.status_chip(proposal.view.status),
     }
 }
 
 /// Returns the status for a table. Exports keep the contract's name for it.
-pub(crate) fn cell(req: &RequestContext, proposal: &Proposal) -> Text {
+pub(crate) fn cell(req: &RequestContext, group: &Group, proposal: &Proposal) -> Text {
     let mut cell = req.status(proposal.view.status);
-    if let Some((key, _)) = status_key(proposal) {
+    if let Some((key, _)) = status_key(group, proposal) {
         cell.text = req.t(key);
     } else if let Some(vote) = own_vote(proposal) {
         cell.text = req.words.term("own-vote", vote);

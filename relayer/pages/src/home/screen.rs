@@ -203,7 +203,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
             [
                 req.proposal_link(group, one),
                 req.group_link(group.address()),
-                status::cell(req, one),
+                status::cell(req, group, one),
                 req.when(*at),
             ]
         },

@@ -4,7 +4,6 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::{Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::visible;
-use folkmoot_services::groups::wording::is_outvoted;
 use folkmoot_services::meetings;
 use folkmoot_words::{Passage, changed_words, say};
 
@@ -12,7 +11,7 @@ use super::wording;
 use crate::describe::cards;
 use crate::describe::effects::Effects;
 use crate::request::RequestContext;
-use crate::ui::{Chip, ProposalCard, Tone};
+use crate::ui::ProposalCard;
 
 pub(super) struct Alternative {
     pub(super) card: ProposalCard,
@@ -75,12 +74,6 @@ pub(super) fn card(req: &RequestContext, group: &Group, amendment: &Proposal) ->
         let count = amendment.view.tally.seats.yes;
         card.details
             .push(say!(req.words, "amendment-yes-votes", count = count));
-    }
-    if is_outvoted(group, amendment) {
-        card.chip = Some(Chip::new(
-            req.t("amendment-outcome-outvoted"),
-            Tone::Neutral,
-        ));
     }
     card
 }

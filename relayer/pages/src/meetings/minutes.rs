@@ -233,7 +233,7 @@ fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Strin
     lines.push(format!(
         "{}: {}",
         req.t("col-status"),
-        status::cell(req, proposal).text
+        status::cell(req, group, proposal).text
     ));
     lines
 }

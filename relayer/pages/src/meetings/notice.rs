@@ -85,7 +85,7 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             lines.extend(wording::of_proposal(req, group, proposal));
             match proposal.is_undecided() {
                 true => lines.extend(wording::voting_times(req, proposal)),
-                false => lines.push(status::cell(req, proposal).text),
+                false => lines.push(status::cell(req, group, proposal).text),
             }
             for amendment in meetings::amendments_to(group, proposal) {
                 lines.push(String::new());

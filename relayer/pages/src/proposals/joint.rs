@@ -198,7 +198,7 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
             true if !is_own => Chip::new(req.t("group-is-voting"), Tone::Warn),
             true => Chip::new(words.time_left(proposal.closes_at(), req.now()), Tone::Warn)
                 .with_icon(Icon::Clock),
-            false => status::chip(req, proposal),
+            false => status::chip(req, group, proposal),
         };
     };
     let delivery = remote::delivery(&req.chain, group, proposal);

@@ -163,7 +163,7 @@ fn row(req: &RequestContext, group: &Group, proposal: &Proposal) -> [Text; 4] {
     let (part, all) = (status::turnout(proposal), view.electorate.seats);
     [
         req.proposal_link(group, proposal),
-        status::cell(req, proposal),
+        status::cell(req, group, proposal),
         folkmoot_words::say!(req.words, "of", part = part, all = all).into(),
         status::deadline(proposal)
             .or(decided)

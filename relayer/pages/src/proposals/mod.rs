@@ -189,7 +189,7 @@ fn chips(
             Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
         }
         None if is_unpaid => Unpaid::chip(req),
-        None => status::chip(req, proposal),
+        None => status::chip(req, group, proposal),
     };
     let stage = wording::joint_stage(words, proposal);
     let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));

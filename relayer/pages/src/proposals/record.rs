@@ -54,7 +54,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ("group", req.group_link(group.address())),
         ("outcome", Text::from(outcome).styled("lead")),
         // The status can differ from the outcome, after a veto or a failed payment.
-        ("status", status::cell(req, decided)),
+        ("status", status::cell(req, group, decided)),
         ("decided", req.words.full_moment(receipt.decided_at).into()),
         ("version", Text::of(receipt.version)),
     ];

@@ -61,7 +61,7 @@ impl<'a> Results<'a> {
             chip: if is_unpaid {
                 Unpaid::chip(req)
             } else {
-                chip(req, proposal)
+                chip(req, group, proposal)
             },
             notes: notes(req, proposal),
             failure: failure.map(|reason| words.foreign(&reason)),
@@ -145,12 +145,12 @@ fn banner(
     Some(Chip::new(text, tone))
 }
 
-fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
     let view = &proposal.view;
     let so_far = folkmoot_rules::outcome(&view.rule, &view.electorate, &view.tally);
     let (key, tone) = match so_far {
         _ if view.status != Status::Open || !status::has_tally(proposal) => {
-            return status::chip(req, proposal);
+            return status::chip(req, group, proposal);
         }
         Outcome::Passed => ("outlook-passing", Tone::Good),
         _ if status::abstains_after(proposal, so_far) => ("outlook-abstaining", Tone::Neutral),

@@ -114,6 +114,7 @@ async fn the_later_amendment_with_more_votes_wins_and_its_amount_is_announced() 
         .shows(200, "<del>spring</del><ins>autumn</ins>")
         .shows(200, "Lost to another amendment");
     super::remote_steps::save_page(ada, "amended-motion");
+    ada.open("/").await.shows(200, "Lost to another amendment");
     let (_, details) = ada.api_get(&coop.api(&format!("motions/{motion}"))).await;
     assert_eq!(details["voters"], json!([1, 2, 3, 4]));
     assert_eq!(details["original_title"], "A shed for 80 euros");

@@ -4,9 +4,9 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::meetings::{MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingRules};
-use folkmoot_api::msg::TextView;
+use folkmoot_api::msg::{Origin, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Seconds, Status};
+use folkmoot_rules::{SeatId, Seconds, Status};
 use folkmoot_services::meetings::routes::NewAmendment;
 use folkmoot_services::meetings::{self, MAX_MINUTES, MAX_NOTES};
 use folkmoot_words::{Passage, say};
@@ -124,10 +124,10 @@ impl<'a> MotionPanel<'a> {
             .sentences
             .extend(status_key(proposal).map(|key| req.t(key)));
         panel.alternatives = alternatives::of(req, group, proposal);
-        let is_voter = req
-            .seat_in(group)
-            .is_some_and(|own| proposal.electorate.contains(own.seat));
-        if is_voter && meetings::require_amendable(req.services(), group, proposal).is_ok() {
+        let may_amend = req.seat_in(group).is_some_and(|own| {
+            proposal.electorate.contains(own.seat) && !has_amendment(group, proposal, own.seat)
+        });
+        if may_amend && meetings::require_amendable(req.services(), group, proposal).is_ok() {
             let path = paths::proposal(group.address(), proposal.view.proposal);
             panel
                 .buttons
@@ -142,6 +142,13 @@ impl<'a> MotionPanel<'a> {
         }
         Some(panel)
     }
+}
+
+/// Whether a member has used their one amendment to a motion. A withdrawn amendment doesn't count.
+fn has_amendment(group: &Group, motion: &Proposal, member: SeatId) -> bool {
+    meetings::amendments_to(group, motion)
+        .into_iter()
+        .any(|amendment| matches!(amendment.view.origin, Origin::Own { seat } if seat == member))
 }
 
 /// Returns the message that says who can vote on a motion, or why nobody will.

@@ -79,6 +79,14 @@ async fn the_later_amendment_with_more_votes_wins_and_its_amount_is_announced() 
     }
 
     super::remote_steps::save_page(&members[0], "waiting-motion");
+    members[0]
+        .open(&coop.at(&page))
+        .await
+        .shows(200, "Suggest an amendment");
+    members[1]
+        .open(&coop.at(&page))
+        .await
+        .lacks("Suggest an amendment");
 
     coop.club.waits_until(start).await;
     for (amendment, choices) in [(motion + 1, ["no", "yes", "yes"]), (motion + 2, ["yes"; 3])] {

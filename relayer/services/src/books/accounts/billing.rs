@@ -48,6 +48,26 @@ pub(super) fn cut(batch: &mut Batch, account: SeatId, charge: &mut Charge, day: 
     }
 }
 
+/// Returns what is left to charge of a period, apart from the days for which the member has an agreed amount.
+fn without_agreed(whole: Period, amount: i64, charges: &[Charge]) -> (Period, i64) {
+    let (mut rest, mut left) = (whole, amount);
+    for charge in charges {
+        if !charge.is_agreed && charge.period.first == whole.first {
+            // It has been charged already.
+            return (whole, amount);
+        }
+        let first = charge.period.first.max(rest.first);
+        let end = charge.period.end.min(whole.end);
+        if charge.is_agreed && first < end {
+            left -= whole.part_from(first, amount) - whole.part_from(end, amount);
+            if first == rest.first {
+                rest.first = end;
+            }
+        }
+    }
+    (rest, left)
+}
+
 fn amount_for(schedule: &Schedule<'_>, wanted: Period) -> Option<i64> {
     let mut periods = schedule.iter().flat_map(|(_, periods)| periods);
     let (_, amount) = periods.find(|(period, _)| *period == wanted)?;
@@ -163,6 +183,7 @@ impl<'a> Billing<'a> {
             for charge in &mut charges {
                 let period = charge.period;
                 match amount_for(schedule, period) {
+                    _ if charge.is_agreed && only.is_none() => {}
                     Some(_) if charge.is_own && only.is_none() => {}
                     Some(amount) if has_left && amount < charge.amount => {
                         let event = Event::Changed {
@@ -216,17 +237,24 @@ impl<'a> Billing<'a> {
         since: u64,
     ) {
         let left_at = self.left_at(account);
+        let today = self.offset.day_of(self.now);
         for (stretch, periods) in schedule {
             let from = stretch.days.first;
             if (since + 1..left_at).contains(&self.offset.start_of(from)) {
-                for charge in charges
-                    .iter_mut()
-                    .filter(|charge| charge.period.first < from)
-                {
+                for charge in charges.iter_mut().filter(|charge| {
+                    charge.period.first < from && (stretch.is_own || !charge.is_agreed)
+                }) {
                     cut(batch, account, charge, from);
                 }
             }
-            for &(period, amount) in periods {
+            for &(whole, amount) in periods {
+                let (period, amount) = match stretch.is_own {
+                    true => (whole, amount),
+                    false => without_agreed(whole, amount, &charges),
+                };
+                if period.first > today || period.first >= whole.end.min(stretch.days.end) {
+                    continue;
+                }
                 let start = self.offset.start_of(period.first).max(since);
                 let end = self.offset.start_of(period.end.min(stretch.days.end));
                 let is_charged = charges.iter().any(|charge| {
@@ -246,6 +274,7 @@ impl<'a> Billing<'a> {
                         period,
                         amount,
                         is_own,
+                        is_agreed: false,
                     });
                 }
             }

@@ -45,6 +45,8 @@ pub(super) struct Charge {
     pub(super) amount: i64,
     /// Whether its amount was set for this member alone.
     pub(super) is_own: bool,
+    /// Whether the treasurer has waived or changed it for this member. No usual rate then applies to its days.
+    pub(super) is_agreed: bool,
 }
 
 #[derive(Clone, Default)]
@@ -145,6 +147,7 @@ impl Ledger {
                         period,
                         amount: line.amount,
                         is_own,
+                        is_agreed: false,
                     });
                     continue;
                 }
@@ -156,6 +159,7 @@ impl Ledger {
                 charge.amount = charge.amount.saturating_add(line.amount);
                 charge.period.end = charge.period.end.min(end);
                 charge.is_own |= is_own;
+                charge.is_agreed |= is_own;
             }
         }
         all.retain(|charge| charge.period.first < charge.period.end);

@@ -147,6 +147,21 @@ async fn a_corrected_rate_keeps_a_waiver_and_a_returning_member_owes_once() {
 }
 
 #[tokio::test]
+async fn a_waiver_outlasts_a_rate_that_starts_during_its_period() {
+    let club = Club::new().await;
+    club.set_dues(rate(12_000, "year", "2025-10-01")).await;
+    club.correct(json!({ "charge": { "account": 2, "first_day": "2025-10-01", "amount": 0 } }))
+        .await;
+    club.wait_until("2026-04-01").await;
+    club.set_dues(rate(24_000, "year", "2026-04-01")).await;
+    assert_eq!(club.owed().await, [30_000, 0, 30_000]);
+    for day in ["2026-10-02", "2026-11-01"] {
+        club.wait_until(day).await;
+        assert_eq!(club.owed().await, [30_000, 12_000, 30_000]);
+    }
+}
+
+#[tokio::test]
 async fn without_a_treasurer_one_member_cannot_waive_the_year_by_a_new_rate() {
     let club = Club::without_treasurer().await;
     club.set_dues(rate(12_000, "year", "2026-01-01")).await;

@@ -362,7 +362,7 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
         &inbox(&net, 3),
         &[
             "would change your membership: #2",
-            "would give your account a new passkey or wallet: #3",
+            "would give your account a new sign-in method: #3",
         ],
     );
 }

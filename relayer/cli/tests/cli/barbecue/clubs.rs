@@ -107,7 +107,8 @@ impl<'t> Club<'t> {
     }
 
     pub fn text(&self, line: &str) -> String {
-        self.terminal.run(self.members[0], line).text()
+        let line = line.replace("CLUB", &self.address);
+        self.terminal.run(self.members[0], &line).text()
     }
 
     pub fn json_as(&self, member: usize, line: &str) -> Value {

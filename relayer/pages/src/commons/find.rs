@@ -45,6 +45,7 @@ struct Screen<'v> {
     more_requests: usize,
     bookings: Vec<ProposalCard>,
     other_pages: Vec<Link>,
+    offers_help: bool,
 }
 
 struct Card {
@@ -73,25 +74,26 @@ pub(super) fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     filled
 }
 
-/// Links to each list that has something in it. A group's About tab offers the others, so a visitor who has an account
-/// but no group here gets them all.
+/// Whether a list has something in it. A group's About tab offers the others, so a visitor who has an account but no
+/// group here gets them all.
+fn is_offered(ctx: &PageContext<'_>, kind: Kind) -> bool {
+    let newest = ctx.hub.newest(&ctx.caller, Filter::Kind(kind, None), 1);
+    newest.is_ok_and(|found| !found.is_empty()) || ctx.req.seats().is_empty()
+}
+
 fn other_pages(ctx: &PageContext<'_>) -> Vec<Link> {
     let req = ctx.req;
     if !ctx.caller.is_among(true, &[]) {
         return Vec::new();
     }
-    let is_used = |kind| {
-        let newest = ctx.hub.newest(&ctx.caller, Filter::Kind(kind, None), 1);
-        newest.is_ok_and(|found| !found.is_empty()) || req.seats().is_empty()
-    };
     let pages = [
         ("bookings", true),
         ("costs", true),
-        ("aid", is_used(Kind::MutualAid)),
-        ("exchanges", is_used(Kind::Exchange)),
-        ("labour", is_used(Kind::Labour)),
-        ("investments", is_used(Kind::Investment)),
-        ("disputes", is_used(Kind::Dispute)),
+        ("aid", is_offered(ctx, Kind::MutualAid)),
+        ("exchanges", is_offered(ctx, Kind::Exchange)),
+        ("labour", is_offered(ctx, Kind::Labour)),
+        ("investments", is_offered(ctx, Kind::Investment)),
+        ("disputes", is_offered(ctx, Kind::Dispute)),
         ("network", true),
         ("profile", true),
     ];
@@ -136,6 +138,7 @@ impl<'v> Screen<'v> {
             more_requests,
             bookings,
             other_pages: other_pages(ctx),
+            offers_help: is_offered(ctx, Kind::MutualAid),
         }
     }
 

@@ -57,6 +57,9 @@ fn among_members(req: &RequestContext, group: &Group) -> Vec<Feature> {
     if about.charter.charter.delegation != Delegating::Nowhere && about.delegations.is_empty() {
         features.push(("delegations", req.page_link(group, "delegations")));
     }
+    if group.meeting_rules().is_none() {
+        features.push(("meeting-rules", req.offer(group, "meeting-rules", &[])));
+    }
     let is_committee = committees::parent_of(&req.chain, group).is_some();
     if !is_committee && committees::of(&req.chain, group).next().is_none() {
         features.push(("committee", req.offer(group, "committee", &[])));
@@ -76,6 +79,8 @@ fn with_other_groups(req: &RequestContext, group: &Group) -> Vec<Feature> {
     }
     let hub = req.site.commons();
     if hub.is_some_and(|hub| hub.cooperative_of(group.address()).is_some()) {
+        let help = req.link("submit-mutual_aid_requested", "/commons/aid#new".to_owned());
+        features.push(("aid", Some(help)));
         for name in ["labour", "investments"] {
             let link = Text::link(req.words.term("page", name), format!("/commons/{name}"));
             features.push((name, Some(link)));

@@ -81,7 +81,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         cards: cards.collect(),
         pager,
         form,
-        rules: req.offer(group, "meeting-rules", &[]),
+        rules: req
+            .offer(group, "meeting-rules", &[])
+            .filter(|_| group.meeting_rules().is_some())
+            .map(|form| req.link("meeting-rules-change", form.href)),
     });
     page.finish()
 }

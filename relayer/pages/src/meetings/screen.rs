@@ -56,8 +56,6 @@ struct Motions {
     propose: Link,
     /// Says how long the vote on a new motion would last.
     about: String,
-    /// Leads to the rule that lets voting close with a meeting, if the group lacks it.
-    rules: Option<Link>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -188,9 +186,6 @@ fn motions(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<Mot
             paths::with(&menu, &[(paths::MEETING, &meeting.id.to_string())]),
         ),
         about,
-        rules: rules
-            .is_none()
-            .then(|| req.nav_link("propose-meeting-rules", format!("{menu}/meeting-rules"))),
     })
 }
 

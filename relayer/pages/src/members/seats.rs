@@ -155,7 +155,10 @@ fn membership(req: &RequestContext, seat: &SeatView) -> String {
 
 fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -> Buttons {
     let may_act = is_own && !group.is_frozen(seat.seat, req.now());
-    let may_delegate = group.state.about.charter.charter.delegation != Delegating::Nowhere;
+    let about = &group.state.about;
+    // The About tab offers the first delegation.
+    let may_delegate =
+        about.charter.charter.delegation != Delegating::Nowhere && !about.delegations.is_empty();
     let actions = [
         ("delegate", may_delegate),
         ("add-wallet", true),

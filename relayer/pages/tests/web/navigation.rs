@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::plain_words::visible_text;
 use crate::remote_steps::save_page;
+use crate::shared_resources::record;
 use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
 
@@ -49,10 +50,23 @@ async fn a_clubs_member_has_nine_menu_entries_and_ten_with_shared_resources() {
     entries.sort();
     entries.dedup();
     assert_eq!(entries.len(), 10, "{entries:?}");
-    hikers[1].lacks("/commons/labour");
+    hikers[1].lacks("/commons/labour").lacks("/commons/aid");
     save_page(&hikers[1], "shared");
     let about = hikers[1].open(&at(&site.hikers, "about")).await;
     save_page(about.shows(200, "/commons/labour"), "about");
+    about.shows(200, "/commons/aid#new");
+    let need = [("need", "A trailer")];
+    record(
+        &mut hikers[0],
+        "/commons/aid",
+        "mutual_aid_requested",
+        &need,
+    )
+    .await;
+    hikers[1]
+        .open("/commons")
+        .await
+        .shows(200, "/commons/aid#new");
 }
 
 #[tokio::test]
@@ -71,9 +85,12 @@ async fn new_has_four_choices_and_only_about_lists_unused_features() {
         "/elections",
         "/dues",
         "/health",
+        "/delegat",
+        "/meeting-rules",
     ];
     for page in [
-        "", "meetings", "treasury", "books", "seats", "seats/2", "polls", "talk", "about",
+        "", "meetings", "treasury", "books", "seats", "seats/1", "seats/2", "polls", "talk",
+        "about",
     ] {
         hana.open(at(club, page).trim_end_matches('/'))
             .await
@@ -85,6 +102,42 @@ async fn new_has_four_choices_and_only_about_lists_unused_features() {
                 "{feature} on {page:?}"
             );
         }
+    }
+}
+
+#[tokio::test]
+async fn a_feature_moves_from_about_to_its_own_place_once_it_is_used() {
+    let (site, mut hikers, _) = Box::pin(Venture::clubs()).await;
+    let club = site.hikers.as_str();
+    let meeting = [("title", "Assembly"), ("when", "2026-03-01T19:30")];
+    let list = at(club, "meetings");
+    hikers[0].open(&list).await.send("meeting", &meeting).await;
+    let id = between(&hikers[0].html, &format!("{list}/"), "\"").to_owned();
+    hikers[0]
+        .open(&format!("{list}/{id}"))
+        .await
+        .shows(200, "stays open")
+        .lacks("/meeting-rules");
+
+    let delegation = [("seat", "1"), ("until", "2026-03-01")];
+    let rules = [("meeting-notice", "14"), ("meeting-voting", "60")];
+    site.submit(&mut hikers[0], club, "meeting-rules", &rules)
+        .await;
+    site.decide_on_rules(club, &mut hikers, "yes").await;
+    site.act(
+        &mut hikers[2],
+        &at(club, "do/delegate"),
+        "review",
+        &delegation,
+    )
+    .await;
+    for (page, feature) in [
+        ("seats/1", "/delegat"),
+        ("seats/2", "/delegat"),
+        ("meetings", "/meeting-rules"),
+    ] {
+        hikers[0].open(&at(club, page)).await.shows(200, feature);
+        hikers[0].open(&at(club, "about")).await.lacks(feature);
     }
 }
 

@@ -13,7 +13,12 @@ const DOWNLOAD: &str = "/my-data?format=json";
 pub(super) const PUT_TO_VOTE: &str = "Put the payment to a vote";
 
 /// Sends a form of the shared resources, and returns the path of the record that it leads to.
-async fn record(member: &mut Browser, path: &str, form: &str, fields: &[(&str, &str)]) -> String {
+pub(super) async fn record(
+    member: &mut Browser,
+    path: &str,
+    form: &str,
+    fields: &[(&str, &str)],
+) -> String {
     let key = random_token();
     let fields = [&[("key", key.as_str())], fields].concat();
     member.open(path).await.send(form, &fields).await;

@@ -47,6 +47,8 @@ feature-committee = Let a few members decide within a budget.
 feature-venture = Decide and share costs with other groups.
 feature-oversight = Let another group review this group's decisions, or review theirs.
 feature-pairing = Use the link that a group on another site has sent you.
+feature-meeting-rules = Know the result of each motion before everybody goes home.
+feature-aid = Ask your partners for a hand, a tool or some money.
 feature-labour = Record work that members do for a partner.
 feature-investments = Pay for something together with partners.
 

@@ -47,6 +47,8 @@ feature-committee = Deja que unos pocos miembros decidan dentro de un presupuest
 feature-venture = Decide y comparte gastos con otros grupos.
 feature-oversight = Deja que otro grupo revise las decisiones de este, o revisa las suyas.
 feature-pairing = Usa el enlace que te ha enviado un grupo de otro sitio.
+feature-meeting-rules = Conoce el resultado de cada moción antes de que termine la reunión.
+feature-aid = Pide a los socios una mano, una herramienta o algo de dinero.
 feature-labour = Registra el trabajo que los miembros hacen para un socio.
 feature-investments = Paga algo junto con los socios.
 

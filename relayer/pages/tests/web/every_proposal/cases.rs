@@ -123,7 +123,7 @@ pub(super) const CASES: &[Case] = &[
     case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")).on("propose/admit"),
     case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")).on("seats/{newest}"),
     case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")).on("roles"),
-    case("propose/meeting-rules", &[], More("meetings", "\"notice\"")).on("meetings"),
+    case("propose/meeting-rules", &[], More("meetings", "\"notice\"")).on("about"),
     case("propose/apprentice", &[NEWCOMER, BOARD], Fewer("roles", "\"apprentices\":[]")).on("roles"),
     case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)).on("seats/{newest}"),
     case("propose/release", &[NEWCOMER, BOARD], Fewer("roles", HOLDERS)).on("seats/{newest}"),

@@ -206,6 +206,8 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
             .then(|| req.action_link(group, "spend-allowance", &named)),
         req.offer(group, "apprentice", &named)
             .filter(|_| view.role.apprentice),
+        req.offer(group, "role", &named)
+            .map(|form| req.link("roles-change", form.href)),
         holds_it.then(|| req.action_link(group, "resign", &named)),
     ];
     let links = links.into_iter().flatten();

@@ -15,7 +15,7 @@ use crate::meetings::motions;
 use crate::oversight;
 use crate::oversight::house::{concern_key, notice_key};
 use crate::recovery::settlement;
-use crate::rules::{charter, document, keys, rule};
+use crate::rules::{charter, document, keys, role, rule};
 use crate::ui::{Control, Form};
 
 /// A form's name in the URL, and the function that builds and parses it.
@@ -43,7 +43,7 @@ pub(super) const KINDS: &[Kind] = &[
     ("settle-recovery", settlement::read),
 
     ("rule", rule::change),
-    ("role", charter::add_role),
+    ("role", role::read),
     ("meeting-rules", motions::rules_form),
     ("charter", charter::replace_charter),
     (keys::KIND, keys::change),

@@ -19,7 +19,7 @@ use crate::meetings::motions::add_meeting_field;
 use crate::money::{pay_in, payments};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::rules::updates::Update;
-use crate::rules::{document, keys, rule, updates};
+use crate::rules::{document, keys, role, rule, updates};
 use crate::signing::MAX_TEXT;
 use crate::ui::{Form, FormScreen, Page, Text};
 use crate::ventures::silent_partners;
@@ -94,7 +94,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if let Some(form) = detour(req, group, kind).await? {
         return Ok(form);
     }
-    let mut page = Page::new(req, proposal_heading(req, kind));
+    let mut page = Page::new(req, proposal_heading(req, group, kind));
     let mut form = Form::new(req, "review").prefilled();
     let wallet = req.wallet.as_ref();
     if wallet.is_some_and(|wallet| signing::demo_key::key_of(req, wallet).is_some()) {
@@ -139,7 +139,12 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn proposal_heading(req: &RequestContext, kind: &str) -> String {
+fn proposal_heading(req: &RequestContext, group: &Group, kind: &str) -> String {
+    if kind == "role"
+        && let Some(title) = role::title(req, group)
+    {
+        return title;
+    }
     if kind == "document" && document::confirms_purpose(req) {
         return req.t("purpose-propose");
     }

@@ -1,15 +1,14 @@
 //! Forms that amend a charter or create a subgroup.
 
 use folkmoot_api::action::{Action, ActionKind};
-use folkmoot_api::charter::{Allowance, CharterSpec, Covers, Filling, Procedure, Role, Stage};
-use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
+use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Role, Stage};
+use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{LinkState, SubgroupSpec};
 use folkmoot_journal::Group;
 use folkmoot_presets::{House, Preset, Setting};
 use folkmoot_protocol::changes::charter_action;
-use folkmoot_rules::{ReviewMode, Seconds};
+use folkmoot_rules::ReviewMode;
 use folkmoot_services::oversight::{action_kinds, add_stage, rules_to_amend};
-use folkmoot_words::say;
 
 use super::joint_rule::JointRule;
 use crate::ui::Form;
@@ -22,9 +21,6 @@ pub(crate) const JOINT_PRESETS: [&str; 4] = [
     "federation",
 ];
 
-/// How long a nomination waits for objections.
-const ACCLAMATION: Seconds = Seconds::days(7);
-
 /// Builds an action that applies `change` to the current charter.
 pub(crate) fn amended(
     group: &Group,
@@ -34,93 +30,6 @@ pub(crate) fn amended(
     let mut next = rules_to_amend(group);
     change(&mut next)?;
     Some(charter_action(&about.group, &about.charter, next))
-}
-
-pub(crate) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let words = &form.req.words;
-    form.preset("places", 1);
-    let name = form.line("name", MAX_NAME);
-    form.mark_public("public-field");
-    let places = form.number("places", 1..=MAX_PLACES.into());
-    let ways = [
-        (Filling::Decision, "decision"),
-        (
-            Filling::Acclamation {
-                window: ACCLAMATION,
-            },
-            "acclamation",
-        ),
-        (Filling::Rotation, "rotation"),
-    ];
-    let filling = form.choice(
-        "filling",
-        ways.map(|(way, word)| {
-            (
-                way,
-                word.to_owned(),
-                say!(
-                    words,
-                    format!("filling-{word}"),
-                    time = words.time(ACCLAMATION)
-                ),
-            )
-        }),
-    );
-    let term = form.days("term");
-    let duties = form
-        .optional(|form| form.lines("duties", MAX_DUTIES))
-        .unwrap_or_default();
-    form.mark_public("public-field");
-    let commitment = form
-        .optional(|form| form.line("commitment", MAX_COMMITMENT))
-        .unwrap_or_default();
-    form.mark_public("public-field");
-    let allowance = allowance(form, group);
-    let role = Role {
-        name: name?,
-        duties,
-        commitment,
-        term,
-        places: places?.try_into().ok()?,
-        filling: filling?,
-        apprentice: true,
-        allowance,
-    };
-    amended(group, |charter| {
-        match charter
-            .roles
-            .iter_mut()
-            .find(|other| other.name == role.name)
-        {
-            Some(existing) => *existing = role,
-            None => charter.roles.push(role),
-        }
-        Some(())
-    })
-}
-
-/// Reads a role's budget, which is renewed each period.
-fn allowance(form: &mut Form<'_>, group: &Group) -> Option<Allowance> {
-    form.preset("allowance-days", 30);
-    let (amount, period) = form.optional(|form| {
-        Some((
-            form.coin_in("allowance", group),
-            form.days("allowance-days"),
-        ))
-    })?;
-    let words = &form.req.words;
-    if amount.as_ref().is_some_and(|coin| coin.amount.is_zero()) {
-        form.add_error("allowance", say!(words, "fault-zero"));
-    }
-    for needed in ["denom", "allowance-days"] {
-        if !form.raw("allowance").is_empty() && form.raw(needed).is_empty() {
-            form.add_error(needed, say!(words, "fault-empty"));
-        }
-    }
-    Some(Allowance {
-        amount: amount?,
-        period: period?,
-    })
 }
 
 /// A choice among the ready-made charters whose names match `may_be`.

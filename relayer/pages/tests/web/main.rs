@@ -98,6 +98,7 @@ mod remote_secret_ballots;
 mod remote_steps;
 mod restored_payments;
 mod restores;
+mod role_changes;
 mod rollbacks;
 mod rules;
 mod secret_ballots;

@@ -80,7 +80,7 @@ pub(super) fn action(html: &str, id: &str) -> Option<String> {
 
 /// Returns the values to post. An answer to a field that the form lacks is left out. A required choice without an answer
 /// gets its first option.
-pub(super) fn fill_in(
+pub(crate) fn fill_in(
     html: &str,
     id: &str,
     answers: &[(String, String)],

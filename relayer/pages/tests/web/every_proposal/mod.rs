@@ -4,7 +4,7 @@
 
 mod cases;
 mod crawl;
-mod form;
+pub(super) mod form;
 mod scene;
 mod votes;
 

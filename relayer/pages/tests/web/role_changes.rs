@@ -1,0 +1,59 @@
+//! Changing a role from its card.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::charter::{Allowance, Role};
+use folkmoot_api::msg::CharterView;
+use folkmoot_rules::Seconds;
+use serde_json::json;
+
+use crate::every_proposal::form::fill_in;
+use crate::remote_steps::save_page;
+use crate::venture::{Venture, at};
+
+async fn roles(site: &Venture, group: &str) -> Vec<Role> {
+    let query = json!({ "charter": {} });
+    let view: CharterView = site.club.world.client.smart(group, &query).await.unwrap();
+    view.charter.roles
+}
+
+fn borrowed(values: &[(String, String)]) -> Vec<(&str, &str)> {
+    Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)))
+}
+
+#[tokio::test]
+async fn a_roles_form_is_filled_in_and_changes_only_the_edited_field() {
+    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    // This preset's roles have no apprentices, unlike a role that the form creates.
+    let answers = [("name", "Shop"), ("preset", "consumer-cooperative")];
+    let (shop, mut members) = site
+        .found("/found/group", &answers, ["Cal", "Cam", "Cy"])
+        .await;
+    let mut expected = roles(&site, &shop).await;
+    let form = at(&shop, "propose/role?role=board");
+    let cal = &mut members[0];
+    save_page(
+        cal.open(&at(&shop, "roles")).await.shows(200, &form),
+        "roles",
+    );
+
+    let edit = [("allowance".to_owned(), "1250.50".to_owned())];
+    let values = fill_in(&cal.open(&form).await.html, "review", &edit).unwrap();
+    site.act(cal, &form, "review", &borrowed(&values)).await;
+    let decision = site.decide_on_rules(&shop, &mut members, "yes").await;
+    let board = expected.iter_mut().find(|role| role.name == "board");
+    board.unwrap().allowance = Some(Allowance {
+        amount: Coin::new(125_050_u128, "books~USD"),
+        period: Seconds::days(30),
+    });
+    assert_eq!(roles(&site, &shop).await, expected);
+
+    let cal = &mut members[0];
+    cal.open(&decision)
+        .await
+        .shows(200, "Change the role of board");
+    save_page(cal.open(&form).await, "change-role");
+    let unedited = fill_in(&cal.html, "review", &[]).unwrap();
+    cal.send("review", &borrowed(&unedited))
+        .await
+        .shows(422, "already like this");
+}

@@ -6,7 +6,7 @@ use folkmoot_rules::Seconds;
 use super::Browser;
 use super::joint_steps::{assert_balance, assert_plain, pay};
 use super::shared_resources::{PUT_TO_VOTE, offer};
-use super::venture::{Venture, at};
+use super::venture::{Planned, Venture, at};
 
 const PAY: &str = "pay-within-limit";
 const TASK: &str = "Approve the payment, which needs no vote";
@@ -138,4 +138,37 @@ async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enough_is_left(
         .await
         .shows(200, "put-to-vote")
         .lacks(PAY);
+}
+
+#[tokio::test]
+async fn a_later_partners_vote_to_join_covers_sharing_too() {
+    let limits = [("limit", "150"), ("limit-pays", "on")];
+    let (site, mut hikers, mut swimmers, van) = Box::pin(sharing(&limits)).await;
+    let (club, mut rowers) = Box::pin(site.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
+    hikers[0]
+        .open(&format!("/ventures/invite?group={}", site.venture))
+        .await;
+    let terms = [("partner-1", "Rowers"), ("share-1", "100")];
+    let plan = Planned::shown_to(hikers[0].send("terms", &terms).await);
+    rowers[0]
+        .open(&plan.links[0])
+        .await
+        .shows(200, "can book up to $150");
+    site.agree(&mut rowers[0], &plan.links[0]).await;
+    site.agree(&mut hikers[0], &plan.page).await;
+    site.both_agree(&mut hikers, &mut swimmers).await;
+    site.agree(&mut rowers[0], &plan.page).await;
+    site.adopt(&club, &mut rowers).await;
+
+    assert_eq!(site.view(&club).await.proposals, 1);
+    rowers[1]
+        .open(&van)
+        .await
+        .shows(200, "You can book up to $150");
+    rowers[0]
+        .open(&at(&club, "payment-limit"))
+        .await
+        .shows(200, "$150 is left");
+    let boat = offer(&mut rowers[0], "Boat").await;
+    swimmers[1].open(&boat).await.shows(200, "Rowers");
 }

@@ -7,7 +7,7 @@ use folkmoot_api::charter::{Basis, Procedure};
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT, RELAY_TIME};
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
-    NewOversight, NewPartner, NewVenture, OversightSide, VentureVotes,
+    NewOversight, NewPartner, NewVenture, OversightSide, SharingTerms, VentureVotes,
 };
 use folkmoot_rules::Seconds;
 use folkmoot_words::Words;
@@ -24,6 +24,7 @@ use crate::error::Error;
 use crate::membership::has_partners;
 use crate::permissions::Operation;
 use crate::register::Privacy;
+use crate::remote::spans_sites;
 use crate::secret::{id_of, random_token};
 
 pub const MAX_VOTING_DAYS: u32 = 90;
@@ -127,7 +128,27 @@ pub async fn invite(
     if let Some(newcomer) = plan.partners.last_mut() {
         newcomer.weight = weight;
     }
+    if host.lets_ventures_share() && !spans_sites(cx.chain, joint) {
+        plan.sharing = founding_sharing_terms(cx, joint).await?;
+    }
     create(cx, host, joint, plan).await
+}
+
+/// Returns the terms for sharing resources in the plan that formed a venture, even if its founders have left.
+async fn founding_sharing_terms(
+    cx: Context<'_>,
+    joint: &Group,
+) -> Result<Option<SharingTerms>, Error> {
+    let seats = joint.state.seats.of_groups();
+    let partners = Vec::from_iter(seats.flat_map(|seat| seat.holder.keys()));
+    for partner in partners {
+        for plan in store::of_group(cx.db, partner, 0).await? {
+            if plan.venture.as_deref() == Some(joint.address()) && !plan.is_admission() {
+                return Ok(plan.sharing.filter(|_| !plan.crosses_sites()));
+            }
+        }
+    }
+    Ok(None)
 }
 
 /// Plans that `group` oversees another group, or is overseen by it.

@@ -104,6 +104,9 @@ fn sharing_terms(words: &Words, plan: &Plan) -> Option<(Topic, String)> {
     let sharing = plan.sharing?;
     let limit = words.money(&Coin::new(sharing.limit, plan.denom.as_deref()?));
     let (topic, key) = match sharing.covers_paying {
+        _ if plan.crosses_sites() && plan.is_admission() => {
+            (Topic::Warning, "sharing-terms-remote-newcomer")
+        }
         _ if plan.crosses_sites() => (Topic::Warning, "sharing-terms-other-site"),
         _ if sharing.limit.is_zero() => (Topic::Money, "sharing-terms-no-limit"),
         true => (Topic::Money, "sharing-terms-paying"),

@@ -177,6 +177,7 @@ sharing-terms-no-limit = The groups lend each other resources. Every booking and
 sharing-terms-booking = The groups lend each other resources. A member can book up to { $limit } without a vote, and paying needs one. A group that already shares keeps its limits.
 sharing-terms-paying = The groups lend each other resources. Without a vote, a member can book up to { $limit }, and a treasurer can pay partners up to { $limit } every 30 days. A group keeps any limit that it already has.
 sharing-terms-other-site = The groups won't share resources, because that works only on one site.
+sharing-terms-remote-newcomer = The new partner won't share resources, because that works only on one site.
 sharing-left-out = This group can't decide all of the terms for sharing here. Only those that are listed as this proposal's effects apply.
 problem-plan-cannot-share = These terms can't include sharing resources. That needs books in your group, and a site on which any joint venture can share.
 page-payment-limit = Limit for paying shared costs

@@ -177,6 +177,7 @@ sharing-terms-no-limit = Los grupos se prestan recursos. Cada reserva y cada pag
 sharing-terms-booking = Los grupos se prestan recursos. Un miembro puede reservar hasta { $limit } sin votación, y pagar sí la necesita. Un grupo que ya comparte conserva sus límites.
 sharing-terms-paying = Los grupos se prestan recursos. Sin votación, un miembro puede reservar hasta { $limit }, y cada tesorería puede pagar a los socios hasta { $limit } cada 30 días. Un grupo conserva los límites que ya tenga.
 sharing-terms-other-site = Los grupos no compartirán recursos, porque eso solo funciona dentro de un mismo sitio.
+sharing-terms-remote-newcomer = El nuevo socio no compartirá recursos, porque eso solo funciona dentro de un mismo sitio.
 sharing-left-out = Este grupo no puede decidir aquí todas las condiciones para compartir. Solo se aplican las que figuran entre los efectos de esta propuesta.
 problem-plan-cannot-share = Estas condiciones no pueden incluir compartir recursos. Tu grupo necesita llevar cuentas, y el sitio debe permitirlo.
 page-payment-limit = Límite para pagar costes compartidos

@@ -283,7 +283,8 @@ pub(crate) async fn note_proposal(
     title: &str,
 ) -> Result<(), Refusal> {
     if let Ok(id) = req.query_param(PARAMETER).parse() {
-        threads::note_proposal(req.services(), group, id, title).await?;
+        let is_draft = req.form_value("button") == "draft";
+        threads::note_proposal(req.services(), group, id, title, is_draft).await?;
     }
     Ok(())
 }

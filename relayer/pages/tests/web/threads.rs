@@ -76,6 +76,9 @@ async fn a_thread_is_answered_found_proposed_moved_and_erased() {
     bo.send("review", &[("title", "Never signed")]).await;
     coop.act(&mut bo, &form, "review", &[("title", "Buy a kayak")])
         .await;
+    let namesake = [("title", "Never signed")];
+    coop.act(&mut ada, "propose/statement", "review", &namesake)
+        .await;
     ada.open(&thread)
         .await
         .shows(200, "Buy a kayak")
@@ -98,7 +101,9 @@ async fn a_thread_is_answered_found_proposed_moved_and_erased() {
     let new_id = between(&eve.html, "/threads/", "\"").to_owned();
     assert_ne!(new_id, id);
     eve.open(&coop.at(&format!("threads/{new_id}"))).await;
-    eve.shows(200, "Two paddles").shows(200, "Buy a kayak");
+    eve.shows(200, "Two paddles")
+        .shows(200, "Buy a kayak")
+        .lacks("Never signed");
 
     ada.open("/my-words?format=json")
         .await

@@ -107,6 +107,9 @@ impl ArchivedDiscussion {
         for post in &self.posts {
             let topic = topic_of(post).and_then(|old| ids.get(&old));
             let details = match post.reply_to().map(|old| ids.get(&old)) {
+                Some(Some(parent)) if post.expects_own_proposal() => {
+                    json!({ "reply_to": parent, "by_author": true }).to_string()
+                }
                 Some(Some(parent)) => json!({ "reply_to": parent }).to_string(),
                 Some(None) => String::new(),
                 None => imported_details(post),

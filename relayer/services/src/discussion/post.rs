@@ -133,6 +133,12 @@ impl Post {
         details.get("reply_to")?.as_i64()
     }
 
+    /// Whether this note links a thread only to a proposal that the note's author makes.
+    pub(crate) fn expects_own_proposal(&self) -> bool {
+        let details = serde_json::from_str::<serde_json::Value>(&self.details);
+        details.is_ok_and(|details| details["by_author"] == true)
+    }
+
     pub(crate) fn is_announcement(&self) -> bool {
         let details = serde_json::from_str::<serde_json::Value>(&self.details);
         details.is_ok_and(|details| details["is_announcement"] == true)

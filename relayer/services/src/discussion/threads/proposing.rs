@@ -1,8 +1,10 @@
 //! Links a thread to the proposals that came from it.
 //!
 //! A proposal has no number until it is signed, and in a joint group until a partner has voted to pass it on. So a note
-//! records the title that was prepared, and the next proposal with that title is the thread's.
+//! records the title that was prepared, and its author's next proposal with that title is the thread's. Anybody can
+//! propose a shared draft, so a draft's note matches on the title alone.
 
+use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use serde_json::json;
 
@@ -22,9 +24,10 @@ pub async fn note_proposal(
     group: &Group,
     thread: i64,
     title: &str,
+    is_draft: bool,
 ) -> Result<(), Error> {
     read(cx, group, thread).await?;
-    let details = json!({ "reply_to": thread }).to_string();
+    let details = json!({ "reply_to": thread, "by_author": !is_draft }).to_string();
     let mut note = new_post(cx, group, PROPOSED, Kind::Remark, title.to_owned(), details)?;
     // It is compared with the block time at which a proposal opened.
     note.at = cx.now();
@@ -35,8 +38,25 @@ fn proposal_of<'g>(group: &'g Group, note: &Post) -> Option<&'g Proposal> {
     let newest_first = group.latest_opened();
     let later = newest_first.take_while(|proposal| proposal.view.opened_at >= note.at);
     later
-        .filter(|proposal| proposal.view.title == note.text)
+        .filter(|proposal| proposal.view.title == note.text && has_proposer(group, note, proposal))
         .last()
+}
+
+/// Whether a proposal is from the member or partner that a note expects, if it expects any.
+fn has_proposer(group: &Group, note: &Post, proposal: &Proposal) -> bool {
+    if !note.expects_own_proposal() {
+        return true;
+    }
+    let Origin::Own { seat } = proposal.view.origin else {
+        return false;
+    };
+    let author = note.author();
+    if author.is_direct() {
+        return seat == author.seat;
+    }
+    // In a federation, the author's group may have no seat of its own.
+    let seats = group.state.seats.with_key(&author.home);
+    seats.is_empty() || seats.iter().any(|partner| partner.seat == seat)
 }
 
 /// Returns the proposals that came from a thread, oldest first.

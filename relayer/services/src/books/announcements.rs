@@ -4,7 +4,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::require_books;
-use super::movements::ENTRY;
+use super::movements::{self, ENTRY};
 use super::records::{EntryKind, Income, describe};
 use crate::context::Context;
 use crate::notices::Notice;
@@ -16,7 +16,7 @@ const MAX_ITEMS: usize = 3;
 
 /// Returns the recent charges and reversals, newest first. A reversal lowers the balance just as a charge does.
 pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Notice> {
-    let latest = group.history.movements.iter().enumerate().rev();
+    let latest = movements::newest_first(group);
     let recent = latest.take_while(|(_, movement)| RECENT.after(movement.at) > cx.now());
     let taken_out = recent.filter(|(_, movement)| !movement.is_incoming && movement.cause == ENTRY);
     let all = taken_out.filter_map(|(index, movement)| {

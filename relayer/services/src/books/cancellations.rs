@@ -8,15 +8,16 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
+use super::cancellable::is_cancellable;
 use super::key::{PaymentPosition, key};
-use super::movements::{find_payment, is_cancellable};
+use super::movements::{self, find_payment};
 use super::records::{EntryKind, Income};
 use super::{committee_returns, lines};
 use crate::context::Context;
 
 /// Returns the action's content that cancels a payment.
 pub(super) fn of(payer: &Group, position: PaymentPosition) -> Cancellation {
-    let payment = &payer.history.movements[position.index];
+    let payment = movements::at(payer, position.index);
     let proposal = payment.proposal.and_then(|id| payer.proposal(id));
     let actions = proposal
         .into_iter()
@@ -35,7 +36,7 @@ pub(super) fn target(
     cancellation: &Cancellation,
 ) -> Option<PaymentPosition> {
     find_payment(payer, &cancellation.payment).filter(|position| {
-        let payment = &payer.history.movements[position.index];
+        let payment = movements::at(payer, position.index);
         is_cancellable(cx, payer, payment) && of(payer, *position) == *cancellation
     })
 }
@@ -54,7 +55,7 @@ pub(super) fn is_proposed(payer: &Group, payment: &str) -> bool {
 
 /// Counts one proposer's proposals to cancel a payment, finished or not.
 pub(super) fn attempts(payer: &Group, position: PaymentPosition, proposer: &Origin) -> usize {
-    let movement = &payer.history.movements[position.index];
+    let movement = movements::at(payer, position.index);
     let payment = key(movement, position);
     payer
         .changed_since(movement.at)
@@ -65,7 +66,7 @@ pub(super) fn attempts(payer: &Group, position: PaymentPosition, proposer: &Orig
 /// Whether a payment must wait for a vote on cancelling it. Only a member's first proposal holds it before passing, so
 /// that nobody can stall it permanently.
 pub(super) fn is_on_hold(payer: &Group, position: PaymentPosition) -> bool {
-    let payment = key(&payer.history.movements[position.index], position);
+    let payment = key(movements::at(payer, position.index), position);
     let mut proposals = payer
         .unfinished()
         .filter(|proposal| cancels(proposal, &payment));
@@ -84,15 +85,12 @@ pub(super) fn has_return_entry(
     coin: &Coin,
     height: u64,
 ) -> bool {
-    let history = &books.history;
-    let since = history
-        .movements
-        .partition_point(|movement| movement.height < height);
-    let confirmed = history.movements[since..]
+    let confirmed = movements::since_height(books, height)
         .iter()
         .filter(|movement| movement.is_incoming);
     let confirmed = confirmed.map(|movement| (&movement.other, &movement.coin));
-    let waiting = history
+    let waiting = books
+        .history
         .pending_entries()
         .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
     // An ID in joint books ends with the payer's address, which differs on each partner's site.
@@ -123,7 +121,7 @@ pub(super) fn describe(cx: Context<'_>, books: &Group, cancellation: &Cancellati
     let Some((payer, position)) = own.or(of_committee) else {
         return say!(words, "cancel-unknown-payment");
     };
-    let payment = &payer.history.movements[position.index];
+    let payment = movements::at(payer, position.index);
     let id = cancellation.payment.as_str();
     if has_return_entry(cx, books, id, &payment.coin, payment.height) {
         return say!(words, "cancel-already-returned");

@@ -14,11 +14,12 @@ use super::access::{
     belongs_to, has_own_account, is_running, payment_id, recorder, require_books, takes_late_income,
 };
 use super::amounts::units;
+use super::cancellable::{is_cancellable, is_cancelled};
 use super::custody::{NOW, holders, is_same, with_held};
 use super::decisions::{proposal_of, propose};
 use super::input::date_of;
 use super::key::PaymentPosition;
-use super::movements::{is_cancellable, is_cancelled};
+use super::movements;
 use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::payment_selection::Selection;
@@ -144,7 +145,7 @@ impl Cancelled<'_> {
 
     /// Whether an entry or a decision has returned the money, or is about to.
     fn is_returned(&self, cx: Context<'_>) -> bool {
-        let payment = &self.payer.history.movements[self.position.index];
+        let payment = movements::at(self.payer, self.position.index);
         let is_decided = self.books.history.is_cancelled(&self.id())
             || cancellations::is_proposed(self.books, &self.id());
         if is_decided && has_own_account(self.books) {
@@ -174,7 +175,7 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
         let cancelled = positions.iter().filter_map(|position| {
             let obligation = Obligation::of_payment(cx, payer, *position, &transfers);
             let is_returnable = obligation.is_cancelled
-                && is_cancellable(cx, payer, &payer.history.movements[position.index]);
+                && is_cancellable(cx, payer, movements::at(payer, position.index));
             is_returnable.then_some(Cancelled {
                 payer,
                 books,
@@ -280,9 +281,7 @@ pub async fn cancellation_notices(
     let transfers = transfers_of(cx, group).await?;
     for (key, position) in own {
         if transfers.is_cancelled_by_payee(&key) || is_cancelled(cx, group, position) {
-            let amount = cx
-                .words
-                .money(&group.history.movements[position.index].coin);
+            let amount = cx.words.money(&movements::at(group, position.index).coin);
             notices.push(say!(cx.words, "payment-was-cancelled", amount = amount));
         }
     }

@@ -7,9 +7,10 @@ use folkmoot_api::books::Cancellation;
 use folkmoot_journal::{Group, Movement};
 
 use super::access::{has_own_account, payment_id};
+use super::cancellable::is_cancellable;
 use super::custody::is_same;
 use super::key::{PaymentPosition, key};
-use super::movements::{find_payment, is_cancellable, payments_at};
+use super::movements::{self, find_payment, payments_at};
 use crate::context::Context;
 
 /// Ends the ID of the part that the parent's own money paid for.
@@ -41,12 +42,12 @@ pub(super) fn of(
     let Some(parent) = parent_of(cx, committee) else {
         return Vec::new();
     };
-    let payment = &committee.history.movements[position.index];
+    let payment = movements::at(committee, position.index);
     let denom = &payment.coin.denom;
     let mut round = None;
     let mut balance = Uint256::zero();
     let mut own = Uint256::zero();
-    let earlier = committee.history.movements[..position.index].iter();
+    let earlier = movements::before(committee, position.index).iter();
     for movement in earlier.filter(|movement| movement.coin.denom == *denom) {
         let amount = movement.coin.amount;
         if movement.is_incoming {
@@ -84,7 +85,7 @@ pub(super) fn find<'a>(
     let committee = cx.chain.group(address)?;
     let position = find_payment(committee, key)?;
     let is_valid = is_same(parent_of(cx, committee)?, parent)
-        && is_cancellable(cx, committee, &committee.history.movements[position.index]);
+        && is_cancellable(cx, committee, movements::at(committee, position.index));
     is_valid.then_some((committee, position))
 }
 

@@ -19,7 +19,7 @@ use super::handovers::Handover;
 use super::holder_evidence::{self, Consent};
 use super::key::{Key, PaymentPosition, key};
 use super::lines;
-use super::movements::all_payments;
+use super::movements::{self, all_payments};
 use super::names::{member_names, named, quoted};
 use super::records::{EntryKind, Income, Payment};
 use super::second_member::{Endorsements, require_voter};
@@ -117,7 +117,7 @@ impl<'a> Checks<'a> {
             return self.own_share(payer, position).await;
         }
         let holder = bank_for(cx.chain, payer, position.index);
-        let movement = &payer.history.movements[position.index];
+        let movement = movements::at(payer, position.index);
         let is_group = cx.chain.group(&movement.other).is_some();
         // The other site chooses the addresses of its groups, and could give one a record with its own bank details.
         let is_disguised = is_group && Payment::find(cx, payer, &movement.other).is_some();
@@ -251,7 +251,7 @@ async fn paid(
             all.insert(key.to_owned(), Uint256::from(amount));
         }
     }
-    for (movement, position) in all_payments(&payer.history.movements) {
+    for (movement, position) in all_payments(payer) {
         // A refund from the holder's own debt is paid with its own money.
         if movement.cause == Movement::DEBT_ASSIGNED
             || !is_same(bank_for(cx.chain, payer, position.index), holder)
@@ -312,9 +312,11 @@ impl Evidence {
         payer: &Group,
         position: PaymentPosition,
     ) -> Result<bool, Error> {
-        let payment = &payer.history.movements[position.index];
+        let payment = movements::at(payer, position.index);
         let mut others = BTreeSet::new();
-        for (earlier, place) in all_payments(&payer.history.movements[..position.index]) {
+        for (earlier, place) in
+            all_payments(payer).take_while(|(_, place)| place.index < position.index)
+        {
             if earlier.other == payment.other
                 && earlier.coin == payment.coin
                 && self.covers(earlier)

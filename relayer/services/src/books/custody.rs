@@ -6,6 +6,7 @@
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_journal::{Group, Model};
 
+use super::movements;
 use super::periods::debt_for;
 
 /// A height after every block, which selects the present account holder.
@@ -66,7 +67,7 @@ pub(super) fn bank_for<'m>(chain: &'m Model, group: &'m Group, index: usize) -> 
         .or(next.map(|change| &change.from))
         .or(current_holder(group));
     let holder = address.and_then(|address| holder_at(chain, group, address));
-    let height = group.history.movements[index].height;
+    let height = movements::at(group, index).height;
     holder.map_or(group, |holder| bank_at(chain, holder, height))
 }
 

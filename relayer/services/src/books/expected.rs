@@ -17,7 +17,7 @@ use super::input::date_of;
 use super::key::Key;
 use super::ledger_index;
 use super::lines::{self, Line, Source};
-use super::movements::is_payment;
+use super::movements::{self, is_payment};
 use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::obligations;
@@ -216,7 +216,8 @@ impl Account<'_> {
         let cx = self.cx;
         let mut all = Vec::new();
         let ledger = ledger_index::of(cx, group);
-        for (dated, movement) in ledger.movements.iter().zip(group.history.movements.iter()) {
+        for dated in &ledger.movements {
+            let movement = movements::at(group, dated.position.index);
             if is_payment(movement)
                 || movement.coin.denom != self.denom
                 || dated.times.start() > self.times.end()

@@ -7,10 +7,11 @@ use folkmoot_journal::{DirectDebtKind, Group, Movement, RecordedEntry};
 
 use super::access::denom;
 use super::amounts::{total, units};
+use super::cancellable::is_cancelled;
 use super::custody::{bank_for, bank_of, is_same, share_budget};
 use super::key::{Key, PaymentPosition, key};
 use super::movements::{
-    ENTRY, REPEAT_WINDOW, entries_for, is_cancelled, net_amount, payments_at, was_confirmed,
+    self, ENTRY, REPEAT_WINDOW, entries_for, find_incoming, net_amount, payments_at, was_confirmed,
 };
 use super::periods::{self, debts_under};
 use crate::context::Context;
@@ -40,7 +41,7 @@ pub(super) struct GroupPayment<'a> {
 impl<'a> GroupPayment<'a> {
     /// Returns `None` for a payment to anybody else.
     pub(super) fn of(cx: Context<'a>, payer: &'a Group, position: PaymentPosition) -> Option<Self> {
-        let payment = &payer.history.movements[position.index];
+        let payment = movements::at(payer, position.index);
         let payee = cx.chain.group(&payment.other)?;
         denom(cx, payee).filter(|denom| *denom == payment.coin.denom)?;
         let reference = Key::parse(&key(payment, position))?.entry_reference(payer.address());
@@ -228,16 +229,6 @@ fn earliest(payer: &Group, payee: &Group, payment: &Movement) -> u64 {
     }
 }
 
-/// Finds the movement that answers a payment. It can only follow the payment, and usually does so soon.
-fn find_incoming(group: &Group, payment: &Movement, height: u64, source: &str) -> Option<usize> {
-    let movements = &group.history.movements;
-    let start = movements.partition_point(|movement| movement.height < height);
-    let offset = movements[start..].iter().position(|movement| {
-        movement.is_incoming && movement.other == source && movement.coin == payment.coin
-    })?;
-    Some(start + offset)
-}
-
 /// Whether the payee's books already have this payment, under the reference that it had before a restore.
 pub(super) fn has_earlier_entry(between: &GroupPayment<'_>) -> bool {
     lost_entries(between).contains(&between.entry.amount)
@@ -254,7 +245,7 @@ pub(super) fn lost_entries(between: &GroupPayment<'_>) -> Vec<Coin> {
     if payer.remote().or(payee.remote()).is_none() {
         return Vec::new();
     }
-    let newest = payee.history.movements.iter().rev();
+    let newest = movements::newest_first(payee).map(|(_, movement)| movement);
     let confirmed = newest
         .take_while(|movement| movement.at.saturating_add(REPEAT_WINDOW) > payment.at)
         .filter(|movement| movement.is_incoming && movement.cause == ENTRY)

@@ -8,7 +8,7 @@ use folkmoot_journal::{DirectDebtKind, Group, HolderChange, Model};
 use super::amounts::{total, units};
 use super::custody::{bank_at, holders, is_same, with_held};
 use super::key::{HANDOVER, Key};
-use super::movements::was_confirmed;
+use super::movements::{self, was_confirmed};
 use super::periods::debts_under;
 
 pub(super) struct Handover<'a> {
@@ -117,10 +117,9 @@ fn held_at(chain: &Model, joint: &Group, denom: &str, height: u64) -> Uint256 {
         holders(chain, federation, height).any(|holder| is_same(holder, joint))
     });
     let balances = held.filter_map(|federation| {
-        let mut movements = federation.history.movements.iter();
-        movements
-            .rfind(|movement| movement.height <= height && movement.coin.denom == denom)?
-            .balance
+        let (_, last) = movements::newest_first(federation)
+            .find(|(_, movement)| movement.height <= height && movement.coin.denom == denom)?;
+        last.balance
     });
     balances.fold(Uint256::zero(), Uint256::saturating_add)
 }

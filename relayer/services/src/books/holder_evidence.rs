@@ -9,6 +9,7 @@ use folkmoot_journal::{Group, Proxy, home_number};
 use folkmoot_rules::{ProposalId, Signal};
 
 use super::custody::is_same;
+use super::movements;
 use super::records::{EntryKind, Income, Payment};
 use crate::context::Context;
 use crate::error::Error;
@@ -172,12 +173,8 @@ fn confirmations(copy: &Group, sent: &Entry) -> usize {
         .split_once('/')
         .and_then(|(payer, rest)| Some(format!("{}/{rest}", copy.remote()?.addresses.get(payer)?)));
     let reference = translated.as_ref().unwrap_or(&sent.reference);
-    let movements = copy.history.movements.iter();
-    let entries = movements.filter(|movement| {
-        movement.other == *reference
-            && movement.coin == sent.amount
-            && movement.is_incoming != sent.reversal
-    });
+    let entries = movements::with_reference(copy, reference)
+        .filter(|movement| movement.coin == sent.amount && movement.is_incoming != sent.reversal);
     // A handover can arrive in equal parts too, and moves nothing in the books.
     let accepted = copy.history.settlements().accepted.iter();
     entries.count() + accepted.filter(|(other, _)| other == reference).count()

@@ -11,7 +11,7 @@ use folkmoot_rules::{SeatId, Seconds};
 
 use super::amounts::{signed, total, units};
 use super::key::{CLAIM, Key};
-use super::movements::{payments_at, was_confirmed};
+use super::movements::{self, payments_at, was_confirmed};
 use super::periods;
 use super::records::{EntryKind, Income};
 use super::side::written_off;
@@ -353,9 +353,8 @@ impl History<'_> {
 
     /// Returns when the first payment to an address since a height passed, in Unix seconds.
     fn decided_at(&self, payee: &str, height: u64) -> Option<u64> {
-        let mut movements = self.joint.history.movements.iter();
-        let payment =
-            movements.find(|movement| movement.height >= height && movement.other == payee)?;
+        let mut later = movements::since_height(self.joint, height).iter();
+        let payment = later.find(|movement| movement.other == payee)?;
         let receipt = payment
             .proposal
             .and_then(|id| self.joint.proposal(id)?.receipt.as_ref());

@@ -11,7 +11,7 @@ use super::amounts::{total, units};
 use super::dated::{DatedEntry, DatedLedger, DatedMovement, Times, spanning};
 use super::key::PaymentPosition;
 use super::lines::{Line, Source, lines_at};
-use super::movements::positioned;
+use super::movements::{self, positioned};
 use crate::context::Context;
 use crate::register::Reference;
 
@@ -52,7 +52,7 @@ pub(super) fn of(cx: Context<'_>, group: &Group) -> Arc<DatedLedger> {
         .filter(|known| known.generation == generation)
         .unwrap_or_default();
     let mut ledger = DatedLedger {
-        source: Arc::downgrade(&group.history.movements),
+        source: movements::version(group),
         register: register.map(Arc::downgrade).unwrap_or_default(),
         generation,
         ..DatedLedger::default()
@@ -60,8 +60,7 @@ pub(super) fn of(cx: Context<'_>, group: &Group) -> Arc<DatedLedger> {
     if known.source.ptr_eq(&ledger.source) && known.register.ptr_eq(&ledger.register) {
         return known;
     }
-    let all = &group.history.movements;
-    for (movement, position) in positioned(all, 0..all.len()) {
+    for (movement, position) in positioned(group, 0..movements::count(group)) {
         let earlier = known
             .movements
             .get(position.index)
@@ -85,7 +84,7 @@ pub(super) fn of(cx: Context<'_>, group: &Group) -> Arc<DatedLedger> {
 }
 
 fn read_entry(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Option<DatedEntry> {
-    let movement = &group.history.movements[position.index];
+    let movement = movements::at(group, position.index);
     let reference = Reference::parse(&movement.other)?;
     let lines = lines_at(cx, group, position);
     let first = lines.first()?;
@@ -156,7 +155,8 @@ pub(super) fn during<'a>(
     let ledger = of(cx, group);
     let mut earlier = 0_i64;
     let mut lines = Vec::new();
-    for (dated, movement) in ledger.movements.iter().zip(group.history.movements.iter()) {
+    for dated in &ledger.movements {
+        let movement = movements::at(group, dated.position.index);
         if movement.coin.denom != denom || dated.times.start() > times.end() {
             continue;
         }

@@ -13,7 +13,7 @@ use folkmoot_words::say;
 use super::committee_returns;
 use super::custody::share_budget;
 use super::key::PaymentPosition;
-use super::movements::{find_payment, is_payment, positioned};
+use super::movements::{self, find_payment, is_payment, latest_blocks, positioned};
 use super::names::quoted;
 use super::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
 use crate::context::Context;
@@ -43,7 +43,7 @@ pub(super) enum Source {
 impl<'a> Line<'a> {
     fn plain(group: &'a Group, position: PaymentPosition) -> Self {
         Self {
-            movement: Cow::Borrowed(&group.history.movements[position.index]),
+            movement: Cow::Borrowed(movements::at(group, position.index)),
             party: None,
             description: None,
             source: Source::Other,
@@ -71,7 +71,7 @@ impl<'a> Line<'a> {
 
 /// Returns the ledger, oldest first.
 pub fn itemise<'a>(cx: Context<'_>, group: &'a Group) -> Vec<Line<'a>> {
-    lines_of(cx, group, 0..group.history.movements.len())
+    lines_of(cx, group, 0..movements::count(group))
 }
 
 /// Returns the ledger, newest first. It reads the private records of one block at a time.
@@ -84,21 +84,12 @@ pub(super) fn latest_entry_lines<'a>(
     cx: Context<'a>,
     group: &'a Group,
 ) -> impl Iterator<Item = Line<'a>> {
-    let movements = &group.history.movements;
-    let blocks =
-        latest_blocks(group).filter(|block| !movements[block.clone()].iter().all(is_payment));
+    let blocks = latest_blocks(group).filter(move |block| {
+        !block
+            .clone()
+            .all(|index| is_payment(movements::at(group, index)))
+    });
     blocks.flat_map(move |block| lines_of(cx, group, block).into_iter().rev())
-}
-
-/// Returns the positions of each block's movements, newest block first.
-fn latest_blocks(group: &Group) -> impl Iterator<Item = Range<usize>> {
-    let movements = &group.history.movements;
-    let mut start = movements.len();
-    let blocks = movements.chunk_by(|movement, next| movement.height == next.height);
-    blocks.rev().map(move |block| {
-        start -= block.len();
-        start..start + block.len()
-    })
 }
 
 /// Returns the ledger from the block of a movement onwards. It reads the private records of one block at a time.
@@ -107,18 +98,11 @@ pub(super) fn lines_from<'a>(
     group: &'a Group,
     index: usize,
 ) -> impl Iterator<Item = Line<'a>> {
-    let movements = &group.history.movements;
-    let height = movements.get(index).map_or(u64::MAX, |first| first.height);
-    let mut end = movements.partition_point(|movement| movement.height < height);
-    let blocks = movements[end..].chunk_by(|movement, next| movement.height == next.height);
-    blocks.flat_map(move |block| {
-        end += block.len();
-        lines_of(cx, group, end - block.len()..end)
-    })
+    movements::blocks_from(group, index).flat_map(move |block| lines_of(cx, group, block))
 }
 
 fn lines_of<'a>(cx: Context<'_>, group: &'a Group, blocks: Range<usize>) -> Vec<Line<'a>> {
-    let positions = positioned(&group.history.movements, blocks);
+    let positions = positioned(group, blocks);
     positions
         .flat_map(|(_, position)| lines_at(cx, group, position))
         .collect()
@@ -130,7 +114,7 @@ pub(super) fn lines_at<'a>(
     group: &'a Group,
     position: PaymentPosition,
 ) -> Vec<Line<'a>> {
-    let movement = &group.history.movements[position.index];
+    let movement = movements::at(group, position.index);
     if !is_booked(&movement.coin) {
         vec![Line::plain(group, position)]
     } else if is_payment(movement) {
@@ -251,7 +235,7 @@ fn cancelled_description(cx: Context<'_>, group: &Group, key: &str) -> String {
 }
 
 fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Option<Vec<Line<'a>>> {
-    let whole = &group.history.movements[position.index];
+    let whole = movements::at(group, position.index);
     let record = Income::find(cx, group, &whole.other, &whole.coin)?;
     // An entry could move money the other way than its record says. It is then plain income, or a plain correction.
     let (kind, reverses) = match record.lowers_balance() == whole.is_incoming {

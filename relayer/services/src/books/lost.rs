@@ -6,7 +6,7 @@ use folkmoot_journal::Group;
 use super::access::denom;
 use super::custody::{bank_for, bank_of, is_same, with_held};
 use super::key::{DISCARD, Key};
-use super::movements::{REPEAT_WINDOW, entries_for, net_amount};
+use super::movements::{self, REPEAT_WINDOW, entries_for, net_amount};
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
 use super::side::Side;
@@ -59,11 +59,7 @@ fn of_side<'a>(
     let local = rows.iter().find(|row| row.is_local());
     let side = if first.receiver.is_empty() {
         // The journal may lack a group's early history.
-        payer
-            .history
-            .movements
-            .first()
-            .filter(|oldest| oldest.height <= key.height)?;
+        movements::get(payer, 0).filter(|oldest| oldest.height <= key.height)?;
         // Only another site's treasurer can deal with its rows, so they are shown for a limited time.
         let is_reported =
             payer.remote().is_none() && first.at.saturating_add(REPEAT_WINDOW) > cx.now();
@@ -79,11 +75,9 @@ fn of_side<'a>(
         let held = with_held(cx.chain, bank);
         held.iter().find(|group| is_same(group, payee))?;
         let reference = key.entry_reference(payer.address());
-        let is_booked = payee
-            .history
-            .movements
-            .iter()
-            .any(|movement| movement.other == reference)
+        let is_booked = movements::with_reference(payee, &reference)
+            .next()
+            .is_some()
             || payee
                 .history
                 .pending_entries()

@@ -2,6 +2,7 @@
 //!
 //! The contract keeps the balance and enforces the rules. Names, descriptions and receipts are private records, which
 //! the chain refers to by hash. `access` says who may do what, and `custody` whose bank account holds the money.
+//! Only `movements` reads the journal's list of movements.
 //! `obligations` lists who owes what, and `transfers` stores what has really moved at the bank.
 
 mod access;
@@ -13,6 +14,7 @@ pub mod bank_account;
 mod bank_balances;
 pub mod bank_details;
 pub mod bank_ledger;
+mod cancellable;
 mod cancellations;
 mod cancelling;
 mod claims;

@@ -1,16 +1,15 @@
-//! Finds the payments and the entries among a group's movements.
+//! Finds the payments and the entries among a group's movements. No other module of the books reads that list directly.
+//!
+//! The list is sorted by height, and a movement's index never changes.
 
 use std::collections::HashMap;
 use std::ops::Range;
+use std::sync::{Arc, Weak};
 
-use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
-
-use folkmoot_journal::{Group, Movement, RecordedEntry};
-use folkmoot_rules::Status;
+use folkmoot_journal::{Group, Movement, Proposal, RecordedEntry};
 
 use super::amounts::{total, units};
-use super::custody::share_budget;
 use super::key::{Key, PaymentPosition, key};
 use crate::context::Context;
 
@@ -23,61 +22,133 @@ pub(super) fn is_payment(movement: &Movement) -> bool {
     !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY
 }
 
+/// Panics unless the index comes from the same group in the same model.
+pub(super) fn at(group: &Group, index: usize) -> &Movement {
+    &group.history.movements[index]
+}
+
+pub(super) fn get(group: &Group, index: usize) -> Option<&Movement> {
+    group.history.movements.get(index)
+}
+
+pub(super) fn count(group: &Group) -> usize {
+    group.history.movements.len()
+}
+
+/// Returns a pointer for a cache to compare. It changes whenever the group's money moves.
+pub(super) fn version(group: &Group) -> Weak<Vec<Movement>> {
+    Arc::downgrade(&group.history.movements)
+}
+
+pub(super) fn before(group: &Group, index: usize) -> &[Movement] {
+    &group.history.movements[..index]
+}
+
+/// Returns the movements at this height or above, oldest first.
+pub(super) fn since_height(group: &Group, height: u64) -> &[Movement] {
+    &group.history.movements[block_at(group, height).start..]
+}
+
+/// Returns the last movement that is early enough. The test must hold for all earlier ones too.
+pub(super) fn last_while(group: &Group, is_early: impl Fn(&Movement) -> bool) -> Option<&Movement> {
+    before(group, group.history.movements.partition_point(is_early)).last()
+}
+
+/// Returns each movement with its index.
+pub(super) fn newest_first(group: &Group) -> impl Iterator<Item = (usize, &Movement)> {
+    group.history.movements.iter().enumerate().rev()
+}
+
+/// Returns the movements that have this payee or this entry's reference, oldest first.
+pub(super) fn with_reference<'g>(
+    group: &'g Group,
+    reference: &str,
+) -> impl Iterator<Item = &'g Movement> {
+    let all = group.history.movements.iter();
+    all.filter(move |movement| movement.other == reference)
+}
+
+fn block_at(group: &Group, height: u64) -> Range<usize> {
+    let all = &group.history.movements;
+    let start = all.partition_point(|movement| movement.height < height);
+    start..all.partition_point(|movement| movement.height <= height)
+}
+
+/// Returns the positions of each block's movements, newest block first.
+pub(super) fn latest_blocks(group: &Group) -> impl Iterator<Item = Range<usize>> {
+    let movements = &group.history.movements;
+    let mut start = movements.len();
+    let blocks = movements.chunk_by(|movement, next| movement.height == next.height);
+    blocks.rev().map(move |block| {
+        start -= block.len();
+        start..start + block.len()
+    })
+}
+
+/// Like [`latest_blocks`], but oldest first, from the block that has this index.
+pub(super) fn blocks_from(group: &Group, index: usize) -> impl Iterator<Item = Range<usize>> {
+    let block_of = move |index| Some(block_at(group, get(group, index)?.height));
+    std::iter::successors(block_of(index), move |block| {
+        block_of(block.end).filter(|next| next.end > block.end)
+    })
+}
+
 /// False for an entry that is waiting, or was discarded.
 pub(super) fn was_confirmed(group: &Group, recorded: &RecordedEntry) -> bool {
     let Some((_, height)) = recorded.ended else {
         return false;
     };
-    let all = &group.history.movements;
-    let start = all.partition_point(|movement| movement.height < height);
-    let mut block = all[start..]
-        .iter()
-        .take_while(|movement| movement.height == height);
+    let mut block = block_at(group, height).map(|index| at(group, index));
     block.any(|movement| movement.cause == ENTRY && movement.other == recorded.entry.reference)
 }
 
 /// Finds a payment by its [`key`], which contains its height.
 pub(super) fn find_payment(group: &Group, wanted: &str) -> Option<PaymentPosition> {
-    let height = Key::parse(wanted)?.height;
-    let all = &group.history.movements;
-    let start = all.partition_point(|movement| movement.height < height);
-    let end = all.partition_point(|movement| movement.height <= height);
-    let mut block = positioned(all, start..end);
+    let mut block = positioned(group, block_at(group, Key::parse(wanted)?.height));
     let found = block
         .find(|(movement, position)| is_payment(movement) && key(movement, *position) == wanted);
     found.map(|(_, position)| position)
 }
 
-/// Whether a payment is of a kind that can be cancelled. A member's own money, a share, a refund and a budget are not.
-pub(super) fn is_cancellable(cx: Context<'_>, payer: &Group, payment: &Movement) -> bool {
-    let is_bound = |payee: &Group| payee.joint_books().is_some() || share_budget(payer, payee);
-    payment.cause == "coins_paid" && !cx.chain.group(&payment.other).is_some_and(is_bound)
+/// Finds the movement that answers a payment. It can only follow the payment, and usually does so soon.
+pub(super) fn find_incoming(
+    group: &Group,
+    payment: &Movement,
+    height: u64,
+    source: &str,
+) -> Option<usize> {
+    let movements = &group.history.movements;
+    let start = movements.partition_point(|movement| movement.height < height);
+    let offset = movements[start..].iter().position(|movement| {
+        movement.is_incoming && movement.other == source && movement.coin == payment.coin
+    })?;
+    Some(start + offset)
 }
 
-/// Whether a decision has cancelled a payment.
-pub(super) fn is_cancelled(cx: Context<'_>, payer: &Group, position: PaymentPosition) -> bool {
-    let payment = &payer.history.movements[position.index];
-    let key = key(payment, position);
-    // A copy of a group on another site has its decisions, but not their events.
-    let is_in_copy = || {
-        let executed = payer
-            .proposals()
-            .filter(|proposal| proposal.view.status == Status::Executed);
-        let mut actions = executed.flat_map(|proposal| &proposal.content.actions);
-        actions.any(|action| matches!(action, Action::CancelPayment(cancellation) if cancellation.payment == key))
+/// Returns the keys and positions of a proposal's payments. It reads only the movements between the proposal's opening
+/// and its execution.
+pub(super) fn paid_by(group: &Group, proposal: &Proposal) -> Vec<(String, PaymentPosition)> {
+    let is_own = |movement: &Movement| {
+        movement.proposal == Some(proposal.view.proposal) && is_payment(movement)
     };
-    (payer.history.is_cancelled(&key) || payer.remote().is_some() && is_in_copy())
-        && is_cancellable(cx, payer, payment)
+    let mut later = since_height(group, proposal.view.opened_height.0).iter();
+    let Some(first) = later.find(|movement| is_own(movement)) else {
+        return Vec::new();
+    };
+    positioned(group, block_at(group, first.height))
+        .filter(|(movement, _)| is_own(movement))
+        .map(|(movement, position)| (key(movement, position), position))
+        .collect()
 }
 
 /// Returns the movements in a range of whole blocks, each with its position.
 pub(super) fn positioned(
-    movements: &[Movement],
+    group: &Group,
     blocks: Range<usize>,
 ) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
     let mut seen = HashMap::new();
     blocks.map(move |index| {
-        let movement = &movements[index];
+        let movement = at(group, index);
         let mut repeat = 0;
         if is_payment(movement) {
             let proposal = movement.proposal.map(|id| id.0);
@@ -89,18 +160,12 @@ pub(super) fn positioned(
     })
 }
 
-pub(super) fn all_payments(
-    movements: &[Movement],
-) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
-    positioned(movements, 0..movements.len()).filter(|(movement, _)| is_payment(movement))
+pub(super) fn all_payments(group: &Group) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
+    positioned(group, 0..count(group)).filter(|(movement, _)| is_payment(movement))
 }
 
 pub(super) fn payments_at(group: &Group, height: u64) -> impl Iterator<Item = &Movement> {
-    let all = &group.history.movements;
-    let start = all.partition_point(|movement| movement.height < height);
-    let block = all[start..]
-        .iter()
-        .take_while(move |movement| movement.height == height);
+    let block = group.history.movements[block_at(group, height)].iter();
     block.filter(|movement| is_payment(movement))
 }
 
@@ -130,9 +195,9 @@ pub(super) fn net_amount(group: &Group, positions: &[usize]) -> i64 {
     }))
 }
 
-fn sort_by_payee(movements: &[Movement]) -> Vec<PaymentPosition> {
-    let mut positions = Vec::from_iter(all_payments(movements).map(|(_, position)| position));
-    positions.sort_by_key(|position| &movements[position.index].other);
+fn sort_by_payee(group: &Group) -> Vec<PaymentPosition> {
+    let mut positions = Vec::from_iter(all_payments(group).map(|(_, position)| position));
+    positions.sort_by_key(|position| &at(group, position.index).other);
     positions
 }
 
@@ -140,7 +205,7 @@ fn sort_by_payee(movements: &[Movement]) -> Vec<PaymentPosition> {
 pub(super) fn positions_to(cx: Context<'_>, payer: &Group, payee: &str) -> Vec<PaymentPosition> {
     let payee_at =
         |position: &PaymentPosition| payer.history.movements[position.index].other.as_str();
-    let positions = cx.ledgers.by_payee.get(payer, sort_by_payee);
+    let positions = cx.ledgers.by_payee.get(payer, |_| sort_by_payee(payer));
     let first = positions.partition_point(|position| payee_at(position) < payee);
     let own = positions[first..]
         .iter()
@@ -150,7 +215,7 @@ pub(super) fn positions_to(cx: Context<'_>, payer: &Group, payee: &str) -> Vec<P
 
 /// Sums a group's payments to an address, without those that a decision has cancelled.
 pub(super) fn paid_to(payer: &Group, payee: &str) -> i64 {
-    let own = all_payments(&payer.history.movements).filter(|(payment, position)| {
+    let own = all_payments(payer).filter(|(payment, position)| {
         payment.other == payee && !payer.history.is_cancelled(&key(payment, *position))
     });
     total(own.map(|(payment, _)| units(&payment.coin)))

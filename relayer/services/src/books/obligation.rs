@@ -11,6 +11,7 @@ use folkmoot_journal::{Group, Movement};
 use super::access::{has_own_account, is_running, payment_id, takes_late_income};
 use super::amounts::{total, units};
 use super::bank_account::PayTo;
+use super::cancellable::is_cancelled;
 use super::cancellations::has_return_entry;
 use super::committee_returns;
 use super::confirmation::Check;
@@ -18,7 +19,7 @@ use super::custody::{NOW, bank_for, bank_of, holders, is_same};
 use super::group_payment::{GroupPayment, has_earlier_entry};
 use super::handovers::Handover;
 use super::key::{Key, PaymentPosition, key};
-use super::movements::is_cancelled;
+use super::movements;
 use super::obligation_types::{ObligationKind, Role};
 use super::periods::{debt_for, spendable};
 use super::records::Payment;
@@ -87,7 +88,7 @@ impl<'a> Obligation<'a> {
         position: PaymentPosition,
         transfers: &Transfers,
     ) -> Self {
-        let payment = &payer.history.movements[position.index];
+        let payment = movements::at(payer, position.index);
         let between = GroupPayment::of(cx, payer, position);
         let debt = debt_for(payer, position.index);
         let kind = match &between {
@@ -212,7 +213,7 @@ impl<'a> Obligation<'a> {
         side.is_stated |= side.drafts.contains(&between.entry.reference);
         let confirmed_at = between
             .confirmation
-            .map(|index| between.payee.history.movements[index].at);
+            .map(|index| movements::at(between.payee, index).at);
         // The debtor's own entry says nothing about the payee's bank account.
         let vouched =
             recorded.filter(|recorded| recorded.ended.is_none() && !between.is_by_payer(recorded));
@@ -335,7 +336,7 @@ impl<'a> Obligation<'a> {
     }
 
     pub(super) fn movement(&self) -> Option<&'a Movement> {
-        self.payer.history.movements.get(self.position?.index)
+        movements::get(self.payer, self.position?.index)
     }
 
     pub(super) fn coin(&self, amount: i64) -> Coin {

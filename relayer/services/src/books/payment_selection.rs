@@ -8,7 +8,7 @@ use super::amounts::total;
 use super::custody::{bank_for, is_same};
 use super::dated::{Completed, PaymentsToGroup, Times, spanning};
 use super::key::PaymentPosition;
-use super::movements::positions_to;
+use super::movements::{self, positions_to};
 use super::obligation::Obligation;
 use super::obligation_types::Role;
 use super::transfers::{Transfer, Transfers};
@@ -59,7 +59,7 @@ impl<'s> Selection<'s> {
     ) -> Option<&'s Group> {
         let (bank, denom) = self.account?;
         let is_earlier = times.end() < self.times.as_ref()?.start();
-        (is_earlier && payer.history.movements[position.index].coin.denom == denom).then_some(bank)
+        (is_earlier && movements::at(payer, position.index).coin.denom == denom).then_some(bank)
     }
 
     pub(super) fn add_earlier(&mut self, amount: i64) {
@@ -76,7 +76,7 @@ impl<'s> Selection<'s> {
         let is_to_group = |position: &PaymentPosition| {
             cx.chain
                 .groups
-                .contains_key(&payer.history.movements[position.index].other)
+                .contains_key(&movements::at(payer, position.index).other)
         };
         let mut positions = transfers.unfinished.clone();
         positions.retain(|position| !is_to_group(position));

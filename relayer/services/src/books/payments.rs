@@ -15,10 +15,11 @@ use folkmoot_words::say;
 
 use super::access::{belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books};
 use super::after_restore::Repeats;
+use super::cancellable::is_cancellable;
 use super::input::{check_line, iban_fault};
-use super::key::{PaymentPosition, key};
+use super::key::PaymentPosition;
 use super::lines::{self, Source};
-use super::movements::{is_cancellable, is_payment, positioned};
+use super::movements;
 use super::names::named;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
@@ -294,27 +295,13 @@ pub async fn mark_paid(
     }
 }
 
-/// Returns the keys and positions of an executed proposal's payments from the books. It reads only the movements between
-/// the proposal's opening and its execution.
+/// Returns the keys and positions of an executed proposal's payments from the books.
 pub(super) fn positions_of(group: &Group, proposal: &Proposal) -> Vec<(String, PaymentPosition)> {
     let pays = |action: &Action| action.coins().iter().any(is_booked);
     if proposal.view.status != Status::Executed || !proposal.content.actions.iter().any(pays) {
         return Vec::new();
     }
-    let all = &group.history.movements;
-    let is_own = |movement: &Movement| {
-        movement.proposal == Some(proposal.view.proposal) && is_payment(movement)
-    };
-    let start_of = |height: u64| all.partition_point(|movement| movement.height < height);
-    let mut later = all[start_of(proposal.view.opened_height.0)..].iter();
-    let Some(first) = later.find(|movement| is_own(movement)) else {
-        return Vec::new();
-    };
-    let end = start_of(first.height.saturating_add(1));
-    positioned(all, start_of(first.height)..end)
-        .filter(|(movement, _)| is_own(movement))
-        .map(|(movement, position)| (key(movement, position), position))
-        .collect()
+    movements::paid_by(group, proposal)
 }
 
 /// Whether an executed proposal is waiting for a transfer. The books are private, so this is false for a non-member.

@@ -8,8 +8,9 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
+use super::cancellable::is_cancelled;
 use super::key::key;
-use super::movements::{is_cancelled, is_payment, positioned};
+use super::movements::{self, is_payment, positioned};
 use super::records::Payment;
 use crate::context::Context;
 
@@ -60,9 +61,9 @@ pub(super) struct Receipts(Vec<Use>);
 impl Receipts {
     /// `cancelled` has the keys of the payments that their payees have cancelled.
     pub(super) fn of(cx: Context<'_>, group: &Group, cancelled: &HashSet<String>) -> Self {
-        let movements = &group.history.movements;
-        let latest = movements.len().saturating_sub(MAX_MOVEMENTS)..movements.len();
-        let payments = positioned(movements, latest).filter(|(movement, _)| is_payment(movement));
+        let count = movements::count(group);
+        let latest = count.saturating_sub(MAX_MOVEMENTS)..count;
+        let payments = positioned(group, latest).filter(|(movement, _)| is_payment(movement));
         let uses = payments.filter_map(|(payment, position)| {
             let mut found = Use::of(cx, group, &payment.other, &payment.coin)?;
             found.index = Some(position.index);

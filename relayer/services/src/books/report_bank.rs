@@ -12,6 +12,7 @@ use super::doubts::price;
 use super::expected::TOLERANCE;
 use super::input::date_of;
 use super::ledger_index::{self, around, signed};
+use super::movements;
 use super::obligation_types::Role;
 use super::payment_selection::Selection;
 use super::transfers::Transfer;
@@ -153,11 +154,8 @@ fn held(cx: Context<'_>, bank: &Group, denom: &str, day: Date) -> i64 {
         .into_iter()
         .skip(1)
         .filter_map(|group| {
-            let movements = &group.history.movements;
-            let count = movements.partition_point(|movement| date_of(cx, movement.at) <= day);
-            let height = movements[..count]
-                .last()
-                .map_or(0, |movement| movement.height);
+            let last = movements::last_while(group, |movement| date_of(cx, movement.at) <= day);
+            let height = last.map_or(0, |movement| movement.height);
             is_same(bank_at(cx.chain, group, height.saturating_add(1)), bank).then_some(())?;
             let (earlier, mut lines) = ledger_index::during(cx, group, denom, &around(day, day));
             lines.retain(|line| date_of(cx, line.movement.at) <= day);

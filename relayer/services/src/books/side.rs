@@ -7,7 +7,7 @@ use folkmoot_journal::Group;
 use super::access::is_running;
 use super::amounts::total;
 use super::custody::{bank_of, is_same};
-use super::movements::paid_to;
+use super::movements::{self, paid_to};
 use super::obligation_types::Role;
 use super::records::Income;
 use super::transfers::{Transfer, TransferKind, standing};
@@ -203,12 +203,11 @@ fn has_entry(cx: Context<'_>, books: &Group, reference: &str) -> bool {
     if waiting.any(|recorded| recorded.entry.reference == reference) {
         return true;
     }
-    let movements = books.history.movements.iter();
-    let mut later = movements.skip_while(|movement| movement.other != reference);
-    let Some(confirmed) = later.next() else {
+    let Some(confirmed) = movements::with_reference(books, reference).next() else {
         return false;
     };
-    !later
+    !movements::since_height(books, confirmed.height)
+        .iter()
         .filter(|movement| movement.coin == confirmed.coin)
         .filter_map(|movement| Income::find(cx, books, &movement.other, &movement.coin)?.reverses)
         .any(|(entry, _)| Some(entry) == Reference::parse(reference))

@@ -49,7 +49,7 @@ fn indexed(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Transfers {
         all.by_key.entry(row.key.clone()).or_default().push(row);
     }
     let mut unmatched: HashSet<String> = all.by_key.keys().cloned().collect();
-    for (payment, position) in all_payments(&payer.history.movements) {
+    for (payment, position) in all_payments(payer) {
         let key = key(payment, position);
         let amount = units(&payment.coin);
         let is_paid =

@@ -7,6 +7,7 @@ use folkmoot_words::say;
 use super::access::denom;
 use super::custody::joint_groups;
 use super::key::key;
+use super::movements;
 use super::obligation::Obligation;
 use super::records::{Party, Payment};
 use super::transfer_cache::transfers_of;
@@ -42,13 +43,13 @@ async fn owed_to_caller(
     payer: &Group,
 ) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();
-    if payer.history.movements.is_empty() {
+    if movements::count(payer) == 0 {
         return Ok(all);
     }
     let own = cx.member_of(home)?.seat;
     let transfers = transfers_of(cx, payer).await?;
     for position in &transfers.unfinished {
-        let payment = &payer.history.movements[position.index];
+        let payment = movements::at(payer, position.index);
         let key = key(payment, *position);
         let rows = transfers.rows(&key);
         let at = rows.iter().map(|row| row.at).fold(payment.at, u64::max);

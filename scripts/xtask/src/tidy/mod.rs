@@ -41,6 +41,7 @@ pub fn run(root: &Path) -> Result<()> {
     }
     cycles::check(root, &mut problems)?;
     layers::check(root, &mut problems)?;
+    check_movements(root, &mut problems)?;
     check_style(root, &mut problems)?;
     for file in files(root, &["md"])? {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
@@ -50,6 +51,22 @@ pub fn run(root: &Path) -> Result<()> {
         return Ok(());
     }
     bail!("{}", problems.join("\n"))
+}
+
+/// The books read the journal's movements through one module, so that they agree on what a payment is.
+fn check_movements(root: &Path, problems: &mut Vec<String>) -> Result<()> {
+    let books = root.join("relayer/services/src/books");
+    for file in files(&books, &["rs"])? {
+        let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
+        let code = String::from_iter(text.split_whitespace());
+        if code.contains(".history.movements") && file != books.join("movements.rs") {
+            problems.push(format!(
+                "{}: read a group's movements through books/movements.rs",
+                file.display()
+            ));
+        }
+    }
+    Ok(())
 }
 
 fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>> {

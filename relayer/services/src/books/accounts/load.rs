@@ -17,7 +17,7 @@ use super::types::Fund;
 use super::{reading, store};
 use crate::books::access::denom;
 use crate::books::invited;
-use crate::books::movements::positioned;
+use crate::books::movements::{self, positioned};
 use crate::books::second_member::Endorsements;
 use crate::books::store::Setting;
 use crate::context::Context;
@@ -31,7 +31,7 @@ impl Cached {
     /// Whether anything that has been added up has changed since.
     fn is_outdated(&self, group: &Group, register: &Arc<Register>) -> bool {
         let (count, last) = &self.read;
-        if group.history.movements.get(count.wrapping_sub(1)) != last.as_ref() {
+        if movements::get(group, count.wrapping_sub(1)) != last.as_ref() {
             return true;
         }
         let has_arrived =
@@ -54,8 +54,8 @@ impl Cached {
     }
 
     fn read_movements(&mut self, group: &Group, register: &Arc<Register>) {
-        let movements = &group.history.movements;
-        for (movement, position) in positioned(movements, self.read.0..movements.len()) {
+        let count = movements::count(group);
+        for (movement, position) in positioned(group, self.read.0..count) {
             if movement.coin.denom != self.denom {
                 continue;
             }
@@ -69,7 +69,7 @@ impl Cached {
                 ledger.add_item(group, item);
             }
         }
-        self.read = (movements.len(), movements.last().cloned());
+        self.read = (count, movements::before(group, count).last().cloned());
         self.register = Arc::downgrade(register);
     }
 

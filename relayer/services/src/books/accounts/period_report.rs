@@ -16,6 +16,7 @@ use super::load::{Purpose, load};
 use super::types::Fund;
 use crate::books::access::denom;
 use crate::books::input::date_of;
+use crate::books::movements;
 use crate::context::Context;
 use crate::dues_cache::{DuesKey, DuesReport};
 use crate::error::Error;
@@ -37,12 +38,19 @@ pub async fn dues(
         return Ok(Arc::new(from_books(cx, group, &ledger, amount, period)));
     }
     let key = DuesKey {
-        movements: Arc::downgrade(&group.history.movements),
+        movements: movements::version(group),
         seats: Arc::downgrade(&group.state.seats),
         amount: amount.clone(),
         period: period.clone(),
     };
-    let compute = || DuesReport::new(&group.state.seats, &group.history.movements, amount, period);
+    let compute = || {
+        DuesReport::new(
+            &group.state.seats,
+            movements::since_height(group, 0),
+            amount,
+            period,
+        )
+    };
     Ok(cx.ledgers.dues.get(key, compute))
 }
 
@@ -111,7 +119,7 @@ fn from_books(
             }
         }
         if rest > 0
-            && let Some(movement) = group.history.movements.get(item.position.0)
+            && let Some(movement) = movements::get(group, item.position.0)
         {
             let payer = movement
                 .other

@@ -9,7 +9,7 @@ use super::types::Fund;
 use crate::books::amounts::units;
 use crate::books::dues_reference;
 use crate::books::key::{PaymentPosition, key};
-use crate::books::movements::{ENTRY, is_payment};
+use crate::books::movements::{self, ENTRY, is_payment};
 use crate::books::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment};
 use crate::books::statement::short_id;
 use crate::register::{Reference, Register};
@@ -36,7 +36,7 @@ fn id_of_item((entry, place): ItemId) -> String {
 }
 
 pub(super) fn read(group: &Group, register: &Register, position: PaymentPosition) -> Reading {
-    let movement = &group.history.movements[position.index];
+    let movement = movements::at(group, position.index);
     let whole = Item {
         id: String::new(),
         position: (position.index, 0),

@@ -15,6 +15,7 @@ use super::load::{Purpose, load};
 use super::types::{AccountAmount, AccountChange, Fund, MemberPayment};
 use crate::books::access::require_books;
 use crate::books::amounts::total;
+use crate::books::movements;
 use crate::books::payer::{by_reference, suggests_dues};
 use crate::books::records::{Income, IncomeItem, describe};
 use crate::context::Context;
@@ -112,7 +113,7 @@ impl<'a> Reviewer<'a> {
     fn description(&mut self, item: &Item) -> String {
         let Self { cx, group, .. } = *self;
         let (index, place) = item.position;
-        let Some(movement) = group.history.movements.get(index) else {
+        let Some(movement) = movements::get(group, index) else {
             return String::new();
         };
         if matches!(item.basis, Basis::Repaid(_)) {

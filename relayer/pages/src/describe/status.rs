@@ -138,7 +138,7 @@ pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chi
 }
 
 /// Names a step in a proposal's history.
-pub(crate) fn step(req: &RequestContext, proposal: &Proposal, kind: &str) -> String {
+pub(crate) fn step(req: &RequestContext, group: &Group, proposal: &Proposal, kind: &str) -> String {
     if let ("consensus_reached" | "proposal_rejected", Some(vote)) = (kind, own_vote(proposal)) {
         return req.words.term("own-vote", vote);
     }
@@ -149,6 +149,7 @@ pub(crate) fn step(req: &RequestContext, proposal: &Proposal, kind: &str) -> Str
             req.t("outcome-not-counted")
         }
         "proposal_rejected" if abstains(proposal) => req.t("outcome-abstained"),
+        "proposal_executed" if is_outvoted(group, proposal) => req.t("amendment-outcome-outvoted"),
         _ => req.words.term("step", kind),
     }
 }

@@ -15,6 +15,7 @@ use folkmoot_words::say;
 use super::files::{self, Destination};
 use super::thread::Discussion;
 use crate::describe::authors::{Names, shown_title};
+use crate::describe::cards;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -143,13 +144,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let name = Names::of(req, group, &[post]).await?.full(&post.author());
     let day = req.words.day(post.at, req.clock());
     let proposals = threads::proposals_from(req.services(), group, &thread).await?;
-    let proposals = proposals.into_iter().map(|proposal| ProposalCard {
-        chip: Some(req.status_chip(proposal.view.status)),
-        ..ProposalCard::new(Link {
-            label: req.proposal_title(group, proposal),
-            href: paths::proposal(group.address(), proposal.view.proposal),
-        })
-    });
+    let proposals = proposals
+        .into_iter()
+        .map(|proposal| cards::with_details(req, group, proposal, Vec::new()));
     let proposals = Vec::from_iter(proposals);
     let text = Some(thread.text()).filter(|text| !text.is_empty());
     let text = text.map(|text| Prose::formatted(text, &|name| is_member_name(group, name)));

@@ -14,6 +14,7 @@ use folkmoot_words::say;
 
 use super::batch;
 use super::propose::Invite;
+use crate::describe::status;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Bar, Chip, Figure, Link, Page, ProposalCard, Text, Tone};
@@ -151,6 +152,6 @@ pub(crate) fn pending_proposal(
         .rfind(|one| one.content.actions.iter().any(&is_it))?;
     Some(
         req.proposal_link(group, found)
-            .noted(req.status(found.view.status).text),
+            .noted(status::cell(req, group, found).text),
     )
 }

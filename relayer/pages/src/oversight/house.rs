@@ -165,7 +165,7 @@ fn export(page: &mut Page<'_>, notices: &[&Notice]) {
         ["proposal", "group", "status", "concerns", "until"],
     );
     page.export("notices", columns, notices, |one| {
-        let status = reviewed(req, one).map(|(_, proposal)| req.status(proposal.view.status));
+        let status = reviewed(req, one).map(|(group, proposal)| status::cell(req, group, proposal));
         [
             title(req, one),
             req.group_link(&one.view.group),
@@ -193,7 +193,7 @@ fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCa
             say!(words, "oversight-concerns", count = view.concerns),
         ],
         bar: None,
-        chip: found.map(|(_, proposal)| req.status_chip(proposal.view.status)),
+        chip: found.map(|(group, proposal)| status::chip(req, group, proposal)),
         action: None,
     }
 }

@@ -328,7 +328,7 @@ pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> 
             let (sender, tx) = place.unwrap_or_default();
             [
                 req.full_instant(step.at),
-                status::step(req, proposal, step.kind).into(),
+                status::step(req, group, proposal, step.kind).into(),
                 sender,
                 tx,
             ]

@@ -28,7 +28,7 @@ pub(super) fn of(
     let is_election = status::election(proposal).is_some();
     let label = |kind| match kind {
         "proposal_executed" if is_unpaid => req.t("payment-booked"),
-        _ => status::step(req, proposal, kind),
+        _ => status::step(req, group, proposal, kind),
     };
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
     let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();

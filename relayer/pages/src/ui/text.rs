@@ -348,6 +348,7 @@ impl RequestContext {
             .styled(tone(status).class())
     }
 
+    /// Names the contract's status, which can mislead. Given a whole proposal, use `describe::status::chip`.
     pub(crate) fn status_chip(&self, status: Status) -> Chip {
         Chip::new(self.words.term("status", status.as_str()), tone(status))
     }

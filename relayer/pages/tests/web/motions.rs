@@ -123,6 +123,16 @@ async fn the_later_amendment_with_more_votes_wins_and_its_amount_is_announced() 
         .shows(200, "Lost to another amendment");
     super::remote_steps::save_page(ada, "amended-motion");
     ada.open("/").await.shows(200, "Lost to another amendment");
+    super::remote_steps::save_page(ada, "amended-result");
+    let [loser, winner] = [1, 2].map(|place| coop.at(&format!("proposals/{}", motion + place)));
+    for (path, is_done) in [(loser, false), (winner, true)] {
+        ada.open(&path).await;
+        let history = between(&ada.html, "<ol class=\"steps", "</ol>");
+        assert_eq!(history.contains("Done"), is_done, "{history}");
+        assert_eq!(history.contains("Lost to another amendment"), !is_done);
+        ada.open(&format!("{path}/record")).await.shows(200, "");
+        assert_eq!(ada.html.contains(">Done<"), is_done, "{}", ada.html);
+    }
     let (_, details) = ada.api_get(&coop.api(&format!("motions/{motion}"))).await;
     assert_eq!(details["voters"], json!([1, 2, 3, 4]));
     assert_eq!(details["original_title"], "A shed for 80 euros");

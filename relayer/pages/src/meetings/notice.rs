@@ -1,7 +1,7 @@
 //! A meeting's notice, which is mailed and can be printed.
 
 use askama::Template;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::discussion::{PartnerAuthors, SHARED_MEETINGS};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
 use folkmoot_words::say;
@@ -83,19 +83,24 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
         if let Some(proposal) = entry.proposal() {
             lines.extend(status::kind(&req.words, proposal));
             lines.extend(wording::of_proposal(req, group, proposal));
-            match proposal.is_undecided() {
-                true => lines.extend(wording::voting_times(req, proposal)),
-                false => lines.push(status::cell(req, group, proposal).text),
-            }
+            lines.extend(times_or_result(req, group, proposal));
             for amendment in meetings::amendments_to(group, proposal) {
                 lines.push(String::new());
                 lines.extend(wording::of_amendment(req, group, amendment));
+                lines.extend(times_or_result(req, group, amendment));
             }
         }
         parts.push(lines.join("\n"));
     }
     parts.extend((!meeting.standing_motions(group).is_empty()).then(|| req.t("notice-amendments")));
     Ok(parts.join("\n\n"))
+}
+
+fn times_or_result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+    match proposal.is_undecided() {
+        true => wording::voting_times(req, proposal),
+        false => Some(status::cell(req, group, proposal).text),
+    }
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {

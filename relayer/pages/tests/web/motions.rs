@@ -349,4 +349,14 @@ async fn the_suggested_time_for_debate_allows_an_amendment_from_the_floor() {
     eve.open(&club.at("proposals/2"))
         .await
         .shows(200, "Suggested by Fay");
+    eve.open(&club.at("meetings/1/notice"))
+        .await
+        .shows(200, "Amendments are voted on first");
+    super::remote_steps::save_page(&eve, "notice-with-amendment");
+    let times = between(
+        &eve.html,
+        "The meeting votes on this from",
+        "before the motion",
+    );
+    assert!(times.contains("7:30") && times.contains("7:51"), "{times}");
 }

@@ -3,39 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use cosmwasm_std::HexBinary;
 use folkmoot_journal::{Group, Model};
-use folkmoot_rules::SeatId;
-use folkmoot_words::{Names, Words, say};
+use folkmoot_words::{Words, say};
 
 use crate::context::Context;
 use crate::membership::{all_memberships, group_in_seat, has_joined};
 
 /// How many of an address's last characters make up a group's code.
 const CODE_LENGTH: usize = 8;
-
-/// Names the members that a reader may see, and every group.
-pub struct SiteNames {
-    pub model: Arc<Model>,
-    pub chain: Arc<Model>,
-    /// The checksum of the standard proxy.
-    pub proxy_code: Option<HexBinary>,
-}
-
-impl Names for SiteNames {
-    fn is_proxy_code(&self, checksum: &[u8]) -> bool {
-        self.proxy_code.as_deref() == Some(checksum)
-    }
-
-    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
-        self.model.of_seat(group, seat)
-    }
-
-    fn of_address(&self, group: &str, address: &str) -> Option<&str> {
-        let name = self.chain.group(address).map(Group::name);
-        name.or_else(|| self.model.of_address(group, address))
-    }
-}
 
 /// Returns a group's name, with its [`identity`] if it has a namesake.
 pub fn label(chain: &Model, words: &Words, group: &Group) -> String {

@@ -47,6 +47,7 @@ pub mod restrictions;
 pub mod seal;
 pub mod secret;
 pub mod sessions;
+pub mod site_names;
 pub mod subscriptions;
 pub mod texts;
 pub mod trust;

@@ -28,7 +28,7 @@ impl Words {
 
     #[rustfmt::skip]
     fn action_with(&self, action: &Action, money: fn(&Self, &Coin) -> String, date: fn(&Self, u64) -> String) -> String {
-        let (at, seat) = (|address: &str| self.address(address), |seat: &_| self.seat(*seat));
+        let (at, seat) = (|address: &str| self.address(address), |seat: &_| self.member(*seat));
         let coins = self.list(action.coins().iter().map(|coin| money(self, coin)));
         let paid = action.cycle().map_or(coins.clone(), |cycle| say!(self, "from-pool", coins = coins, cycle = cycle));
         let linked = |key: &str, group, time: &_| say!(self, key, group = at(group), time = self.time(*time));
@@ -43,7 +43,7 @@ impl Words {
             Action::AcceptStake(stake) => {
                 let key = if stake.pledge.is_zero() { "do-accept-stake" } else { "do-accept-pledged-stake" };
                 let pledge = money(self, &Coin::new(stake.pledge, &stake.amount.denom));
-                say!(self, key, seat = seat(&stake.seat), coins = money(self, &stake.amount), pledge = pledge)
+                say!(self, key, seat = self.seat(stake.seat), coins = money(self, &stake.amount), pledge = pledge)
             }
             Action::AdmitSeat { seat } => self.admit(seat),
             Action::RemoveSeat { seat: id } => say!(self, "do-remove", seat = seat(id)),
@@ -105,7 +105,7 @@ impl Words {
             Action::BecomeHouse { group, response_time } => linked("do-become-house", group, response_time),
             Action::EndReview { group } => say!(self, "do-end-review", group = at(group)),
             Action::AnswerConcern { house, proposal, seat, text } => {
-                let seat = self.within(house).seat(*seat);
+                let seat = self.within(house).member(*seat);
                 say!(self, "do-answer", seat = seat, house = at(house), proposal = proposal, text = self.aside(text))
             }
             Action::Veto { group, proposal, ground } => {

@@ -19,6 +19,12 @@ pub trait Names: Send + Sync {
     /// Returns the name of another group, or the name that `group` has for a wallet.
     fn of_address(&self, group: &str, address: &str) -> Option<&str>;
 
+    /// Internal. Returns a name that is safe to show and can't be mistaken for another member's, so it needs no number.
+    #[doc(hidden)]
+    fn distinct_name(&self, _words: &Words, _seat: SeatId) -> Option<String> {
+        None
+    }
+
     /// Internal. Whether this is the checksum of the standard proxy, which represents a group on another site.
     #[doc(hidden)]
     fn is_proxy_code(&self, _checksum: &[u8]) -> bool {
@@ -89,8 +95,21 @@ impl Words {
         }
     }
 
-    /// Formats a seat's number and name. The number is always shown, because names can look alike.
+    fn distinct_name(&self, seat: SeatId) -> Option<String> {
+        self.names.as_ref()?.distinct_name(self, seat)
+    }
+
+    /// Refers to a member inside a sentence, as `Cara` or `member 2 (Cara)`.
+    pub(crate) fn member(&self, seat: SeatId) -> String {
+        self.distinct_name(seat)
+            .unwrap_or_else(|| say!(self, "member-by-number", seat = self.seat(seat)))
+    }
+
+    /// Formats a seat's number and name. Names can look alike, so only the web app, which checks that, omits the number.
     pub fn seat(&self, seat: SeatId) -> String {
+        if let Some(name) = self.distinct_name(seat) {
+            return name;
+        }
         match self
             .names
             .as_ref()

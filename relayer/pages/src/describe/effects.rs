@@ -1,11 +1,11 @@
 //! What a proposal does if it passes, and what it costs.
 
 mod joint_rules;
+mod members;
 mod plain;
 mod planned;
 
 use askama::Template;
-use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
@@ -16,7 +16,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::invitations::hands_over_register;
 use folkmoot_services::{books, group_names};
-use folkmoot_words::{Words, say};
+use folkmoot_words::say;
 
 use super::description::Description;
 use super::diff::Changes;
@@ -221,63 +221,6 @@ impl<'a> Effect<'a> {
             effect.fold_summary(req);
         }
         effect
-    }
-
-    /// Names the members that an action is about.
-    fn describe_members(
-        &mut self,
-        req: &RequestContext,
-        words: &Words,
-        group: &str,
-        action: &Action,
-    ) {
-        let name_of = |seat| {
-            req.model
-                .group(group)
-                .map_or_else(|| words.seat(seat), |group| req.member_name(group, seat))
-        };
-        match action {
-            Action::Invite(spec) => self.describe_batch(req, group, spec, &name_of(spec.inviter)),
-            Action::AcceptStake(stake) => {
-                let key = match stake.pledge.is_zero() {
-                    true => "do-accept-stake",
-                    false => "do-accept-pledged-stake",
-                };
-                let pledge = words.money(&Coin::new(stake.pledge, &stake.amount.denom));
-                let coins = words.money(&stake.amount);
-                self.summary = say!(
-                    words,
-                    key,
-                    seat = name_of(stake.seat),
-                    coins = coins,
-                    pledge = pledge
-                );
-            }
-            Action::RecoverSeat { seat, .. } => {
-                self.shorten(say!(words, "recover-summary", name = name_of(*seat)))
-            }
-            Action::SettleRecovery { seat, wallet } => self.shorten(recovery::settlement(
-                words,
-                &name_of(*seat),
-                wallet.as_ref(),
-            )),
-            Action::RemoveSeat { seat } => {
-                self.shorten(say!(words, "remove-summary", name = name_of(*seat)))
-            }
-            Action::Appoint {
-                seat,
-                role: Some(role),
-                apprentice: false,
-            } => {
-                self.shorten(say!(
-                    words,
-                    "appoint-summary",
-                    name = name_of(*seat),
-                    role = words.quoted_name(role)
-                ));
-            }
-            _ => {}
-        }
     }
 
     fn describe_document(&mut self, req: &RequestContext, group: &str, document: &DocumentSpec) {

@@ -10,9 +10,9 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::api_tokens::Grant;
-use folkmoot_services::group_names::SiteNames;
 use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::register::{Privacy, Readable};
+use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 

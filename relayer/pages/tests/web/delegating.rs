@@ -1,8 +1,11 @@
 //! Delegating a vote.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::DelegationView;
+use folkmoot_rules::SeatId;
 
-use super::Club;
+use super::motions::decide;
+use super::{Club, signer};
 
 #[tokio::test]
 async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
@@ -63,4 +66,32 @@ async fn a_delegation_covers_joint_decisions_by_default_and_the_delegate_is_told
         .lacks("has delegated");
     club.signs("Lou", "do/undelegate", "review", &[]).await;
     eve.open("/").await.lacks("has delegated");
+}
+
+#[tokio::test]
+async fn sentences_give_a_members_number_only_if_she_has_a_namesake() {
+    let club = Club::assembly(&[]).await;
+    let fields = [("seat", "1"), ("until", "2026-03-01")];
+    club.signs("Lou", "do/delegate", "review", &fields).await;
+    club.visit("Lou", "seats/8")
+        .await
+        .shows(200, "Delegates to Eve<")
+        .lacks("8 (Lou)");
+    let appoint = Action::Appoint {
+        seat: SeatId(1),
+        role: None,
+        apprentice: false,
+    };
+    decide(&club, vec![appoint]).await;
+    club.visit("Lou", "proposals/2")
+        .await
+        .shows(200, "ppoint Eve as a representative")
+        .shows(200, "class=\"sentence\">appoint member 1 (Eve)");
+
+    let mut seat = signer("Max");
+    seat.name = "Eve".to_owned();
+    decide(&club, vec![Action::AdmitSeat { seat }]).await;
+    club.visit("Lou", "proposals/2")
+        .await
+        .shows(200, "ppoint Eve (1) as a representative");
 }

@@ -72,7 +72,7 @@ data-erased = Your data has been erased.
 
 ## Inviting
 
-do-invite = Let member { $seat } invite people, { $count } at most
+do-invite = Let { $seat } invite people, { $count } at most
 do-cancel-invitations = Cancel the unused invitations of batch { $batch }
 propose-cancel-invitations = Cancel unused invitations
 field-batch = Invitations

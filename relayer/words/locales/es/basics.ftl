@@ -136,6 +136,8 @@ cast-upstream = { $ballot }, por su propia decisión n.º { $mirror }
 cast-upstream-signed = { $ballot }, por su propia decisión n.º { $mirror }, con la firma de la cuenta del grupo
 cast-absent = no emitido: dejó el grupo
 cast-carried = { $choice }, por delegación en el miembro { $seat }
+# Each sentence has its own "al miembro" or "del miembro", because the article contracts.
+member-by-number = { $seat }
 split = repartido: sí { $yes }, no { $no }, abstención { $abstain }, no emitido { $silent }
 split-as = { $split }; el grupo decidió: { $word }
 

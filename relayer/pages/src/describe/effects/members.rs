@@ -1,0 +1,75 @@
+//! The effects of actions that are about one member.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
+use folkmoot_words::{Words, say};
+
+use super::Effect;
+use crate::describe::recovery;
+use crate::request::RequestContext;
+
+impl Effect<'_> {
+    /// Shortens the summary of an action that is about a member.
+    pub(super) fn describe_members(
+        &mut self,
+        req: &RequestContext,
+        words: &Words,
+        group: &str,
+        action: &Action,
+    ) {
+        let name_of = |seat| {
+            req.model
+                .group(group)
+                .map_or_else(|| words.seat(seat), |group| req.member_name(group, seat))
+        };
+        self.summary = match action {
+            Action::Invite(spec) => {
+                return self.describe_batch(req, group, spec, &name_of(spec.inviter));
+            }
+            Action::AcceptStake(stake) => {
+                let key = match stake.pledge.is_zero() {
+                    true => "do-accept-stake",
+                    false => "do-accept-pledged-stake",
+                };
+                let pledge = words.money(&Coin::new(stake.pledge, &stake.amount.denom));
+                let coins = words.money(&stake.amount);
+                say!(
+                    words,
+                    key,
+                    seat = name_of(stake.seat),
+                    coins = coins,
+                    pledge = pledge
+                )
+            }
+            Action::RecoverSeat { seat, .. } => {
+                say!(words, "recover-summary", name = name_of(*seat))
+            }
+            Action::SettleRecovery { seat, wallet } => {
+                recovery::settlement(words, &name_of(*seat), wallet.as_ref())
+            }
+            Action::RemoveSeat { seat } => say!(words, "remove-summary", name = name_of(*seat)),
+            Action::Appoint {
+                seat,
+                role: Some(role),
+                apprentice: false,
+            } => {
+                say!(
+                    words,
+                    "appoint-summary",
+                    name = name_of(*seat),
+                    role = words.quoted_name(role)
+                )
+            }
+            Action::Appoint { .. } | Action::Release { .. } | Action::ChangeSeat { .. } => {
+                words.action_summary(action)
+            }
+            _ => return,
+        };
+        // Members sign the member's number, so the exact sentence keeps it.
+        let with_numbers = Words {
+            names: Some(req.model.clone()),
+            ..words.clone()
+        };
+        self.exact = Some(with_numbers.action_summary(action));
+    }
+}

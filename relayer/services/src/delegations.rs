@@ -1,9 +1,10 @@
-//! What a delegation covers, and the notice to the delegate.
+//! What a delegation covers, the votes that were cast with one, and the notice to the delegate.
 
 use folkmoot_api::charter::{OWN_PROCEDURES, UPSTREAM};
-use folkmoot_api::msg::SeatView;
-use folkmoot_journal::Group;
+use folkmoot_api::msg::{Cast, SeatView};
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::reader::is_earlier_contract;
+use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
 use crate::books::member_name;
@@ -38,6 +39,48 @@ pub fn scope(words: &Words, procedures: &[String]) -> String {
             say!(words, "delegated-some", procedures = words.list(names))
         }
     }
+}
+
+/// A vote that a delegate cast for another member.
+pub struct DelegatedVote {
+    pub member: SeatId,
+    pub delegate: SeatId,
+}
+
+/// Returns the delegated votes that count on a proposal, in order of the members' numbers.
+pub fn delegated_votes(group: &Group, proposal: &Proposal) -> Vec<DelegatedVote> {
+    let mut votes = Vec::new();
+    for ballot in proposal.box_ballots() {
+        if ballot.cast_by != ballot.seat {
+            votes.push(DelegatedVote {
+                member: ballot.seat,
+                delegate: ballot.cast_by,
+            });
+        }
+    }
+    // Archived ballots are slow to unpack.
+    if proposal.view.tally.carried.seats.present() == 0 {
+        return votes;
+    }
+    for ballot in group.ballots(proposal).iter() {
+        if let Cast::Carried { delegate, .. } = ballot.cast
+            && !ballot.lapsed
+        {
+            votes.push(DelegatedVote {
+                member: ballot.seat,
+                delegate,
+            });
+        }
+    }
+    votes
+}
+
+/// Whether it is worth asking the contract whom a member votes for. A delegation that ended during a vote still counts.
+pub fn may_be_delegate(group: &Group, proposal: &Proposal, seat: SeatId) -> bool {
+    let delegations = &group.state.about.delegations;
+    let has_delegated = |voter| group.history.delegated_at(voter).is_some();
+    delegations.iter().any(|given| given.to == seat)
+        || proposal.electorate.iter().any(has_delegated)
 }
 
 /// Tells a member who has recently delegated to them.

@@ -111,7 +111,7 @@ impl Ballot {
 
 /// Returns the members for whom a delegate can still vote. Only the contract knows the delegations as they were when the
 /// vote started. If it can't be reached, the delegate is still offered their own ballot.
-pub(super) async fn proxies(
+pub(crate) async fn proxies(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,

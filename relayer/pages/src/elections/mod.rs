@@ -17,6 +17,7 @@ mod secrecy;
 pub(crate) mod setup;
 pub(crate) mod tellers;
 
+pub(crate) use ballot::proxies;
 pub(crate) use candidates::Candidates;
 pub(crate) use count::Count;
 pub(crate) use panel::Panel;

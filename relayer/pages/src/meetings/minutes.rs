@@ -1,6 +1,7 @@
 //! Words a meeting's minutes from the record of its votes, and links to those that await a signature.
 
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::delegations::delegated_votes;
 use folkmoot_services::meetings::{self, MinutesContent, Signature};
 use folkmoot_words::{Language, Words, say};
 
@@ -42,7 +43,7 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
         )];
         if let Some(proposal) = entry.proposal() {
             lines[0] = format!("{} (#{})", lines[0], proposal.view.proposal);
-            lines.extend(item(req, group, proposal));
+            lines.extend(item(req, group, content, proposal));
             lines.push(voters(req, group, content, number, proposal));
             lines.extend(present_without_vote(req, content, proposal));
         }
@@ -58,10 +59,10 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
             for (place, amendment) in (1_usize..).zip(meetings::amendments_to(group, motion)) {
                 parts.push(format!(
                     "{number}.{place} {}",
-                    amendment_item(req, group, motion, amendment).join("\n")
+                    amendment_item(req, group, content, motion, amendment).join("\n")
                 ));
             }
-            parts.extend(runoff_item(req, group, number, motion));
+            parts.extend(runoff_item(req, group, content, number, motion));
         }
     }
     parts.extend(
@@ -141,6 +142,41 @@ fn voters(
     )
 }
 
+/// Says who voted through a delegate. Like [`voters`], it gives other groups only the number.
+fn delegations(
+    req: &RequestContext,
+    group: &Group,
+    content: &MinutesContent<'_>,
+    proposal: &Proposal,
+) -> Option<String> {
+    let words = &req.words;
+    let votes = delegated_votes(group, proposal);
+    let count = votes.len();
+    if count == 0 {
+        return None;
+    }
+    if content.meeting.is_shared || proposal.view.electorate.seats as usize > MAX_NAMED_VOTERS {
+        return Some(say!(words, "minutes-delegated-count", count = count));
+    }
+    let names = votes.iter().map(|vote| {
+        let member = req.member_name(group, vote.member);
+        let delegate = req.member_name(group, vote.delegate);
+        say!(
+            words,
+            "minutes-delegated-vote",
+            member = member,
+            delegate = delegate
+        )
+    });
+    let names = Vec::from_iter(names).join(", ");
+    Some(say!(
+        words,
+        "minutes-delegated",
+        count = count,
+        names = names
+    ))
+}
+
 /// A partner's members vote in their own group, so this names only the group's own.
 fn present_without_vote(
     req: &RequestContext,
@@ -154,7 +190,12 @@ fn present_without_vote(
     (!names.is_empty()).then(|| say!(req.words, "minutes-without-vote", names = names.join(", ")))
 }
 
-fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
+fn item(
+    req: &RequestContext,
+    group: &Group,
+    content: &MinutesContent<'_>,
+    proposal: &Proposal,
+) -> Vec<String> {
     let words = &req.words;
     let proposer = wording::proposer(req, group, proposal);
     let mut lines =
@@ -170,18 +211,19 @@ fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String>
         ));
     }
     lines.extend(wording::of_proposal(req, group, proposal));
-    lines.extend(result(req, group, proposal));
+    lines.extend(result(req, group, content, proposal));
     lines
 }
 
 fn amendment_item(
     req: &RequestContext,
     group: &Group,
+    content: &MinutesContent<'_>,
     motion: &Proposal,
     amendment: &Proposal,
 ) -> Vec<String> {
     let mut lines = wording::of_amendment(req, group, amendment);
-    lines.extend(result(req, group, amendment));
+    lines.extend(result(req, group, content, amendment));
     lines.extend(effect_of_amendment(req, motion, amendment));
     lines
 }
@@ -190,6 +232,7 @@ fn amendment_item(
 fn runoff_item(
     req: &RequestContext,
     group: &Group,
+    content: &MinutesContent<'_>,
     number: usize,
     election: &Proposal,
 ) -> Option<String> {
@@ -198,11 +241,16 @@ fn runoff_item(
         "{number}.1 {} (#{})\n{}",
         req.t("minutes-runoff"),
         runoff.view.proposal,
-        result(req, group, runoff).join("\n")
+        result(req, group, content, runoff).join("\n")
     ))
 }
 
-fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
+fn result(
+    req: &RequestContext,
+    group: &Group,
+    content: &MinutesContent<'_>,
+    proposal: &Proposal,
+) -> Vec<String> {
     let words = &req.words;
     let view = &proposal.view;
     let mut lines = Vec::new();
@@ -221,6 +269,7 @@ fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Strin
             part = status::turnout(proposal),
             all = view.electorate.seats
         ));
+        lines.extend(delegations(req, group, content, proposal));
         let counts = status::choice_counts(req, proposal).into_iter();
         let counts = Vec::from_iter(counts.map(|(_, count)| count));
         lines.extend((!counts.is_empty()).then(|| counts.join(", ")));

@@ -7,12 +7,14 @@ use folkmoot_api::msg::{Cast, ExecuteMsg};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
+use folkmoot_services::delegations::{delegated_votes, may_be_delegate};
 use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
 use folkmoot_words::{Words, say};
 
 use crate::describe::own_votes::own_votes;
-use crate::elections::Panel;
+use crate::describe::status;
+use crate::elections::{Panel, proxies};
 use crate::error::Refusal;
 use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
@@ -45,6 +47,8 @@ struct Ballot {
     deadline: u64,
     /// Explains in which group's name the member votes on a joint decision.
     on_behalf: Option<String>,
+    /// Names the members who have delegated this vote to the visitor.
+    as_delegate: Option<String>,
     /// The value and label of each choice.
     choices: Vec<(String, String)>,
     chosen: String,
@@ -175,7 +179,7 @@ fn confirmation(
     let ballot = group.ballot(proposal, seat)?;
     let vote = words.cast(&ballot.cast, proposal.view.ballot_options);
     let kind = Words::cast_kind(&ballot.cast, proposal.view.ballot_options);
-    Some(match names_group {
+    let own_vote = match names_group {
         true => say!(
             words,
             "you-voted-in",
@@ -184,7 +188,30 @@ fn confirmation(
             group = words.foreign(group.name())
         ),
         false => say!(words, "you-voted", kind = kind, vote = vote),
-    })
+    };
+    let mut votes = delegated_votes(group, proposal);
+    votes.retain(|vote| vote.delegate == seat);
+    if votes.is_empty() {
+        return Some(own_vote);
+    }
+    let members = Vec::from_iter(votes.iter().map(|vote| vote.member));
+    let names = status::names(req, group, &members);
+    let for_others = say!(words, "delegate-voted-for", names = names);
+    Some(format!("{own_vote} {for_others}"))
+}
+
+async fn delegate_note(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    seat: SeatId,
+) -> Option<String> {
+    if !may_be_delegate(group, proposal, seat) {
+        return None;
+    }
+    let members = proxies(req, group, proposal, seat).await;
+    let names = status::names(req, group, &members);
+    (!members.is_empty()).then(|| say!(req.words, "delegate-votes-for", names = names))
 }
 
 impl Ballot {
@@ -220,6 +247,7 @@ impl Ballot {
             deadline: view.deadline,
             on_behalf: (proposal.mirrors())
                 .map(|_| say!(words, "on-behalf", group = words.foreign(group.name()))),
+            as_delegate: delegate_note(req, group, proposal, seat).await,
             choices: choices.map(|one| (one.to_string(), label(*one))).collect(),
             chosen: form.raw("choice").to_owned(),
             reason: form.raw("reason").to_owned(),

@@ -4,8 +4,10 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::DelegationView;
 use folkmoot_rules::SeatId;
 
+use super::meetings::call;
 use super::motions::decide;
-use super::{Club, signer};
+use super::remote_steps::save_page;
+use super::{Club, DAY, signer};
 
 #[tokio::test]
 async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
@@ -94,4 +96,71 @@ async fn sentences_give_a_members_number_only_if_she_has_a_namesake() {
     club.visit("Lou", "proposals/2")
         .await
         .shows(200, "ppoint Eve (1) as a representative");
+}
+
+#[tokio::test]
+async fn the_ballot_and_the_minutes_say_whom_a_delegate_votes_for() {
+    let club = Club::assembly(&[]).await;
+    let mut eve = club.member("Eve").await;
+    let start = club.world.now().await + 5 * DAY;
+    let meeting = call(&mut eve, &club.group, start).await;
+    let fields = [("title", "Sundays"), ("meeting", &*meeting)];
+    club.has_signed(&mut eve, "propose/statement", "review", &fields)
+        .await;
+    let fields = [
+        ("title", "Board"),
+        ("places", "1"),
+        ("voting-method", "up-to"),
+        ("meeting", &*meeting),
+    ];
+    club.has_signed(&mut eve, "propose/election", "review", &fields)
+        .await;
+    club.signs("Gus", "proposals/3", "stand", &[]).await;
+    for (member, delegate) in [("Lou", "1"), ("Kim", "2")] {
+        let fields = [("seat", delegate), ("until", "2026-03-01")];
+        club.signs(member, "do/delegate", "review", &fields).await;
+    }
+
+    club.waits_until(start).await;
+    let motion = "proposals/2";
+    let vote_yes = async |name: &'static str| {
+        let mut voter = club.visit(name, motion).await;
+        voter.send("vote1", &[("choice", "yes")]).await;
+        club.while_polling(voter.sign()).await;
+    };
+    club.visit("Fay", motion)
+        .await
+        .shows(200, "You are the delegate of Kim.");
+    vote_yes("Kim").await;
+    club.visit("Fay", motion).await.lacks("the delegate of");
+    vote_yes("Fay").await;
+    // Voting has started, so this comes too late for the motion.
+    club.signs("Lou", "do/undelegate", "review", &[]).await;
+    eve.open(&club.at(motion))
+        .await
+        .shows(200, "You are the delegate of Lou.");
+    save_page(&eve, "delegates-ballot");
+    vote_yes("Eve").await;
+    eve.open(&club.at(motion))
+        .await
+        .shows(200, "You also voted on behalf of Lou.");
+    club.visit("Lou", motion)
+        .await
+        .shows(200, "cast by delegate Eve");
+    club.signs(
+        "Fay",
+        "proposals/3?for=7",
+        "ballot",
+        &[("candidate-3", "1")],
+    )
+    .await;
+
+    club.skip(4).await;
+    eve.open(&club.at(&format!("meetings/{meeting}")))
+        .await
+        .send("minutes", &[("chair", "2"), ("secretary", "1")])
+        .await
+        .shows(200, "Voted through a delegate (1): Lou (cast by Eve)")
+        .shows(200, "Voted through a delegate (1): Kim (cast by Fay)");
+    save_page(&eve, "minutes-with-delegates");
 }

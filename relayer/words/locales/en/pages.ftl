@@ -245,6 +245,8 @@ delegated-own = All votes except joint decisions
 delegated-some = Only { $procedures }
 delegated-joint = joint decisions
 delegation-received = { $name } has delegated their vote to you until { $day }. { $scope }
+delegate-votes-for = You are the delegate of { $names }. Your vote counts for them too, unless they vote themselves.
+delegate-voted-for = You also voted on behalf of { $names }.
 stakes-in = Stakes in { $denom }
 payments-in = Payments received in { $denom }
 

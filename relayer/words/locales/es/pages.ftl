@@ -245,6 +245,8 @@ delegated-own = Todas las votaciones salvo las decisiones conjuntas
 delegated-some = Solo { $procedures }
 delegated-joint = las decisiones conjuntas
 delegation-received = { $name } ha delegado su voto en ti hasta el { $day }. { $scope }
+delegate-votes-for = Tienes el voto delegado de { $names }. Tu voto cuenta también por quien no vote en persona.
+delegate-voted-for = También votaste en nombre de { $names }.
 stakes-in = Aportaciones en { $denom }
 payments-in = Pagos recibidos en { $denom }
 

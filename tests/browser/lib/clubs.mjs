@@ -31,6 +31,7 @@ export async function createAndInvite(name, founder, others, link, kind) {
   await founder.types({ Name: name });
   await founder.follows('Continue');
   await founder.ticks(kind);
+  if (kind === 'Consumer cooperative') await founder.ticks('By secret ballot');
   await founder.selects('Currency', 'USD');
   await founder.follows('Continue');
   await founder.types({ 'Your name': founder.name, 'Your email address': founder.email });

@@ -69,6 +69,9 @@ async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGrou
             standing: invitee.standing,
         });
     }
+    let bylaws = input
+        .bylaws
+        .then(|| folkmoot_presets::default_bylaws(&input.charter, ""));
     let group = NewGroup {
         group: InstantiateMsg {
             name: input.name,
@@ -77,7 +80,7 @@ async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGrou
             founded: false,
         },
         invitees,
-        has_bylaws: input.bylaws,
+        bylaws,
         profile: Profile {
             privacy: Privacy::Members,
             currency: input.currency.unwrap_or_default(),

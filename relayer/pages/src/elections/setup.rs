@@ -16,13 +16,17 @@ pub(super) struct Step {
     /// The end of the keys of its messages.
     pub(super) name: &'static str,
     pub(super) is_done: bool,
+    /// Open elections need no tellers.
+    pub(super) is_optional: bool,
     pub(super) action: Option<Text>,
 }
 
-/// Returns the roles that members fill by a vote.
+/// Returns the roles that an election can fill. The rotating roles come last, because they don't need one.
 pub(super) fn roles(group: &Group) -> impl Iterator<Item = &Role> {
     let all = group.state.about.roles.iter().map(|one| &one.role);
+    let rotating = all.clone().filter(|role| role.filling == Filling::Rotation);
     all.filter(|role| role.filling == Filling::Decision)
+        .chain(rotating)
 }
 
 pub(crate) fn has_bylaws(group: &Group) -> bool {
@@ -109,17 +113,22 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
     let step = |name, is_done, action| Step {
         name,
         is_done,
+        is_optional: false,
         action,
+    };
+    let secrecy_step = |name, is_done, action| Step {
+        is_optional: has_bylaws(group) && !elects_in_secret(group),
+        ..step(name, is_done, action)
     };
     [
         step("bylaws", has_bylaws(group), bylaws.or(Some(propose_bylaws))),
         step("role", roles(group).next().is_some(), Some(role)),
-        step(
+        secrecy_step(
             "tellers",
             group.has_tellers(),
             tellers.or_else(|| has_enough_people.then(|| form("tellers"))),
         ),
-        step(
+        secrecy_step(
             "key",
             has_key(group),
             (group.ceremony().is_some() && !has_key(group)).then_some(ceremony),
@@ -127,7 +136,8 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
     ]
 }
 
-/// Whether the group has held an election, or is ready to.
+/// Whether the group has held an election, or is ready to and has a role that is filled only by a vote.
 pub(crate) fn uses_elections(group: &Group) -> bool {
-    can_elect(group) || group.elections().next().is_some()
+    let needs_votes = roles(group).any(|role| role.filling == Filling::Decision);
+    (needs_votes && can_elect(group)) || group.elections().next().is_some()
 }

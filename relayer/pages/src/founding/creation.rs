@@ -102,12 +102,14 @@ async fn instantiate(
 
 /// A chain may forbid deploying the ballot box. The group then starts without bylaws, which its rules page says.
 async fn bylaws(req: &RequestContext, sealed: &Sealed) -> Result<Option<Bylaws>, Refusal> {
-    if !sealed.has_bylaws {
+    let Some(bylaws) = sealed.bylaws.clone() else {
         return Ok(None);
-    }
-    let charter = &sealed.planned.founding.group.charter;
+    };
     match req.site.intake.ballot_box().await {
-        Ok(address) => Ok(Some(folkmoot_presets::default_bylaws(charter, &address))),
+        Ok(ballot_box) => Ok(Some(Bylaws {
+            ballot_box,
+            ..bylaws
+        })),
         Err(refusal) if refusal.status.is_server_error() => Err(refusal),
         Err(refusal) => {
             tracing::warn!(

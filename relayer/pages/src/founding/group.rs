@@ -13,6 +13,7 @@ use folkmoot_presets::Preset;
 use folkmoot_services::founding::{NewGroup, Permission};
 use folkmoot_words::{Words, say};
 
+use super::group_fields::ElectionBallots;
 use super::redirect::redirect;
 use super::{creation, founder_link, group_fields, partner};
 use crate::error::Refusal;
@@ -36,6 +37,7 @@ const STEPS: [(&str, &[&str]); 4] = [
             "heir",
             "currency",
             "joint-rule",
+            "election-ballots",
         ],
     ),
     ("members", &["own-name", "own-email", "members", "privacy"]),
@@ -143,12 +145,12 @@ fn invited(words: &Words, new: &NewGroup) -> String {
 }
 
 fn bylaws(words: &Words, new: &NewGroup) -> Option<String> {
-    let bylaws = folkmoot_presets::default_bylaws(&new.group.charter, "");
-    let mut lines = words.bylaws(&bylaws);
+    let bylaws = new.bylaws.as_ref()?;
+    let mut lines = words.bylaws(bylaws);
     if bylaws.secret_elections {
         lines.push(say!(words, "wizard-secret-elections"));
     }
-    new.has_bylaws.then(|| lines.join(" "))
+    Some(lines.join(" "))
 }
 
 /// Warns if a member is also invited. A founder often pastes a spreadsheet that has their own row.
@@ -302,6 +304,7 @@ impl Screen<'_> {
             // The other partners have to read a partner's pages, and its founder needn't be a member.
             "privacy" if self.is_partner => Privacy::Names.as_str(),
             "privacy" => Privacy::Members.as_str(),
+            "election-ballots" => ElectionBallots::Open.as_str(),
             "joint-rule" => JointRule::Ordinary.as_str(),
             _ if self.req.site.host.get().is_some() && !self.req.posted.contains_key("preset") => {
                 "EUR"

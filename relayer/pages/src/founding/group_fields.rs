@@ -1,13 +1,14 @@
 //! Reads the fields of the wizard for a group of people.
 
 use folkmoot_api::books;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::charter::{CharterSpec, Covers};
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::has_email;
 use folkmoot_mail::public_address;
-use folkmoot_presets::{Adjustment, Setting, deciding};
+use folkmoot_presets::{Adjustment, Setting, deciding, default_bylaws};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_services::founding::{NewGroup, Person};
 use folkmoot_words::{Language, Words, say};
@@ -20,6 +21,24 @@ use crate::ui::{Control, Form, People};
 
 /// The currencies that the wizard offers first.
 const COMMON_CURRENCIES: [&str; 3] = ["EUR", "USD", "GBP"];
+
+/// How a new group votes in its elections.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ElectionBallots {
+    Open,
+    Secret,
+}
+
+impl ElectionBallots {
+    pub(super) const ALL: [Self; 2] = [Self::Open, Self::Secret];
+
+    pub(super) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Open => "open",
+            Self::Secret => "secret",
+        }
+    }
+}
 
 /// Returns every ISO 4217 currency. Metals and other codes without a smallest unit aren't money that books can count.
 fn all_currencies() -> impl Iterator<Item = Currency> {
@@ -54,7 +73,7 @@ pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
 /// `skips_summary`, notices about its list of members count as errors until they are confirmed.
 ///
 /// A request without a privacy or a currency creates a public group without books, as programs expect. Likewise,
-/// a request without a rule for joint decisions keeps the preset's.
+/// a request without a rule for joint decisions or elections keeps the preset's.
 pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
     let name = form.line("name", MAX_NAME);
     let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
@@ -85,8 +104,10 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
         seats,
         !invitees.is_empty() || privacy == Privacy::Members,
     );
+    let bylaws = bylaws(form, charter.as_ref());
+    let has_bylaws = !is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some();
     Some(NewGroup {
-        has_bylaws: !is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some(),
+        bylaws: bylaws.filter(|_| has_bylaws),
         group: InstantiateMsg {
             name: name?,
             charter: charter?,
@@ -102,6 +123,21 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
             ..Profile::default()
         },
     })
+}
+
+fn bylaws(form: &mut Form<'_>, charter: Option<&CharterSpec>) -> Option<Bylaws> {
+    let ballots = form.optional(|form| {
+        form.term(
+            "election-ballots",
+            &ElectionBallots::ALL,
+            ElectionBallots::as_str,
+        )
+    });
+    let mut bylaws = default_bylaws(charter?, "");
+    if ballots == Some(ElectionBallots::Open) {
+        bylaws.secret_elections = false;
+    }
+    Some(bylaws)
 }
 
 /// Reads the founder's address, and removes the founder's own row from the people to invite. The name must match too,

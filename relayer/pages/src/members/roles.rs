@@ -200,7 +200,7 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
             Filling::Rotation => req.action_link(group, "rotate", &named),
         }),
         is_next.then(|| req.action_link(group, "pass-turn", &named)),
-        (view.role.filling == Filling::Decision && can_elect(group))
+        (matches!(view.role.filling, Filling::Decision | Filling::Rotation) && can_elect(group))
             .then(|| req.propose_link(group, "election", &named)),
         (holds_it && view.allowance.is_some())
             .then(|| req.action_link(group, "spend-allowance", &named)),

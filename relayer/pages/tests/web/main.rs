@@ -28,6 +28,7 @@ mod elections;
 mod escaping;
 mod every_proposal;
 mod files;
+mod first_meeting;
 mod forming;
 mod founder_links;
 mod founding;

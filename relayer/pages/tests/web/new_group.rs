@@ -8,7 +8,7 @@ use folkmoot_rules::{ProposalId, Rule, Seconds};
 use super::{Browser, Club, between, ethereum};
 
 /// Presses a button of the current step, and sends the form's hidden fields as a browser does.
-async fn press<'b>(
+pub(super) async fn press<'b>(
     browser: &'b mut Browser,
     button: &str,
     typed: &[(&str, &str)],

@@ -1,6 +1,7 @@
 //! Checks a new group, and stores its private data.
 
 use folkmoot_api::books;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE};
 use folkmoot_api::msg::InstantiateMsg;
@@ -22,7 +23,8 @@ const MAX_SEATS: usize = MAX_SEATS_A_MESSAGE + 1;
 pub struct NewGroup {
     pub group: InstantiateMsg,
     pub invitees: Vec<Person>,
-    pub has_bylaws: bool,
+    /// The ballot box is named only when the group is created, because it may have to be deployed.
+    pub bylaws: Option<Bylaws>,
     /// Without the group's address, which depends on the rest.
     pub profile: Profile,
     pub founder_email: Option<String>,
@@ -31,7 +33,7 @@ pub struct NewGroup {
 /// A group whose private names have been replaced with references.
 pub struct Sealed {
     pub planned: Planned,
-    pub has_bylaws: bool,
+    pub bylaws: Option<Bylaws>,
     /// `None` unless the founder is a member.
     pub founder_email: Option<String>,
     founder_seat: Option<SeatId>,
@@ -84,7 +86,7 @@ impl NewGroup {
         let mut sealed = Sealed {
             list: invites.then(|| NewList::new(self.invitees, privacy, &secret)),
             planned: Planned::new(cx, sponsor, seed, self.group, self.profile)?,
-            has_bylaws: self.has_bylaws,
+            bylaws: self.bylaws,
             founder_email: founder_seat.and(self.founder_email),
             founder_seat,
         };

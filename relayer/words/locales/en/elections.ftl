@@ -241,6 +241,7 @@ elections-first = Before you can call an election
 elections-setup = Set-up
 elections-ready = Ready
 elections-to-do = To do
+elections-optional = Optional
 elections-step-bylaws = Election rules
 elections-why-bylaws = They set the notice period, and say which votes are secret.
 elections-step-role = A role to fill

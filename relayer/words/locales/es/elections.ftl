@@ -241,6 +241,7 @@ elections-first = Antes de convocar una elección
 elections-setup = Preparación
 elections-ready = Listo
 elections-to-do = Pendiente
+elections-optional = Opcional
 elections-step-bylaws = Reglas electorales
 elections-why-bylaws = Fija el preaviso y qué votaciones son secretas.
 elections-step-role = Un cargo que cubrir

@@ -115,7 +115,7 @@ fn association(name: &str, founder: &str, invited: &[&str]) -> NewGroup {
             founded: false,
         },
         invitees: invitees.collect(),
-        has_bylaws: false,
+        bylaws: None,
         profile: Profile {
             privacy: Privacy::Members,
             currency: "USD".to_owned(),

@@ -10,6 +10,7 @@ pub mod accounts;
 mod after_restore;
 mod amounts;
 mod announcements;
+mod balance;
 pub mod bank_account;
 mod bank_balances;
 pub mod bank_details;

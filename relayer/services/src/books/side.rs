@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 
 use super::access::is_running;
 use super::amounts::total;
+use super::balance::Balance;
 use super::custody::{bank_of, is_same};
 use super::movements::{self, paid_to};
 use super::obligation_types::Role;
@@ -118,20 +119,31 @@ impl<'a> Side<'a> {
         total(rows.map(|row| row.amount))
     }
 
-    pub(super) fn paid(&self) -> i64 {
-        total(self.rows.iter().map(Transfer::paid))
+    fn balance(&self) -> Balance {
+        let mut balance = Balance {
+            due: self.due,
+            ..Balance::default()
+        };
+        for row in &self.rows {
+            match row.kind {
+                // No row from another site or an archive may change the amount that was approved.
+                TransferKind::Charged => {}
+                TransferKind::Marked => balance.add(row.kind, row.moved()),
+                _ => balance.add(row.kind, row.amount),
+            }
+        }
+        balance
     }
 
-    fn credited(&self) -> i64 {
-        self.paid()
-            .saturating_add(self.sum(TransferKind::WrittenOff))
+    pub(super) fn paid(&self) -> i64 {
+        self.balance().paid
     }
 
     /// Negative if the payee owes money back.
     pub(super) fn owed(&self) -> i64 {
         match self.is_ended {
             true => 0,
-            false => self.due.saturating_sub(self.credited()),
+            false => self.balance().owed(),
         }
     }
 
@@ -146,7 +158,7 @@ impl<'a> Side<'a> {
     /// Returns how much more has moved at the bank than in the books.
     pub(super) fn unbooked(&self) -> i64 {
         let booked = self.booked.saturating_add(self.sum(TransferKind::Entered));
-        self.credited().saturating_sub(booked)
+        self.balance().credited().saturating_sub(booked)
     }
 
     /// Returns how much of the amount due isn't in the books.

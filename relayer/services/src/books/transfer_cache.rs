@@ -9,17 +9,12 @@ use super::amounts::units;
 use super::dated::spanning;
 use super::key::key;
 use super::movements::all_payments;
-use super::transfers::{Transfer, Transfers};
+use super::transfers::{self, Transfer, Transfers};
 use crate::context::Context;
 
 /// Reads the rows again only after this or another process has changed one, or the books have changed.
 pub(super) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Transfers>> {
-    let query =
-        sqlx::query_scalar("SELECT coalesce(max(revision), 0) FROM payments_made WHERE grp = $1");
-    let revision: i64 = query
-        .bind(payer.address())
-        .fetch_one(cx.db.readers())
-        .await?;
+    let revision = transfers::revision_of(cx.db.readers(), payer.address()).await?;
     let cache = cx
         .ledgers
         .transfers
@@ -28,13 +23,7 @@ pub(super) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result
     if let Some(known) = cached.as_ref().filter(|known| known.revision == revision) {
         return Ok(Arc::clone(known));
     }
-    let query = sqlx::query_as(
-        "SELECT * FROM payments_made WHERE grp = $1 ORDER BY payment, receiver, number",
-    );
-    let rows = query
-        .bind(payer.address())
-        .fetch_all(cx.db.readers())
-        .await?;
+    let rows = transfers::changed(cx.db.readers(), payer.address(), 0, i64::MAX).await?;
     Ok(Arc::clone(
         cached.insert(Arc::new(indexed(payer, revision, rows))),
     ))

@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::{keeper, not_the_treasurer, require_books};
+use super::balance::carry;
 use super::custody::is_same;
 use super::input::{check_amount, check_line, checked_date, date_of, invalid};
 use super::obligation::Obligation;
@@ -233,8 +234,15 @@ impl<'a> Target<'a> {
         let earlier = earlier.ok_or_else(|| Error::missing("not-waiting"))?;
         let amount = self.side.owed().min(earlier.side.owed().saturating_neg());
         let now = self.cx.now();
-        let mut rows = self.rows(TransferKind::Carried, amount, id, now)?;
-        rows.extend(earlier.rows(TransferKind::Carried, -amount, &self.obligation.id(), now)?);
+        let own_id = self.obligation.id();
+        let mut rows = Vec::new();
+        for (changed, amount) in carry([(id, amount)], [(own_id.as_str(), amount)]) {
+            let (target, other) = match changed == id {
+                true => (earlier, own_id.as_str()),
+                false => (self, id),
+            };
+            rows.extend(target.rows(TransferKind::Carried, amount, other, now)?);
+        }
         store(self.cx, &rows).await
     }
 

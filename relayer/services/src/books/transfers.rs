@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use folkmoot_database::internal::from_row;
 use serde::{Deserialize, Serialize};
-use sqlx::AnyConnection;
+use sqlx::{AnyConnection, AnyExecutor};
 
 use super::amounts::total;
 use super::dated::{PaymentsToGroup, Times};
@@ -196,7 +196,21 @@ pub(crate) fn standing(rows: &[Transfer]) -> Vec<Transfer> {
 
 /// Stores all the rows, or none. Returns false if somebody else has added a row meanwhile.
 pub(super) async fn append(db: &Database, rows: &[Transfer]) -> sqlx::Result<bool> {
+    append_at(db, None, rows).await
+}
+
+/// Like [`append`]. Rows that were computed from all of a payer's rows also need the payer to be at that `revision`.
+pub(super) async fn append_at(
+    db: &Database,
+    revision: Option<i64>,
+    rows: &[Transfer],
+) -> sqlx::Result<bool> {
     let mut transaction = db.begin_write().await?;
+    if let Some((expected, row)) = revision.zip(rows.first())
+        && revision_of(transaction.connection(), &row.payer).await? != expected
+    {
+        return Ok(false);
+    }
     for row in rows {
         if !row.insert(transaction.connection()).await? {
             return Ok(false);
@@ -204,6 +218,54 @@ pub(super) async fn append(db: &Database, rows: &[Transfer]) -> sqlx::Result<boo
     }
     transaction.commit().await?;
     Ok(true)
+}
+
+/// Returns a number that rises with each change to a payer's rows. It is 0 if there are none.
+pub(super) async fn revision_of(db: impl AnyExecutor<'_>, payer: &str) -> sqlx::Result<i64> {
+    let query =
+        sqlx::query_scalar("SELECT coalesce(max(revision), 0) FROM payments_made WHERE grp = $1");
+    query.bind(payer).fetch_one(db).await
+}
+
+/// Returns the rows that were written or changed after one revision and up to another, by receiver and then by number.
+pub(super) async fn changed(
+    db: impl AnyExecutor<'_>,
+    payer: &str,
+    after: i64,
+    up_to: i64,
+) -> sqlx::Result<Vec<Transfer>> {
+    let query = sqlx::query_as(
+        "SELECT * FROM payments_made WHERE grp = $1 AND revision > $2 AND revision <= $3 ORDER BY receiver, number",
+    );
+    query
+        .bind(payer)
+        .bind(after)
+        .bind(up_to)
+        .fetch_all(db)
+        .await
+}
+
+/// Erases a row's text, and keeps its amount.
+pub(super) async fn clear_reference(db: &mut AnyConnection, row: &Transfer) -> sqlx::Result<()> {
+    let query = sqlx::query(
+        "UPDATE payments_made SET reference = '', revision = (SELECT max(revision) + 1 FROM payments_made WHERE grp = $1) \
+         WHERE grp = $1 AND payment = $2 AND receiver = $3 AND number = $4",
+    );
+    let query = query.bind(&row.payer).bind(&row.key).bind(&row.receiver);
+    query
+        .bind(i64::from(row.number))
+        .execute(db)
+        .await
+        .map(drop)
+}
+
+/// Withdraws all of a payer's rows. Deleting them would lower the revision, and so hide the change from caches.
+pub(super) async fn void_all(db: &mut AnyConnection, payer: &str) -> sqlx::Result<()> {
+    let query = sqlx::query(
+        "UPDATE payments_made SET kind = 'void', reference = '', \
+         revision = (SELECT max(revision) + 1 FROM payments_made WHERE grp = $1) WHERE grp = $1",
+    );
+    query.bind(payer).execute(db).await.map(drop)
 }
 
 /// Returns the groups that have a row for a payment to this payee.

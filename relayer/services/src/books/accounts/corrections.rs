@@ -100,15 +100,7 @@ async fn append(
     ledger: &Ledger,
     lines: &[Line],
 ) -> Result<(), Error> {
-    match store::append(
-        cx.db,
-        group.address(),
-        ledger.revision,
-        ledger.next_number(),
-        lines,
-    )
-    .await?
-    {
+    match store::append(cx.db, group.address(), ledger, lines).await? {
         true => Ok(()),
         false => Err(Error::conflict("accounts-changed")),
     }

@@ -22,7 +22,7 @@ use super::types::{
 use super::{store, wording};
 use crate::books::access::{require_books, require_statement};
 use crate::books::names::member_name;
-use crate::books::{bank_account, dues_reference, invited};
+use crate::books::{bank_account, dues_reference, invited, transfers};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -34,8 +34,8 @@ const MAX_PERIODS: usize = 120;
 
 /// Whether the group has dues or share capital, so that its records show who is behind.
 pub async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
-    let (revision, has_plan) = store::status(cx.db.readers(), group.address()).await?;
-    Ok(revision > 0 || has_plan)
+    let revision = transfers::revision_of(cx.db.readers(), &store::payer(group.address())).await?;
+    Ok(revision > 0 || store::has_released_plan(cx.db, group.address()).await?)
 }
 
 /// Sets the dues from a day on. Every member is then reminded whenever they owe anything.
@@ -138,9 +138,9 @@ impl<'a> DuesAccounts<'a> {
         let mut total = 0_i64;
         for (number, account) in &self.ledger.accounts {
             let balance = match fund {
-                Fund::Dues if self.ledger.has_dues() => account.totals.owed().max(0),
+                Fund::Dues if self.ledger.has_dues() => account.dues.owed().max(0),
                 Fund::Dues => 0,
-                Fund::Capital => account.totals.capital,
+                Fund::Capital => account.capital,
             };
             if balance != 0 {
                 found.push(*number);
@@ -184,16 +184,17 @@ impl<'a> DuesAccounts<'a> {
     }
 
     pub fn account(&self, number: SeatId) -> DuesAccount {
-        let totals = self.ledger.totals(number);
+        let balance = self.ledger.balance(number);
+        let capital = self.ledger.capital(number);
         let unsigned = |amount: i64| Uint256::from(amount.max(0).unsigned_abs());
         DuesAccount {
             member: number,
             name: self.directory.plain_name(number).to_owned(),
             reference: dues_reference::of(self.group.address(), number),
-            due: unsigned(totals.due),
-            paid: unsigned(totals.paid),
-            owed: unsigned(totals.owed()),
-            capital: (totals.capital != 0).then_some(totals.capital),
+            due: unsigned(balance.due),
+            paid: unsigned(balance.paid),
+            owed: unsigned(balance.owed()),
+            capital: (capital != 0).then_some(capital),
         }
     }
 

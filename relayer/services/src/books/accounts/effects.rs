@@ -268,10 +268,7 @@ impl Effects<'_> {
         if (repays_capital && !may_have_bounced) || matches!(item.basis, Basis::Repaid(_)) {
             return Err(Error::conflict("repayment-needs-decision"));
         }
-        let mut changes = BTreeMap::new();
-        for part in ledger.parts(item) {
-            changes.insert((part.account, part.fund), part.amount.saturating_neg());
-        }
+        let mut after = Vec::new();
         for part in &credit.parts {
             if part.amount <= 0 {
                 return Err(invalid(format!(
@@ -279,10 +276,11 @@ impl Effects<'_> {
                     part.amount
                 )));
             }
-            let change = changes
-                .entry((self.account(part.account)?, part.fund))
-                .or_default();
-            *change = change.saturating_add(part.amount * item.amount.signum());
+            after.push(AccountAmount {
+                account: self.account(part.account)?,
+                fund: part.fund,
+                amount: part.amount * item.amount.signum(),
+            });
         }
         let sum = total(credit.parts.iter().map(|part| part.amount));
         if sum > item.amount.abs() {
@@ -294,20 +292,7 @@ impl Effects<'_> {
                 amount = amount
             )));
         }
-        changes.retain(|_, amount| *amount != 0);
-        let mut lines = Vec::new();
-        for ((account, fund), amount) in changes {
-            let part = AccountAmount {
-                account,
-                fund,
-                amount,
-            };
-            lines.push(Line::of_part(
-                Event::Credit(item.id.clone()),
-                part,
-                cx.now(),
-            ));
-        }
+        let mut lines = Line::carrying(&item.id, &ledger.parts(item), &after, cx.now());
         if !lines.is_empty() || ledger.is_question(item) {
             lines.push(Line::new(Event::Reviewed(item.id.clone()), cx.now()));
         }
@@ -323,7 +308,7 @@ impl Effects<'_> {
             }
         }
         for (account, change) in changes {
-            if change < 0 && self.ledger.totals(account).capital.saturating_add(change) < 0 {
+            if change < 0 && self.ledger.capital(account).saturating_add(change) < 0 {
                 let amount = money(self.cx, self.group, change);
                 return Err(invalid(say!(
                     self.cx.words,

@@ -1,4 +1,5 @@
-//! Adds up a group's lines and payments. Each is added once, so a page's cost doesn't grow with them.
+//! An index of a group's lines and payments, with each account's balance. Each is added once, so a page's cost doesn't
+//! grow with them.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -10,28 +11,18 @@ use super::line::{Event, Line};
 use super::period::{Offset, Period};
 use super::rates::Rates;
 use super::types::{AccountAmount, Fund};
+use crate::books::balance::Balance;
 use crate::books::invited;
+use crate::books::transfers::TransferKind;
 use crate::secret::id_of;
 
 /// A line with more accounts than this isn't listed in each of them, to save memory.
 const MAX_LISTED: usize = 16;
 
-#[derive(Clone, Copy, Default)]
-pub(super) struct Totals {
-    pub(super) due: i64,
-    pub(super) paid: i64,
-    pub(super) capital: i64,
-}
-
-impl Totals {
-    pub(super) const fn owed(self) -> i64 {
-        self.due.saturating_sub(self.paid)
-    }
-}
-
 #[derive(Clone, Default)]
 pub(super) struct Account {
-    pub(super) totals: Totals,
+    pub(super) dues: Balance,
+    pub(super) capital: i64,
     /// Indices of lines, without the shared ones.
     lines: Vec<usize>,
     /// Indices of the items that name the account as their payer.
@@ -89,16 +80,18 @@ impl Ledger {
     }
 
     /// Until a group has dues, its members' payments are ordinary income.
-    pub(super) fn totals(&self, account: SeatId) -> Totals {
-        let mut totals = self
-            .accounts
-            .get(&account)
-            .map(|own| own.totals)
-            .unwrap_or_default();
-        if !self.has_dues() {
-            totals.paid = 0;
-        }
-        totals
+    pub(super) fn balance(&self, account: SeatId) -> Balance {
+        let own = self.accounts.get(&account).filter(|_| self.has_dues());
+        own.map(|own| own.dues).unwrap_or_default()
+    }
+
+    pub(super) fn capital(&self, account: SeatId) -> i64 {
+        self.accounts.get(&account).map_or(0, |own| own.capital)
+    }
+
+    /// Whether neither the member nor the group owes the other anything.
+    pub(super) fn is_settled(&self, account: SeatId) -> bool {
+        self.balance(account).owed() == 0 && self.capital(account) == 0
     }
 
     pub(super) fn item(&self, id: &str) -> Option<&Item> {
@@ -229,18 +222,27 @@ impl Ledger {
             .or_insert_with(|| invited::resolve(group, number))
     }
 
+    fn post(&mut self, number: SeatId, fund: Fund, kind: TransferKind, amount: i64) {
+        let account = self.accounts.entry(number).or_default();
+        if fund == Fund::Capital {
+            account.capital = account.capital.saturating_add(amount);
+            return;
+        }
+        account.dues.add(kind, amount);
+    }
+
     /// Adds an item's parts to their accounts, or takes them out if `sign` is -1.
     fn count(&mut self, index: usize, sign: i64) {
         for part in self.parts(&self.items[index]) {
-            let totals = &mut self.accounts.entry(part.account).or_default().totals;
-            let total = match part.fund {
-                Fund::Dues => &mut totals.paid,
-                Fund::Capital => {
-                    self.capital_items.insert(index);
-                    &mut totals.capital
-                }
-            };
-            *total = total.saturating_add(part.amount.saturating_mul(sign));
+            if part.fund == Fund::Capital {
+                self.capital_items.insert(index);
+            }
+            self.post(
+                part.account,
+                part.fund,
+                TransferKind::Moved,
+                part.amount.saturating_mul(sign),
+            );
         }
         self.update_question(index);
     }
@@ -293,12 +295,10 @@ impl Ledger {
         for number in &accounts {
             let account = self.accounts.entry(*number).or_default();
             account.lines.extend((!is_shared).then_some(index));
-            let total = match (&line.event, line.fund) {
-                (Event::Credit(_), _) => continue,
-                (_, Fund::Dues) => &mut account.totals.due,
-                (_, Fund::Capital) => &mut account.totals.capital,
-            };
-            *total = total.saturating_add(line.amount);
+            // A credit counts with its item, and only while the books have that.
+            if line.kind() == TransferKind::Charged {
+                self.post(*number, line.fund, line.kind(), line.amount);
+            }
         }
         self.lines.push(line.clone());
         if line.by.is_some() {

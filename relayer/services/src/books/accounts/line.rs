@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::period::{Offset, Period, day};
 use super::types::{AccountAmount, AccountChange, DuesRate, Fund};
+use crate::books::balance::carry;
 use crate::books::transfers::{Transfer, TransferKind};
 
 /// The ranges are part of the row's key, whose size PostgreSQL limits.
@@ -96,6 +97,26 @@ impl Line {
         }
     }
 
+    /// Returns the lines that take an item from some accounts, and give it to others.
+    pub(super) fn carrying(
+        item: &str,
+        from: &[AccountAmount],
+        to: &[AccountAmount],
+        at: u64,
+    ) -> Vec<Self> {
+        let keyed = |part: &AccountAmount| ((part.account, part.fund), part.amount);
+        let mut lines = Vec::new();
+        for ((account, fund), amount) in carry(from.iter().map(keyed), to.iter().map(keyed)) {
+            let part = AccountAmount {
+                account,
+                fund,
+                amount,
+            };
+            lines.push(Self::of_part(Event::Credit(item.to_owned()), part, at));
+        }
+        lines
+    }
+
     pub(super) fn for_account(mut self, account: Option<SeatId>) -> Self {
         self.ranges = Vec::from_iter(account.map(|account| (account.0, account.0)));
         self
@@ -120,15 +141,19 @@ impl Line {
         format!("correction/{}/{}", self.number, self.at)
     }
 
+    pub(super) const fn kind(&self) -> TransferKind {
+        match self.event {
+            Event::Credit(_) => TransferKind::Carried,
+            _ if self.amount == 0 => TransferKind::Noted,
+            _ => TransferKind::Charged,
+        }
+    }
+
     pub(super) fn to_row(&self, payer: &str, number: u32) -> Transfer {
         let key = serde_json::json!([self.fund, self.ranges]).to_string();
         Transfer {
             number,
-            kind: match self.event {
-                Event::Credit(_) => TransferKind::Carried,
-                _ if self.amount == 0 => TransferKind::Noted,
-                _ => TransferKind::Charged,
-            },
+            kind: self.kind(),
             amount: self.amount,
             reference: self.reason.clone(),
             source: serde_json::json!(self.event).to_string(),

@@ -16,10 +16,10 @@ use super::opening::{self, ReleasedPlan};
 use super::types::Fund;
 use super::{reading, store};
 use crate::books::access::denom;
-use crate::books::invited;
 use crate::books::movements::{self, positioned};
 use crate::books::second_member::Endorsements;
 use crate::books::store::Setting;
+use crate::books::{invited, transfers};
 use crate::context::Context;
 use crate::error::Error;
 use crate::register::{Reference, Register};
@@ -86,9 +86,11 @@ impl Cached {
             Some(register) => Arc::clone(register),
             None => cx.registers.load_settled(cx.db, cx.chain, address).await?,
         };
+        let payer = store::payer(address);
         let mut rows = Vec::new();
         if revision > self.ledger.revision {
-            rows = store::rows(cx.db.readers(), address, self.ledger.revision, revision).await?;
+            rows =
+                transfers::changed(cx.db.readers(), &payer, self.ledger.revision, revision).await?;
         }
         let is_rewritten = revision < self.ledger.revision
             || rows
@@ -96,7 +98,7 @@ impl Cached {
                 .is_some_and(|row| row.number < self.ledger.next_number());
         let is_current = cx.chain.position >= self.position;
         if is_rewritten || denom != self.denom || is_current && self.is_outdated(group, &register) {
-            rows = store::rows(cx.db.readers(), address, 0, revision).await?;
+            rows = transfers::changed(cx.db.readers(), &payer, 0, revision).await?;
             *self = Self {
                 denom,
                 ..Self::default()
@@ -173,13 +175,8 @@ impl Cached {
         Ok(Vec::new())
     }
 
-    async fn due_lines(
-        &mut self,
-        cx: Context<'_>,
-        group: &Group,
-        has_plan: bool,
-    ) -> Result<Vec<Line>, Error> {
-        if has_plan && !self.ledger.has_dues() {
+    async fn due_lines(&mut self, cx: Context<'_>, group: &Group) -> Result<Vec<Line>, Error> {
+        if !self.ledger.has_dues() {
             let plan: Option<ReleasedPlan> = Setting::Dues.load(cx.db, group.address()).await?;
             if let Some(plan) = plan {
                 return Ok(opening::migrate(cx, group, &self.ledger, &plan));
@@ -214,24 +211,19 @@ async fn update(cx: Context<'_>, group: &Group, purpose: Purpose) -> Result<Arc<
     }
     let mut conflicts = 0;
     while conflicts < MAX_CONFLICTS {
-        let (revision, has_plan) = store::status(cx.db.readers(), address).await?;
-        if revision == 0 && !has_plan && purpose == Purpose::Balances {
+        let revision = transfers::revision_of(cx.db.readers(), &store::payer(address)).await?;
+        if revision == 0
+            && purpose == Purpose::Balances
+            && !store::has_released_plan(cx.db, address).await?
+        {
             return Ok(Arc::default());
         }
         cached.refresh(cx, group, revision).await?;
-        let lines = cached.due_lines(cx, group, has_plan).await?;
+        let lines = cached.due_lines(cx, group).await?;
         if lines.is_empty() {
             return Ok(Arc::clone(&cached.ledger));
         }
-        match store::append(
-            cx.db,
-            address,
-            revision,
-            cached.ledger.next_number(),
-            &lines,
-        )
-        .await
-        {
+        match store::append(cx.db, address, &cached.ledger, &lines).await {
             Ok(is_stored) => conflicts += usize::from(!is_stored),
             Err(error) if purpose == Purpose::Change => return Err(error.into()),
             // Members can still read while the database refuses writes. The next request tries again.

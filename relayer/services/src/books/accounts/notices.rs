@@ -28,7 +28,7 @@ fn reminder(
     account: SeatId,
     path: String,
 ) -> Option<Notice> {
-    let owed = Some(ledger.totals(account).owed()).filter(|owed| *owed > 0)?;
+    let owed = Some(ledger.balance(account).owed()).filter(|owed| *owed > 0)?;
     let latest = ledger
         .charges(account)
         .iter()
@@ -195,8 +195,8 @@ pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error>
         let Some(left_at) = seat.left_at.filter(|_| has_accounts(cx, group)) else {
             continue;
         };
-        let totals = load(cx, group, Purpose::Balances).await?.totals(seat.seat);
-        if totals.owed() != 0 || totals.capital != 0 {
+        let ledger = load(cx, group, Purpose::Balances).await?;
+        if !ledger.is_settled(seat.seat) {
             let key = format!("account/{}/{left_at}", group.address());
             let title = say!(cx.words, "update-account-open");
             all.push(Notice::update(

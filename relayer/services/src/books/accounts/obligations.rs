@@ -47,7 +47,7 @@ impl Dues {
         Self {
             account,
             since: ledger.lines_of(account).first().map_or(0, |line| line.at),
-            charged: ledger.totals(account).due,
+            charged: ledger.balance(account).due,
             payments,
         }
     }
@@ -100,12 +100,6 @@ impl Dues {
     }
 }
 
-/// Negative if the member has paid in advance.
-pub(super) fn owed(cx: Context<'_>, group: &Group, ledger: &Ledger, account: SeatId) -> i64 {
-    let dues = Dues::of(cx, ledger, account).owed_to(cx, group);
-    dues.side(Role::Payee).map_or(0, Side::owed)
-}
-
 /// Returns the dues that a group is owed and that it owes, as far as the caller may read them.
 pub(in crate::books) async fn visible_dues<'a>(
     cx: Context<'a>,
@@ -132,10 +126,10 @@ async fn kept_by(cx: Context<'_>, group: &Group) -> Result<Vec<Dues>, Error> {
     }
     let ledger = load(cx, group, Purpose::Balances).await?;
     let mut accounts = BTreeSet::from_iter(own_accounts(cx, group));
-    accounts.retain(|account| ledger.totals(*account).due != 0);
+    accounts.retain(|account| ledger.balance(*account).due != 0);
     if cx.may(group, Operation::ReadArrears) {
         let all = ledger.accounts.keys().copied();
-        accounts.extend(all.filter(|account| ledger.totals(*account).owed() != 0));
+        accounts.extend(all.filter(|account| ledger.balance(*account).owed() != 0));
     }
     Ok(accounts
         .into_iter()

@@ -34,17 +34,13 @@ pub(super) fn callers_offset(cx: Context<'_>) -> Offset {
 
 /// Gives an item's dues to another account, or to none. With `asks`, the treasurer is asked whether that is right.
 fn reassign(ledger: &Ledger, item: &Item, to: Option<SeatId>, asks: bool, at: u64) -> Vec<Line> {
-    let credit = |part| Line::of_part(Event::Credit(item.id.clone()), part, at);
-    let mut lines = Vec::new();
-    for part in ledger.parts(item) {
-        if part.fund == Fund::Dues {
-            lines.push(credit(AccountAmount {
-                amount: part.amount.saturating_neg(),
-                ..part
-            }));
-            lines.extend(to.map(|account| credit(AccountAmount { account, ..part })));
-        }
+    let mut before = ledger.parts(item);
+    before.retain(|part| part.fund == Fund::Dues);
+    let mut after = Vec::new();
+    for part in &before {
+        after.extend(to.map(|account| AccountAmount { account, ..*part }));
     }
+    let mut lines = Line::carrying(&item.id, &before, &after, at);
     if !asks && (!lines.is_empty() || ledger.is_question(item)) {
         lines.push(Line::new(Event::Reviewed(item.id.clone()), at));
     }

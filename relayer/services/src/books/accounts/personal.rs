@@ -8,7 +8,7 @@ use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::AccountLine;
 use super::{store, views};
-use crate::books::invited;
+use crate::books::{invited, transfers};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -29,10 +29,14 @@ pub(crate) async fn erase_reasons(
 ) -> Result<(), Error> {
     let invitation = group.invitation_of(seat);
     let provisional = invitation.and_then(|(batch, place)| invited::number(batch.batch, place));
-    let rows = store::rows(&mut *db, group.address(), 0, i64::MAX).await?;
+    let payer = store::payer(group.address());
+    let rows = transfers::changed(&mut *db, &payer, 0, i64::MAX).await?;
     let lines = Vec::from_iter(rows.iter().filter_map(Line::from_row));
-    for number in with_reason(&lines, [seat, provisional.unwrap_or(seat)]) {
-        store::clear_reason(db, group.address(), number).await?;
+    let numbers = with_reason(&lines, [seat, provisional.unwrap_or(seat)]);
+    for row in &rows {
+        if numbers.contains(&row.number) {
+            transfers::clear_reference(db, row).await?;
+        }
     }
     Ok(())
 }

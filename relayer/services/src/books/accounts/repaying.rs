@@ -45,10 +45,10 @@ pub async fn propose_repayment(
     let denom = require_running(cx, group)?;
     let account = require_account(cx, group, part.account)?;
     require_proposer(cx, group)?;
-    let totals = load(cx, group, Purpose::Balances).await?.totals(account);
+    let ledger = load(cx, group, Purpose::Balances).await?;
     let held = match part.fund {
-        Fund::Dues => totals.owed().saturating_neg(),
-        Fund::Capital => totals.capital,
+        Fund::Dues => ledger.balance(account).owed().saturating_neg(),
+        Fund::Capital => ledger.capital(account),
     };
     let limit = held
         .saturating_sub(proposed(cx, group, account, part.fund))

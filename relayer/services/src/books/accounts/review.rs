@@ -131,7 +131,7 @@ impl<'a> Reviewer<'a> {
 
     /// Splits an amount by the accounts' debts if those add up to it, and otherwise equally.
     fn split(&self, amount: i64, accounts: &[SeatId]) -> Vec<AccountAmount> {
-        let owed = |account: &SeatId| self.ledger.totals(*account).owed().max(0);
+        let owed = |account: &SeatId| self.ledger.balance(*account).owed().max(0);
         let pays_debts = total(accounts.iter().map(owed)) == amount;
         let count = accounts.len() as i64;
         let parts = (0_i64..)

@@ -14,7 +14,7 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountLine, Fund, MemberAccount};
-use super::{obligations, received, wording};
+use super::{received, wording};
 use crate::books::access::denom;
 use crate::books::names::member_name;
 use crate::books::{bank_account, dues_reference};
@@ -184,8 +184,8 @@ pub(super) async fn view(
         name: Directory::new(cx, group).name(account),
         currency: currency(&denom).unwrap_or_default().to_owned(),
         reference: dues_reference::of(group.address(), account),
-        owed: obligations::owed(cx, group, ledger, account),
-        capital: ledger.totals(account).capital,
+        owed: ledger.balance(account).owed(),
+        capital: ledger.capital(account),
         next_day: next_day.map(|day| day.to_string()),
         own_rate: ledger.rates.set_for(Some(account), Date::MAX).cloned(),
         lines,
@@ -226,9 +226,8 @@ pub async fn own_views(cx: Context<'_>, group: &Group) -> Result<Vec<MemberAccou
     }
     let ledger = load(cx, group, Purpose::Balances).await?;
     for account in accounts {
-        let totals = ledger.totals(account);
         let is_current = cx.member_of(group).is_ok_and(|own| own.seat == account);
-        if totals.owed() != 0 || totals.capital != 0 || is_current && ledger.has_dues() {
+        if !ledger.is_settled(account) || is_current && ledger.has_dues() {
             all.push(view(cx, group, &ledger, account).await?);
         }
     }

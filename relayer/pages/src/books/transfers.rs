@@ -4,7 +4,8 @@ use askama::Template;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    self, ObligationSide, ObligationView, Role, SideView, TransferStep, TransferUpdate,
+    self, ObligationKind, ObligationSide, ObligationView, Role, SideView, TransferStep,
+    TransferUpdate,
 };
 use folkmoot_services::paging::PageQuery;
 use folkmoot_words::say;
@@ -82,8 +83,15 @@ impl<'a> Section<'a> {
         );
         if !rows.is_empty() {
             section.offer(req, "transfer-take-back", false, |form| {
-                let number = form.choice("transfer-row", rows)?;
-                Some(Posted::Step(TransferStep::TakeBack { number }))
+                let number = form.choice("transfer-row", rows);
+                let reason = match view.kind {
+                    ObligationKind::Dues => form.line("correction-reason", MAX_TITLE)?,
+                    _ => String::new(),
+                };
+                Some(Posted::Step(TransferStep::TakeBack {
+                    number: number?,
+                    reason,
+                }))
             });
         }
         if side.may_write_off {

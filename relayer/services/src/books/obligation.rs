@@ -7,6 +7,7 @@ use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
 use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
+use folkmoot_rules::SeatId;
 
 use super::access::{has_own_account, is_running, payment_id, takes_late_income};
 use super::amounts::{total, units};
@@ -30,6 +31,17 @@ use crate::membership::group_in_seat;
 use crate::remote::runs_old_release;
 use crate::secret::id_of;
 
+/// The member who owes dues.
+pub(super) struct Debtor {
+    pub(super) account: SeatId,
+    /// The first day of the latest charge, such as `2027-01-01`.
+    pub(super) due_from: Option<String>,
+    /// The ID of the latest returned payment.
+    pub(super) returned: Option<String>,
+    /// The reference for her transfers.
+    pub(super) reference: String,
+}
+
 pub(super) struct Obligation<'a> {
     pub(super) kind: ObligationKind,
     /// The group whose books owe the money. With `key`, it identifies the obligation.
@@ -43,7 +55,9 @@ pub(super) struct Obligation<'a> {
     /// Set if that payment is to a group with books.
     pub(super) between: Option<GroupPayment<'a>>,
     pub(super) handover: Option<Handover<'a>>,
-    /// Says how a claim arose, in the caller's language.
+    /// Set for dues. A member has no side, so `payer` is then the group that she owes.
+    pub(super) member: Option<Debtor>,
+    /// Says how a claim arose or that a correction is waiting, in the caller's language.
     pub(super) explanation: Option<String>,
     pub(super) is_cancelled: bool,
     /// Whether the next entry is for part of a share, or takes back a share that has bounced.
@@ -73,6 +87,7 @@ impl<'a> Obligation<'a> {
             position: None,
             between: None,
             handover: None,
+            member: None,
             explanation: None,
             is_cancelled: false,
             is_partial: false,
@@ -296,6 +311,9 @@ impl<'a> Obligation<'a> {
     /// Returns the ID that pages and routes use. Each kind keeps the form in which it was released.
     pub(super) fn id(&self) -> String {
         let payer = self.payer.address();
+        if self.member.is_some() {
+            return format!("{}-{}", self.key, id_of(payer));
+        }
         if let Some(GroupPayment { entry, payee, .. }) = &self.between {
             return id_of(&format!(
                 "{} {} {}",
@@ -331,6 +349,9 @@ impl<'a> Obligation<'a> {
 
     /// Whether an excess on this obligation may really be the transfer for another of the same payer.
     pub(super) fn resembles(&self, other: &Obligation<'_>) -> bool {
+        if self.member.is_some() || other.member.is_some() {
+            return false;
+        }
         self.payee_address() == other.payee_address()
             || (self.kind == ObligationKind::Lost && self.amount == other.amount)
     }

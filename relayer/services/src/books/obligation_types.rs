@@ -137,6 +137,9 @@ pub enum TransferStep {
     /// Takes back a row that was a mistake, or objects to a settlement.
     TakeBack {
         number: u32,
+        /// Required for dues, and shown to the member. Other kinds ignore it.
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        reason: String,
     },
     /// Counts one of the side's `earlier` transfers towards this obligation.
     CountEarlier {

@@ -6,7 +6,7 @@ use folkmoot_words::say;
 use super::access::require_books;
 use super::after_restore::Repeats;
 use super::input::date_of;
-use super::names::{named, quoted};
+use super::names::{member_name, named, quoted};
 use super::obligation::Obligation;
 use super::obligation_types::{
     EarlierTransfer, ObligationKind, ObligationView, Role, SideView, TransferRow,
@@ -16,7 +16,7 @@ use super::second_member::Endorsements;
 use super::side::Side;
 use super::transfer_steps::Target;
 use super::transfers::{Transfer, TransferKind};
-use super::{accounts, bank_account, lines, obligations};
+use super::{bank_account, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -37,8 +37,11 @@ pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, 
         return (quoted(cx, handover.from_bank), quoted(cx, handover.to_bank));
     }
     let payer = obligation.payer;
-    if let Some(member) = accounts::debtor_name(cx, obligation) {
-        return (member, quoted(cx, payer));
+    if let Some(member) = &obligation.member {
+        return (
+            member_name(cx.words, payer, member.account),
+            cx.words.foreign(payer.name()),
+        );
     }
     let address = obligation.payee_address();
     let payee = match (cx.chain.group(address), obligation.position) {
@@ -64,6 +67,7 @@ pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
                 if obligation.debtor().address() == obligation.payee_address() =>
                 "parts-cost-heading",
             ObligationKind::Claim => "parts-claim-heading",
+            ObligationKind::Dues => "dues-obligation",
             _ => "transfer-heading",
         },
         amount = words.money(&obligation.amount),
@@ -189,7 +193,7 @@ fn row_view(target: Target<'_>, row: &Transfer) -> TransferRow {
         heading: parts.join(" · "),
         moved: row.moved(),
         date: date_of(cx, row.at).to_string(),
-        may_take_back: obligation.kind != ObligationKind::Dues && target.may_take_back(row),
+        may_take_back: target.may_take_back(row),
     }
 }
 
@@ -218,7 +222,7 @@ pub(super) async fn view(
             obligation,
             side,
         };
-        // Dues change only by entries and corrections.
+        // A payment of dues counts only once it is in the books.
         let may_record = target.is_treasurer() && obligation.kind != ObligationKind::Dues;
         let earlier = target
             .earlier(repeats.list)
@@ -258,11 +262,6 @@ pub(super) async fn view(
     })
 }
 
-/// One member's overpayment is no sign that another's dues were paid.
-fn without_dues<'l, 'a>(list: &'l [Obligation<'a>]) -> &'l [Obligation<'a>] {
-    &list[..list.partition_point(|obligation| obligation.kind != ObligationKind::Dues)]
-}
-
 pub async fn obligation_view(
     cx: Context<'_>,
     group: &Group,
@@ -271,8 +270,8 @@ pub async fn obligation_view(
     require_books(cx, group)?;
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let list = obligations::with_dues(cx, group).await?;
-    let repeats = Repeats::among(cx, without_dues(&list)).await?;
+    let list = obligations::with_dues(cx, group, id, 1).await?;
+    let repeats = Repeats::among(cx, &list).await?;
     view(&repeats, obligations::find(&list, group, id)?).await
 }
 
@@ -286,7 +285,9 @@ pub async fn obligations_page(
     let page = PageRequest::<String>::new(query)?;
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
-    let list = obligations::with_dues(cx, group).await?;
+    // The list needs the cursor's own account, a page of others, and one more to show that another page follows.
+    let cursor = page.after.as_deref().unwrap_or_default();
+    let list = obligations::with_dues(cx, group, cursor, page.limit + 2).await?;
     let mut sorted = Vec::new();
     for (index, obligation) in list.iter().enumerate() {
         let at = match obligation.kind {
@@ -305,7 +306,7 @@ pub async fn obligations_page(
     }
     sorted.sort_unstable();
     let found = page.take(sorted.into_iter().rev(), |(cursor, _)| cursor.clone());
-    let repeats = Repeats::among(cx, without_dues(&list)).await?;
+    let repeats = Repeats::among(cx, &list).await?;
     let mut items = Vec::new();
     for (_, index) in &found.items {
         items.push(view(&repeats, &list[*index]).await?);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 
 use super::bank_account;
 use super::confirmation::{Check, Checks};
@@ -27,14 +28,18 @@ pub(super) async fn all<'a>(
     list(cx, group, &mut Selection::during(ALL_TIMES)).await
 }
 
-/// Like [`all`], followed by the dues that the caller may read.
+/// Like [`all`], with the dues that the caller may read. There can be thousands, so it adds only `count` of other members'
+/// dues, starting at the ID or the cursor `from`.
 pub(super) async fn with_dues<'a>(
     cx: Context<'a>,
     group: &'a Group,
+    from: &str,
+    count: usize,
 ) -> Result<Vec<Obligation<'a>>, Error> {
-    let mut selection = Selection::during(ALL_TIMES);
-    selection.has_dues = true;
-    list(cx, group, &mut selection).await
+    let last = accounts::account_in(from).unwrap_or(SeatId(u32::MAX));
+    let mut found = all(cx, group).await?;
+    found.extend(Box::pin(accounts::visible_dues(cx, group, last, count)).await?);
+    Ok(found)
 }
 
 /// Returns the obligations that need a transfer, an entry or a decision. It doesn't read the payments that were simply
@@ -61,7 +66,7 @@ pub(super) fn find<'l, 'a>(
     found.ok_or_else(|| Error::missing("not-waiting"))
 }
 
-/// Returns the obligations of the selected payments and dues, and all obligations of other kinds.
+/// Returns the obligations of the selected payments, and all those of other kinds except dues.
 pub(super) async fn list<'a>(
     cx: Context<'a>,
     group: &'a Group,
@@ -105,9 +110,6 @@ pub(super) async fn list<'a>(
             (None, None) => Check::default(),
         };
         obligation.pay_to = bank_account::for_debtor(cx, obligation).await?;
-    }
-    if selection.has_dues {
-        found.extend(Box::pin(accounts::visible_dues(cx, group)).await?);
     }
     Ok(found)
 }

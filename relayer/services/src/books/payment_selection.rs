@@ -19,8 +19,6 @@ use crate::context::Context;
 pub(super) struct Selection<'s> {
     /// Adds the completed payments that were approved, waiting or transferred in these times.
     times: Option<Times>,
-    /// Adds the dues that the caller may read. They have their own tasks, and only entries and corrections change them.
-    pub(super) has_dues: bool,
     /// The bank account and the denomination that `earlier` is about.
     account: Option<(&'s Group, &'s str)>,
     /// What the payments that were completed before those times did to the bank account, if there are any.

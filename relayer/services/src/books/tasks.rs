@@ -6,11 +6,12 @@ use folkmoot_words::say;
 
 use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
-use super::obligation::Obligation;
+use super::obligation::{Debtor, Obligation};
 use super::obligation_types::{ObligationKind, Role};
 use super::obligation_views::{may_confirm_settlement, obligation_path, parties};
 use super::payments::Due;
 use super::records::payer_of;
+use super::side::Side;
 use super::types::DebtStep;
 use super::{
     accounts, bank_account, bank_details, cancelling, debts, entries, handover_steps, obligations,
@@ -45,8 +46,11 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
     } else if home.joint_books().is_none() {
         Box::pin(tasks.of_member()).await?;
     }
+    for dues in Box::pin(accounts::payable_dues(cx, home)).await? {
+        tasks.pay(&dues);
+    }
     let mut all = tasks.all;
-    all.extend(Box::pin(accounts::tasks(cx, home)).await?);
+    all.extend(Box::pin(accounts::review_tasks(cx, home)).await?);
     if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
         let about = say!(words, "backup-from", at = words.moment(from, cx.now()));
         let path = paths::below(home.address(), "bank-details");
@@ -60,6 +64,34 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
         ));
     }
     Ok(all)
+}
+
+/// A new charge or a returned payment makes a new task, which is mailed again.
+fn reminder_id(member: &Debtor) -> String {
+    let due_from = member.due_from.as_deref().unwrap_or_default();
+    let returned = member.returned.as_deref().unwrap_or_default();
+    format!("{due_from}{returned}")
+}
+
+/// The bank account is left to the page, so that members don't learn to trust an account in an email.
+fn add_how_to_pay(cx: Context<'_>, member: &Debtor, task: &mut Notice) {
+    let words = cx.words;
+    let reference = format!(
+        "{}: {}",
+        say!(words, "col-dues-reference"),
+        member.reference
+    );
+    task.details.push(reference.clone());
+    task.mail.facts.push(reference);
+    if let Some(at) = member
+        .due_from
+        .as_deref()
+        .and_then(|day| words.read_date(day))
+    {
+        task.mail
+            .facts
+            .push(say!(words, "mail-due-from", day = words.full_date(at)));
+    }
 }
 
 impl Tasks<'_> {
@@ -92,6 +124,42 @@ impl Tasks<'_> {
             path,
         ));
         self.name_payee(obligation);
+    }
+
+    /// Asks for the transfer of whatever is still owed. Mail remembers each kind's name, ID and path, so they can't change.
+    fn pay(&mut self, obligation: &Obligation<'_>) {
+        let Self { cx, home, .. } = *self;
+        // The payer's side comes first. A member has none, and so the payee's figures count.
+        let owed = obligation.sides.first().map_or(0, Side::owed);
+        if owed <= 0 {
+            return;
+        }
+        let page = |name| paths::below(home.address(), name);
+        let (what, group, id, path) = match &obligation.member {
+            Some(member) if is_same(obligation.payer, home) => {
+                ("pay-dues", home, reminder_id(member), page("dues"))
+            }
+            Some(member) => {
+                let path = accounts::account_path(obligation.payer, member.account);
+                (
+                    "pay-group-dues",
+                    obligation.payer,
+                    reminder_id(member),
+                    path,
+                )
+            }
+            None if obligation.handover.is_some() => {
+                ("hand-over", home, obligation.id(), page("books"))
+            }
+            None => ("pay", home, obligation.payment_id(), page("books")),
+        };
+        let amount = cx.words.money(&obligation.coin(owed));
+        self.all
+            .push(Notice::need(cx, group, what, &id, amount, path));
+        self.name_payee(obligation);
+        if let Some((member, task)) = obligation.member.as_ref().zip(self.all.last_mut()) {
+            add_how_to_pay(cx, member, task);
+        }
     }
 
     /// Adds an obligation's payee to the mail of the last task.
@@ -221,14 +289,8 @@ impl Tasks<'_> {
 
     fn at_bank(&mut self, obligation: &Obligation<'_>) {
         let home = self.home;
-        if let Some(payment) = Due::of(home, obligation) {
-            self.add(
-                "pay",
-                home,
-                &payment.id(),
-                &obligation.coin(obligation.to_pay()),
-            );
-            return self.name_payee(obligation);
+        if Due::of(home, obligation).is_some() {
+            return self.pay(obligation);
         }
         let awaits_handover = obligation.handover.is_some() && obligation.awaited_entry().is_some();
         for side in obligation
@@ -266,8 +328,7 @@ impl Tasks<'_> {
                     &obligation.amount,
                 );
             } else if obligation.handover.is_some() && side.owed() > 0 {
-                self.add("hand-over", home, &obligation.id(), &obligation.amount);
-                self.name_payee(obligation);
+                self.pay(obligation);
             }
         }
     }

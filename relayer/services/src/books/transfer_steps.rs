@@ -12,7 +12,7 @@ use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role, TransferStep, TransferUpdate};
 use super::side::Side;
 use super::transfers::{self, MAX_ROWS, Transfer, TransferKind};
-use super::{cancellations, obligations, second_member};
+use super::{accounts, cancellations, obligations, second_member};
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
@@ -81,6 +81,10 @@ impl<'a> Target<'a> {
     }
 
     pub(super) fn may_take_back(self, row: &Transfer) -> bool {
+        if self.obligation.member.is_some() && !self.cx.may(self.side.bank, Operation::ReadArrears)
+        {
+            return false;
+        }
         match row.kind {
             TransferKind::Moved | TransferKind::Marked | TransferKind::Carried => {
                 self.is_treasurer()
@@ -195,13 +199,28 @@ impl<'a> Target<'a> {
         store(cx, &self.rows(TransferKind::Moved, amount, reference, at)?).await
     }
 
-    async fn take_back(self, list: &'a [Obligation<'a>], number: u32) -> Result<(), Error> {
+    async fn take_back(
+        self,
+        list: &'a [Obligation<'a>],
+        number: u32,
+        reason: &str,
+    ) -> Result<(), Error> {
         let cx = self.cx;
         let row = self.side.rows.iter().find(|row| row.number == number);
         let row = row.ok_or_else(|| Error::missing("not-waiting"))?;
         if !self.may_take_back(row) {
             self.require_treasurer()?;
             return Err(Error::missing("not-waiting"));
+        }
+        if let Some(member) = &self.obligation.member {
+            return Box::pin(accounts::take_back(
+                cx,
+                self.side.bank,
+                member.account,
+                number,
+                reason,
+            ))
+            .await;
         }
         let mut rows = self.rows(TransferKind::TakenBack, number.into(), "", cx.now())?;
         if row.kind == TransferKind::Carried
@@ -297,7 +316,7 @@ pub async fn update_transfers(
     update: &TransferUpdate,
 ) -> Result<(), Error> {
     require_books(cx, group)?;
-    let list = obligations::all(cx, group).await?;
+    let list = obligations::with_dues(cx, group, &update.id, 1).await?;
     let target = Target::new(
         cx,
         obligations::find(&list, group, &update.id)?,
@@ -307,12 +326,13 @@ pub async fn update_transfers(
         return Err(Error::conflict("transfers-changed"));
     }
     match &update.step {
+        TransferStep::TakeBack { number, reason } => target.take_back(&list, *number, reason).await,
+        _ if target.obligation.member.is_some() => Err(Error::conflict("dues-need-entry")),
         TransferStep::Record {
             amount,
             date,
             reference,
         } => target.record(*amount, date.as_deref(), reference).await,
-        TransferStep::TakeBack { number } => target.take_back(&list, *number).await,
         TransferStep::CountEarlier { id } => target.count_earlier(&list, id).await,
         TransferStep::Settle { reason } => target.settle(reason).await,
         TransferStep::ConfirmSettlement {} => target.confirm_settlement().await,

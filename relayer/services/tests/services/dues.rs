@@ -4,6 +4,7 @@ mod ambiguous_files;
 mod capital;
 mod charges;
 mod corrections;
+mod obligations;
 mod statements;
 mod upgrade;
 

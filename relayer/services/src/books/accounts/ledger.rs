@@ -99,6 +99,10 @@ impl Ledger {
         (!item.is_reversed).then_some(item)
     }
 
+    pub(super) fn index_of(&self, item: &Item) -> usize {
+        self.item_by_id[&item.id]
+    }
+
     pub(super) fn lines_of(&self, account: SeatId) -> Vec<&Line> {
         let shared = self.shared_lines.iter().copied();
         let mut indices = Vec::from_iter(shared.filter(|index| self.lines[*index].covers(account)));

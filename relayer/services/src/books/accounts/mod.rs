@@ -1,7 +1,8 @@
 //! Each member's account: the dues that she owes, her payments and her share capital.
 //!
 //! Charges and corrections are rows of the table of transfers, and only a later row corrects one. A payment is an item of
-//! the books, and counts while the books have it. `ledger` adds both up, and `load` keeps that sum current.
+//! the books, and counts while the books have it. `ledger` indexes both, `load` keeps that index current, and
+//! `obligations` builds each account's obligation from it.
 //!
 //! An account has its member's number. An invited person has a provisional one, from `books::invited`.
 
@@ -45,9 +46,9 @@ pub use dues::{
 };
 pub use effects::MAX_PARTS;
 pub(super) use load::capital_in;
-pub(super) use notices::tasks;
+pub(super) use notices::review_tasks;
 pub(crate) use notices::{after_leaving, updates};
-pub(super) use obligations::{debtor_name, visible_dues};
+pub(super) use obligations::{account_in, payable_dues, take_back, visible_dues};
 pub use period_report::dues;
 pub(crate) use personal::{erase_reasons, export_lines};
 pub use repaying::propose_repayment;

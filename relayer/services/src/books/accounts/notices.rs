@@ -1,19 +1,15 @@
-//! Reminds members of their dues, and reports corrections. No notice names another member's account.
+//! Asks about corrections and unclear payments, and reports corrections. No notice names another member's account.
 
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::directory::{accounts_of_group, has_accounts};
-use super::ledger::Ledger;
+use super::directory::has_accounts;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::review::open_questions;
-use super::types::{Fund, MemberAccount};
-use super::views::{account_path, own_views};
+use super::views::account_path;
 use super::waiting::visible;
 use super::wording;
-use crate::books::dues_reference;
 use crate::context::Context;
 use crate::error::Error;
 use crate::notices::Notice;
@@ -21,49 +17,14 @@ use crate::paths;
 use crate::permissions::Operation;
 use crate::updates::RECENT;
 
-fn reminder(
+/// Returns the tasks to confirm a correction, and to say whose a payment is.
+pub(in crate::books) async fn review_tasks(
     cx: Context<'_>,
-    group: &Group,
-    ledger: &Ledger,
-    account: SeatId,
-    path: String,
-) -> Option<Notice> {
-    let owed = Some(ledger.balance(account).owed()).filter(|owed| *owed > 0)?;
-    let latest = ledger
-        .charges(account)
-        .iter()
-        .map(|charge| charge.period.first)
-        .max();
-    let mut id = latest.map(|day| day.to_string()).unwrap_or_default();
-    // A returned payment reopens a debt whose reminder has been mailed.
-    let mut items = ledger
-        .accounts
-        .get(&account)?
-        .items
-        .iter()
-        .map(|index| &ledger.items[*index]);
-    if let Some(returned) = items.rfind(|item| item.returns.is_some()) {
-        id.push_str(&returned.id);
-    }
-    let mut notice = Notice::need(
-        cx,
-        group,
-        "pay-dues",
-        &id,
-        wording::money(cx, group, owed),
-        path,
-    );
-    let reference = dues_reference::of(group.address(), account);
-    add_how_to_pay(cx, group, &reference, latest, &mut notice);
-    Some(notice)
-}
-
-/// Returns the tasks that come with the caller's seat, including the dues that the group owes as a member of another.
-pub(in crate::books) async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {
-    let seat = cx.member_of(home)?.seat;
+    home: &Group,
+) -> Result<Vec<Notice>, Error> {
     let ledger = load(cx, home, Purpose::Balances).await?;
     let dues_page = paths::below(home.address(), "dues");
-    let mut all = Vec::from_iter(reminder(cx, home, &ledger, seat, dues_page.clone()));
+    let mut all = Vec::new();
     let mut waiting = visible(cx, home, &ledger).await?;
     waiting.retain(|(_, may_confirm)| *may_confirm);
     if let Some((last, _)) = waiting.last() {
@@ -89,46 +50,7 @@ pub(in crate::books) async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec
         let id = &ledger.items[*newest].id;
         all.push(Notice::need(cx, home, "review-payments", id, about, path));
     }
-    for (parent, number) in accounts_of_group(cx, home) {
-        let views = own_views(cx, parent).await?;
-        let own = views
-            .iter()
-            .find(|view| view.account == number && view.owed > 0);
-        all.extend(own.map(|view| group_reminder(cx, parent, view)));
-    }
     Ok(all)
-}
-
-/// Each day with a new charge or a returned payment makes it a new task.
-fn group_reminder(cx: Context<'_>, parent: &Group, view: &MemberAccount) -> Notice {
-    let latest = view
-        .lines
-        .iter()
-        .rfind(|line| line.fund == Fund::Dues && line.amount > 0);
-    let id = latest.map_or("", |line| line.date.as_str());
-    let amount = wording::money(cx, parent, view.owed);
-    let path = account_path(parent, view.account);
-    let mut notice = Notice::need(cx, parent, "pay-group-dues", id, amount, path);
-    let due_from = latest.map(|line| &line.date);
-    add_how_to_pay(cx, parent, &view.reference, due_from, &mut notice);
-    notice
-}
-
-/// The bank account is left to the page, so that members don't learn to trust an account in an email.
-fn add_how_to_pay(
-    cx: Context<'_>,
-    payee: &Group,
-    reference: &str,
-    due_from: Option<impl ToString>,
-    notice: &mut Notice,
-) {
-    let words = cx.words;
-    let reference = format!("{}: {reference}", say!(words, "col-dues-reference"));
-    notice.details.push(reference.clone());
-    let payee = say!(words, "mail-payee", name = words.foreign(payee.name()));
-    let due_from = due_from.map(|day| say!(words, "mail-due-from", day = wording::day(cx, day)));
-    notice.mail.facts = vec![payee, reference];
-    notice.mail.facts.extend(due_from);
 }
 
 /// Reports a new rate, the latest correction of the caller's account, and their last request that came to nothing.

@@ -5,15 +5,18 @@ use std::collections::BTreeSet;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_words::say;
 
+use super::corrections::correct;
 use super::directory::{accounts_of_group, own_accounts};
 use super::ledger::Ledger;
+use super::line::Event;
 use super::load::{Purpose, load};
 use super::received;
-use super::types::{Fund, MemberAccount};
+use super::types::{AccountChange, Fund, MemberAccount, NewCorrection, PaymentCredit};
 use crate::books::access::denom;
-use crate::books::names::member_name;
-use crate::books::obligation::Obligation;
+use crate::books::dues_reference;
+use crate::books::obligation::{Debtor, Obligation};
 use crate::books::obligation_types::{ObligationKind, Role};
 use crate::books::side::Side;
 use crate::books::transfers::{Transfer, TransferKind};
@@ -21,127 +24,216 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
 
-/// The start of an obligation's key. The account's number follows.
-const KEY: &str = "dues/";
+/// The start of an obligation's key and ID. The account's number follows, padded so that IDs sort by it.
+const KEY: &str = "dues-";
 
-struct Dues {
-    account: SeatId,
-    /// The Unix time of the account's first line.
-    since: u64,
-    charged: i64,
-    /// The Unix time and the amount of each payment. A returned payment is negative.
-    payments: Vec<(u64, i64)>,
+/// Returns the account that an obligation's ID or a page's cursor names.
+pub(in crate::books) fn account_in(id: &str) -> Option<SeatId> {
+    let (_, rest) = id.split_once(KEY)?;
+    rest.split('-').next()?.parse().ok().map(SeatId)
 }
 
-impl Dues {
-    fn of(cx: Context<'_>, ledger: &Ledger, account: SeatId) -> Self {
-        let mut payments = Vec::new();
-        for item in ledger.items_of(account) {
-            for part in ledger.parts(item) {
-                if ledger.has_dues() && part.account == account && part.fund == Fund::Dues {
-                    let at = cx.words.read_date(&item.date.to_string());
-                    payments.push((at.unwrap_or_default(), part.amount));
-                }
-            }
-        }
-        Self {
-            account,
-            since: ledger.lines_of(account).first().map_or(0, |line| line.at),
-            charged: ledger.balance(account).due,
-            payments,
-        }
-    }
-
-    fn received(cx: Context<'_>, view: &MemberAccount) -> Self {
-        let mut dues = Self {
-            account: view.account,
-            since: cx.now(),
-            charged: 0,
-            payments: Vec::new(),
-        };
-        for line in view.lines.iter().filter(|line| line.fund == Fund::Dues) {
-            let at = cx.words.read_date(&line.date).unwrap_or_default();
-            dues.since = dues.since.min(at);
-            match line.payment {
-                Some(_) => dues.payments.push((at, line.amount.saturating_neg())),
-                None => dues.charged = dues.charged.saturating_add(line.amount),
-            }
-        }
-        dues
-    }
-
-    /// A member has no side, so the obligation is filed under the group that she owes.
-    fn owed_to<'a>(self, cx: Context<'_>, group: &'a Group) -> Obligation<'a> {
-        let key = format!("{KEY}{}", self.account);
-        let transfers =
-            Vec::from_iter(
-                (0..)
-                    .zip(self.payments)
-                    .map(|(number, (at, amount))| Transfer {
-                        number,
-                        kind: TransferKind::Moved,
-                        amount,
-                        ..Transfer::mark(group.address(), &key, false, at)
-                    }),
-            );
-        let amount = Coin::new(
-            self.charged.max(0).unsigned_abs(),
-            denom(cx, group).unwrap_or_default(),
-        );
-        let mut dues = Obligation::new(ObligationKind::Dues, group, key, amount, self.since);
-        dues.sides.push(Side::new(
-            cx,
-            Role::Payee,
-            (group, group),
-            self.charged,
-            transfers,
-        ));
-        dues
+/// A returned payment is negative.
+fn transfer(cx: Context<'_>, number: usize, date: &str, amount: i64) -> Transfer {
+    let at = cx.words.read_date(date).unwrap_or_default();
+    Transfer {
+        number: u32::try_from(number).unwrap_or(u32::MAX),
+        kind: TransferKind::Moved,
+        amount,
+        ..Transfer::mark("", "", false, at)
     }
 }
 
-/// Returns the dues that a group is owed and that it owes, as far as the caller may read them.
-pub(in crate::books) async fn visible_dues<'a>(
-    cx: Context<'a>,
+fn owed_to<'a>(
+    cx: Context<'_>,
     group: &'a Group,
-) -> Result<Vec<Obligation<'a>>, Error> {
-    let mut all = Vec::new();
-    for dues in kept_by(cx, group).await? {
-        all.push(dues.owed_to(cx, group));
+    member: Debtor,
+    due: i64,
+    transfers: Vec<Transfer>,
+) -> Obligation<'a> {
+    let key = format!("{KEY}{:010}", member.account.0);
+    let amount = Coin::new(
+        due.max(0).unsigned_abs(),
+        denom(cx, group).unwrap_or_default(),
+    );
+    let due_from = member
+        .due_from
+        .as_deref()
+        .and_then(|day| cx.words.read_date(day));
+    let mut dues = Obligation::new(
+        ObligationKind::Dues,
+        group,
+        key,
+        amount,
+        due_from.unwrap_or(cx.now()),
+    );
+    dues.member = Some(member);
+    dues.sides
+        .push(Side::new(cx, Role::Payee, (group, group), due, transfers));
+    dues
+}
+
+/// Each transfer has the index of its item as its number, so no correction changes what a number means.
+fn of_account<'a>(
+    cx: Context<'_>,
+    group: &'a Group,
+    ledger: &Ledger,
+    account: SeatId,
+) -> Obligation<'a> {
+    let charges = ledger.charges(account);
+    let latest = charges.iter().map(|charge| charge.period.first).max();
+    let mut member = Debtor {
+        account,
+        due_from: latest.map(|day| day.to_string()),
+        returned: None,
+        reference: dues_reference::of(group.address(), account),
+    };
+    let mut transfers = Vec::new();
+    for item in ledger.items_of(account) {
+        if item.returns.is_some() {
+            member.returned = Some(item.id.clone());
+        }
+        for part in ledger.parts(item) {
+            if part.account == account && part.fund == Fund::Dues {
+                transfers.push(transfer(
+                    cx,
+                    ledger.index_of(item),
+                    &item.date.to_string(),
+                    part.amount,
+                ));
+            }
+        }
     }
-    for (parent, account) in accounts_of_group(cx, group) {
+    let mut dues = owed_to(cx, group, member, ledger.balance(account).due, transfers);
+    let is_waiting = ledger
+        .waiting
+        .values()
+        .any(|index| match &ledger.lines[*index].event {
+            Event::Requested { concerns, .. } => concerns.contains(&account),
+            _ => false,
+        });
+    dues.explanation = is_waiting.then(|| say!(cx.words, "dues-correction-waiting"));
+    dues
+}
+
+fn of_received<'a>(cx: Context<'_>, copy: &'a Group, view: &MemberAccount) -> Obligation<'a> {
+    let mut member = Debtor {
+        account: view.account,
+        due_from: None,
+        returned: None,
+        reference: view.reference.clone(),
+    };
+    let mut due = 0_i64;
+    let mut transfers = Vec::new();
+    for line in view.lines.iter().filter(|line| line.fund == Fund::Dues) {
+        if line.amount > 0 {
+            member.due_from = Some(line.date.clone());
+        }
+        match line.payment {
+            Some(_) => transfers.push(transfer(
+                cx,
+                transfers.len(),
+                &line.date,
+                line.amount.saturating_neg(),
+            )),
+            None => due = due.saturating_add(line.amount),
+        }
+    }
+    owed_to(cx, copy, member, due, transfers)
+}
+
+/// Returns the dues that the caller's group owes as a member of others.
+async fn of_group<'a>(cx: Context<'a>, member: &Group) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut all = Vec::new();
+    for (parent, account) in accounts_of_group(cx, member) {
         let parent = cx.model.group(parent.address()).unwrap_or(parent);
-        let kept = kept_by(cx, parent).await?;
-        let own = kept.into_iter().find(|dues| dues.account == account);
-        all.extend(own.map(|dues| dues.owed_to(cx, parent)));
+        if parent.remote().is_some() {
+            let views = received::own(cx, parent).await?;
+            let own = views.iter().find(|view| view.account == account);
+            all.extend(own.map(|view| of_received(cx, parent, view)));
+        } else if own_accounts(cx, parent).contains(&account) {
+            let ledger = load(cx, parent, Purpose::Balances).await?;
+            all.extend(
+                ledger
+                    .has_dues()
+                    .then(|| of_account(cx, parent, &ledger, account)),
+            );
+        }
     }
     Ok(all)
 }
 
-/// Returns the caller's own dues. An officer also gets those of every account that isn't settled.
-async fn kept_by(cx: Context<'_>, group: &Group) -> Result<Vec<Dues>, Error> {
-    if group.remote().is_some() {
-        let views = received::own(cx, group).await?;
-        return Ok(views.iter().map(|view| Dues::received(cx, view)).collect());
+/// Returns the dues that the caller has to pay: her own, and her group's if she keeps its books.
+pub(in crate::books) async fn payable_dues<'a>(
+    cx: Context<'a>,
+    home: &'a Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let seat = cx.member_of(home)?.seat;
+    let ledger = load(cx, home, Purpose::Balances).await?;
+    let mut all = Vec::new();
+    if ledger.balance(seat).owed() > 0 {
+        all.push(of_account(cx, home, &ledger, seat));
     }
-    let ledger = load(cx, group, Purpose::Balances).await?;
-    let mut accounts = BTreeSet::from_iter(own_accounts(cx, group));
-    accounts.retain(|account| ledger.balance(*account).due != 0);
-    if cx.may(group, Operation::ReadArrears) {
-        let all = ledger.accounts.keys().copied();
-        accounts.extend(all.filter(|account| ledger.balance(*account).owed() != 0));
+    if cx.may(home, Operation::KeepBooks) {
+        all.extend(of_group(cx, home).await?);
     }
-    Ok(accounts
-        .into_iter()
-        .map(|account| Dues::of(cx, &ledger, account))
-        .collect())
+    Ok(all)
 }
 
-/// Names the member who owes an obligation, if it is dues.
-pub(in crate::books) fn debtor_name(
+/// Returns the caller's own dues and her group's. An officer also gets `count` accounts, from `last` downwards.
+pub(in crate::books) async fn visible_dues<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    last: SeatId,
+    count: usize,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut all = of_group(cx, group).await?;
+    if group.remote().is_some() {
+        let views = received::own(cx, group).await?;
+        all.extend(views.iter().map(|view| of_received(cx, group, view)));
+        return Ok(all);
+    }
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    if !ledger.has_dues() {
+        return Ok(all);
+    }
+    let mut accounts = BTreeSet::from_iter(own_accounts(cx, group));
+    if cx.may(group, Operation::ReadArrears) {
+        let earlier = ledger.accounts.range(..=last).rev();
+        let used = earlier
+            .filter(|(number, own)| **number == last || own.dues.due != 0 || own.dues.paid != 0);
+        accounts.extend(used.map(|(number, _)| *number).take(count));
+    }
+    for account in accounts {
+        all.push(of_account(cx, group, &ledger, account));
+    }
+    Ok(all)
+}
+
+/// Takes a transfer out of a member's dues. The money stays in the books, and the payment's other parts stay credited.
+pub(in crate::books) async fn take_back(
     cx: Context<'_>,
-    obligation: &Obligation<'_>,
-) -> Option<String> {
-    let number = obligation.key.strip_prefix(KEY)?.parse().ok()?;
-    Some(member_name(cx.words, obligation.payer, SeatId(number)))
+    group: &Group,
+    account: SeatId,
+    number: u32,
+    reason: &str,
+) -> Result<(), Error> {
+    let ledger = load(cx, group, Purpose::Change).await?;
+    let item = ledger
+        .items
+        .get(number as usize)
+        .ok_or_else(|| Error::missing("no-such-payment"))?;
+    let mut parts = ledger.parts(item);
+    parts.retain(|part| (part.account, part.fund) != (account, Fund::Dues));
+    for part in &mut parts {
+        part.amount = part.amount.saturating_abs();
+    }
+    let id = item.id.clone();
+    let new = NewCorrection {
+        change: AccountChange::Credit(vec![PaymentCredit { id, parts }]),
+        reason: reason.to_owned(),
+        version: Some(ledger.version),
+    };
+    drop(ledger);
+    correct(cx, group, new).await.map(drop)
 }

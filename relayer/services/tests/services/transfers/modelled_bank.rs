@@ -69,7 +69,10 @@ impl History {
         if matches!(mishap, Mishap::Mistyped) {
             payer.take(moved(part)).await.unwrap();
             payer
-                .take(TransferStep::TakeBack { number: 0 })
+                .take(TransferStep::TakeBack {
+                    number: 0,
+                    reason: String::new(),
+                })
                 .await
                 .unwrap();
         }

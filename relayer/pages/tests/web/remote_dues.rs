@@ -166,3 +166,51 @@ async fn a_member_group_reads_its_own_account_on_its_own_site() {
     sites.wait(365 * DAY).await;
     sam.open(&account).await.shows(200, "owes $60");
 }
+
+#[tokio::test]
+async fn a_member_groups_site_is_not_sent_who_else_has_paid() {
+    let (sites, mut members) = Box::pin(TwoSites::with_clubs()).await;
+    Box::pin(admit_rowers(&sites, &mut members.0)).await;
+    Box::pin(admit_swimmers(&sites, &mut members)).await;
+    let TwoSites { town, country } = &sites;
+    let ([hana, hugo, _], [sam, ..]) = &mut members;
+    let rate =
+        json!({ "amount": 6_000, "every": "year", "first_day": "2026-01-01", "groups_too": true });
+    correct(&sites, hana, json!({ "rate": { "rate": rate } }), "").await;
+    let books = format!("/api/v1{}", at(&town.hikers, "books"));
+    for (route, entry) in [
+        (
+            "income",
+            json!({ "amount": 6_000, "description": "Standing order", "payer": 3 }),
+        ),
+        (
+            "charges",
+            json!({ "amount": 6_000, "description": "Standing order returned" }),
+        ),
+        (
+            "income",
+            json!({ "amount": 2_500, "description": "Standing order", "payer": 5 }),
+        ),
+        (
+            "income",
+            json!({ "amount": 900, "description": "Cake stall" }),
+        ),
+    ] {
+        let (_, draft) = hana.api_post(&format!("{books}/{route}"), &entry).await;
+        submit(&town.club, hana, "Hana", &draft).await;
+        let (_, status) = hugo.api_get(&books).await;
+        let waiting = json!({ "id": status["to_confirm"][0]["id"] });
+        let (_, order) = hugo.api_post(&format!("{books}/confirm"), &waiting).await;
+        submit(&town.club, hugo, "Hugo", &order).await;
+    }
+    sites.settles().await;
+    let shared = town.shared_json().await;
+    assert!(shared.contains("Cake stall"));
+    assert!(!shared.contains("Standing order"));
+    let copy = country.link().own().proxy.clone();
+    sam.open(&at(&copy, "treasury"))
+        .await
+        .shows(200, "owes $35")
+        .shows(200, "Cake stall");
+    save_page(sam, "remote-ledger");
+}

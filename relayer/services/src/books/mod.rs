@@ -116,6 +116,7 @@ pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use periods::awaits_holder;
 pub use previews::consequences;
 pub use records::Payment;
+pub(crate) use records::names_payer;
 pub use report::{
     FinancialYear, ReportMonth, ReportQuery, ReportRow, YearReport, current_year_start,
     may_set_year, set_financial_year, year_report,

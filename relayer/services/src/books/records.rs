@@ -310,6 +310,14 @@ impl Income {
     }
 }
 
+/// Whether a record of a group's own books says which member has paid. Its hash covers all its items, so another site
+/// can't be sent only the others. Joint books have no dues, and their partners confirm every entry.
+pub(crate) fn names_payer(group: &Group, record: &str) -> bool {
+    let concerns_member =
+        |income: Income| income.items.iter().any(|item| item.concerns_member(group));
+    group.joint_books().is_none() && serde_json::from_str(record).is_ok_and(concerns_member)
+}
+
 /// Returns the group whose payment an entry confirms. Such an entry's reference begins with that group's address.
 pub(super) fn payer_of<'a>(cx: Context<'a>, reference: &str) -> Option<&'a Group> {
     let (address, _) = reference.split_once('/')?;

@@ -1,4 +1,4 @@
-//! Shares the private texts that the shared items and statements refer to. Members' names and reasons never cross.
+//! Shares the private texts that the shared items and statements refer to. Members' names, reasons and dues never cross.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -9,7 +9,7 @@ use sqlx::AnyConnection;
 use super::items::{Item, Place, SharedText, TEXT_KEY, to_json};
 use super::scope::Scope;
 use super::summary::Summary;
-use crate::books::is_payee_seat;
+use crate::books::{is_payee_seat, names_payer};
 use crate::database::Database;
 use crate::register::{PrivateText, Reference, TextKind, add_texts, references_in};
 
@@ -148,7 +148,7 @@ async fn find(
         let Some((group, kind, record)) = stored.get(&hash) else {
             continue;
         };
-        if seen.insert(hash.clone()) && !is_payee_seat(record) {
+        if seen.insert(hash.clone()) && !is_payee_seat(record) && !names_payer(group, record) {
             wanted.extend(references_in(record));
             let text = TextToSend {
                 register: group.address().to_owned(),

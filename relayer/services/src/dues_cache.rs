@@ -1,4 +1,4 @@
-//! Keeps the latest reports on dues in coins, so that another view or page of a report reads no movement.
+//! Keeps the latest reports on dues, so that another view or page of a report reads no movement.
 
 use std::collections::{HashMap, VecDeque};
 use std::ops::Range;
@@ -20,6 +20,7 @@ pub struct MemberDues {
     pub last_paid_at: Option<u64>,
 }
 
+#[derive(Clone)]
 pub struct DuesReport {
     /// The number of members who owe dues for the period.
     pub owing: usize,
@@ -53,7 +54,11 @@ impl DuesReport {
         let payments = DuesPayments::new(seats, movements, amount, period);
         let (owing, settled, short) = payments.totals();
         let payers = rows(&payments).filter(|row| row.last_paid_at.is_some());
-        let payers = payers.map(|row| (row.seat, row)).collect();
+        // Without movements, this reads no member.
+        let payers = payers
+            .take(movements.len())
+            .map(|row| (row.seat, row))
+            .collect();
         Self {
             owing,
             settled,
@@ -65,8 +70,14 @@ impl DuesReport {
         }
     }
 
-    /// Counts all the payments of a member who owes dues, and has paid nothing so far. `at` is in Unix seconds.
-    pub(crate) fn add_payer(&mut self, seat: SeatId, paid: Uint256, at: u64) {
+    /// Sets the total that a member who owes dues has paid. `at` is in Unix seconds.
+    pub(crate) fn set_paid(&mut self, seat: SeatId, paid: Uint256, at: u64) {
+        if let Some(earlier) = self.payers.get(&seat) {
+            self.short = self
+                .short
+                .saturating_add(earlier.paid.min(self.amount.amount));
+            self.settled -= usize::from(earlier.short.is_zero());
+        }
         let short = self.amount.amount.saturating_sub(paid);
         self.short = self.short.saturating_sub(paid.min(self.amount.amount));
         self.settled += usize::from(short.is_zero());
@@ -89,7 +100,34 @@ impl DuesReport {
     }
 }
 
-/// Everything that a report depends on.
+/// A report on the books, to which later payments can be added.
+pub(crate) struct RunningReport {
+    seats: Weak<Seats>,
+    /// The number of the books' items that it has read.
+    pub(crate) read: usize,
+    /// Each payer's total, which returned payments can make negative.
+    pub(crate) paid: HashMap<SeatId, i64>,
+    pub(crate) report: Arc<DuesReport>,
+}
+
+impl RunningReport {
+    pub(crate) fn new(seats: &Arc<Seats>, amount: &Coin, period: &Range<u64>) -> Self {
+        Self {
+            seats: Arc::downgrade(seats),
+            read: 0,
+            paid: HashMap::new(),
+            report: Arc::new(DuesReport::new(seats, &[], amount, period)),
+        }
+    }
+
+    pub(crate) fn is_for(&self, seats: &Arc<Seats>, amount: &Coin, period: &Range<u64>) -> bool {
+        self.seats.ptr_eq(&Arc::downgrade(seats))
+            && self.report.amount == *amount
+            && self.report.period == *period
+    }
+}
+
+/// Everything that a report on coins depends on.
 pub(crate) struct DuesKey {
     pub(crate) movements: Weak<Vec<Movement>>,
     pub(crate) seats: Weak<Seats>,

@@ -149,7 +149,18 @@ impl<'a> DuesPayments<'a> {
 
     /// Returns how many seats owe dues, how many of the payers have paid in full, and the total still owed.
     pub fn totals(&self) -> (usize, usize, Uint256) {
-        let owing = self.seats.iter().filter(|seat| self.owes(seat)).count();
+        // Seats are numbered in the order of joining, so only those that joined later or have left need to be read.
+        let later = self
+            .seats
+            .iter()
+            .rev()
+            .take_while(|seat| seat.since >= self.period.end);
+        let later = later.filter(|seat| seat.left_at.is_none()).count();
+        let former = self
+            .seats
+            .ended_since(self.period.start)
+            .filter(|seat| self.owes(seat));
+        let owing = self.seats.held_count() - later + former.count();
         let unpaid = Uint256::from((owing - self.paid.len()) as u64);
         let mut short = self.amount.saturating_mul(unpaid);
         let mut settled = 0;
@@ -234,5 +245,9 @@ mod tests {
         assert_eq!(found.from_others, [&movements[7]]);
         let payments = DuesPayments::new(&seats, &movements, &Coin::new(10_u128, "eur"), &(0..300));
         assert_eq!(payments.totals(), (5, 3, Uint256::from(20_u8)));
+        for period in [0..100, 100..150, 100..200, 121..201] {
+            let payments = DuesPayments::new(&seats, &[], &Coin::new(10_u128, "eur"), &period);
+            assert_eq!(payments.totals().0, payments.owing().count(), "{period:?}");
+        }
     }
 }

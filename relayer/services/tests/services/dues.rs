@@ -5,6 +5,7 @@ mod capital;
 mod charges;
 mod corrections;
 mod obligations;
+mod overview;
 mod statements;
 mod upgrade;
 
@@ -143,6 +144,13 @@ impl Club {
             assert_eq!(listed.owed.to_string(), account.owed.max(0).to_string());
             all.push(account.owed);
         }
+        let visit = self.site.visit(self.voters[0]).await;
+        let (cx, group) = visit.in_group(&self.address);
+        let accounts = accounts::DuesAccounts::of_all(cx, group).await.unwrap();
+        let (behind, total) = accounts.behind();
+        let debts = all.iter().filter(|owed| **owed > 0);
+        assert_eq!(behind.len(), debts.clone().count());
+        assert_eq!(total, debts.sum::<i64>());
         all
     }
 

@@ -5,22 +5,32 @@ use std::path::Path;
 use harness::browser::Browser;
 
 use super::bulk::Bulk;
+use super::report::percentile;
 use super::site::Site;
 use super::{member, setup};
-use crate::common::{Failure, compare_medians};
+use crate::common::{Failure, compare_medians, say};
 
-const PAGES: [(&str, &str); 2] = [
+/// Each view replaces `NEW` with another number, so that no cache has its report.
+const PAGES: [(&str, &str); 3] = [
     ("Who is behind", "dues"),
     (
         "A report for any amount",
         "dues?amount=20&first-day=2025-01-01",
     ),
+    (
+        "A report that nobody has opened",
+        "dues?amount=NEW&first-day=2025-01-01",
+    ),
 ];
+/// How often a round opens a page after its first view.
+const LATER_VIEWS: usize = 4;
 
 struct Run {
     site: Site,
     bulk: Bulk,
     officer: Browser,
+    /// The response time of each view of the current page, in milliseconds.
+    elapsed: Vec<f64>,
 }
 
 impl Run {
@@ -35,15 +45,19 @@ impl Run {
             site,
             bulk,
             officer,
+            elapsed: Vec::new(),
         })
     }
 
     /// Returns milliseconds of CPU time.
     async fn view(&mut self, page: &str) -> Result<f64, Failure> {
+        let page = page.replace("NEW", &(21 + self.elapsed.len()).to_string());
         let path = format!("/groups/{}/{page}", self.bulk.group);
         let before = self.site.read()?;
         self.officer.open(&path).await.shows(200, "");
-        Ok(self.site.since(&before)?.cpu.as_secs_f64() * 1e3)
+        let usage = self.site.since(&before)?;
+        self.elapsed.push(usage.elapsed.as_secs_f64() * 1e3);
+        Ok(usage.cpu.as_secs_f64() * 1e3)
     }
 }
 
@@ -61,13 +75,22 @@ pub async fn measure(binary: &Path, sizes: [usize; 2], rounds: usize) -> Result<
                 run.bulk.add_entries(1).await?;
                 run.site.catch_up().await?;
                 // The bulk data bypasses the site, whose next request therefore loads the register again.
-                run.view("charter").await?;
+                let rules = format!("/groups/{}/charter", run.bulk.group);
+                run.officer.open(&rules).await.shows(200, "");
                 first[place].push(run.view(page).await?);
-                later[place].push(run.view(page).await?);
+                for _ in 0..LATER_VIEWS {
+                    later[place].push(run.view(page).await?);
+                }
             }
         }
         compare_medians(label, later);
         compare_medians("  its first view after an entry", first);
+        let [small, large] = runs
+            .each_mut()
+            .map(|run| percentile(run.elapsed.drain(..), 95));
+        say(&format!(
+            "  p95 of all views: {small:.1} ms, then {large:.1} ms"
+        ));
     }
     Ok(())
 }

@@ -26,7 +26,7 @@ fn milliseconds(time: Duration) -> f64 {
     time.as_secs_f64() * 1_000.0
 }
 
-fn percentile(values: impl Iterator<Item = f64>, percent: usize) -> f64 {
+pub(super) fn percentile(values: impl Iterator<Item = f64>, percent: usize) -> f64 {
     let mut values = Vec::from_iter(values);
     values.sort_by(f64::total_cmp);
     values[(values.len() * percent).div_ceil(100) - 1]

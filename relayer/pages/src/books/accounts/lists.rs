@@ -57,12 +57,12 @@ pub(super) fn dues_table(
     id: &'static str,
     group: &Group,
     accounts: &DuesAccounts<'_>,
-    numbers: Vec<SeatId>,
+    numbers: impl ExactSizeIterator<Item = SeatId>,
 ) -> Table {
     let req = page.req;
     let denom = req.usual_denom(group);
     let columns = ["member", "dues-paid", "dues-short", "dues-reference"];
-    page.table(id, columns, numbers, |number| {
+    page.counted_table(id, columns, numbers.len(), numbers, |number| {
         let account = accounts.account(number);
         [
             name_cell(req, group, &accounts.directory, number),
@@ -87,7 +87,7 @@ pub(crate) async fn all(req: &RequestContext) -> Reply {
             "member-accounts",
             group,
             &accounts,
-            accounts.search(&search),
+            accounts.search(&search).into_iter(),
         )
     } else {
         // During a vacancy, a voter can ask for a correction without seeing the account.
@@ -114,7 +114,7 @@ fn register(
 ) -> (String, Table) {
     let req = page.req;
     let currency = folkmoot_api::books::currency(denom).unwrap_or_default();
-    let (holders, total) = accounts.with_balance(Fund::Capital);
+    let (holders, total) = accounts.shareholders();
     let table = page.table("capital", ["member", "capital"], holders, |number| {
         let capital = accounts.account(number).capital.unwrap_or_default();
         let amount = match u64::try_from(capital) {

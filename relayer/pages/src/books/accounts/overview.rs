@@ -103,8 +103,8 @@ impl Arrears {
     fn new(page: &mut Page<'_>, group: &Group, accounts: &DuesAccounts<'_>, denom: &str) -> Self {
         let req = page.req;
         let words = &req.words;
-        let (behind, total) = accounts.with_balance(Fund::Dues);
-        let all = accounts.count_with(&behind);
+        let (behind, total) = accounts.behind();
+        let all = accounts.count();
         let settled = all.saturating_sub(behind.len());
         let total = words.money(&Coin::new(total.unsigned_abs(), denom));
         let count = accounts.payments_to_review();
@@ -123,7 +123,7 @@ impl Arrears {
                     paths::below(group.address(), "dues/review"),
                 )
             }),
-            members: lists::dues_table(page, "arrears", group, accounts, behind),
+            members: lists::dues_table(page, "arrears", group, accounts, behind.iter().copied()),
         }
     }
 }

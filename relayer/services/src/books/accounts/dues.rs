@@ -1,6 +1,6 @@
 //! Sets the group's dues, and lists the accounts for its officers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cosmwasm_std::Uint256;
@@ -17,7 +17,7 @@ use super::line::Event;
 use super::load::{Purpose, load};
 use super::review::open_questions;
 use super::types::{
-    AccountChange, Corrected, DuesAccount, DuesTerms, Fund, NewCorrection, NewDues, OwnDues,
+    AccountChange, Corrected, DuesAccount, DuesTerms, NewCorrection, NewDues, OwnDues,
 };
 use super::{store, wording};
 use crate::books::access::{require_books, require_statement};
@@ -132,30 +132,35 @@ impl<'a> DuesAccounts<'a> {
         Self::load(cx, group).await
     }
 
-    /// Returns the accounts that owe dues or have share capital, in order, and their total.
-    pub fn with_balance(&self, fund: Fund) -> (Vec<SeatId>, i64) {
+    /// Returns the accounts that owe dues, and their total.
+    pub fn behind(&self) -> (&BTreeSet<SeatId>, i64) {
+        static NOBODY: BTreeSet<SeatId> = BTreeSet::new();
+        match self.ledger.has_dues() {
+            true => (&self.ledger.behind, self.ledger.arrears),
+            false => (&NOBODY, 0),
+        }
+    }
+
+    /// Returns the accounts that have share capital, in order, and their total.
+    pub fn shareholders(&self) -> (Vec<SeatId>, i64) {
         let mut found = Vec::new();
         let mut total = 0_i64;
         for (number, account) in &self.ledger.accounts {
-            let balance = match fund {
-                Fund::Dues if self.ledger.has_dues() => account.dues.owed().max(0),
-                Fund::Dues => 0,
-                Fund::Capital => account.capital,
-            };
-            if balance != 0 {
+            if account.capital != 0 {
                 found.push(*number);
-                total = total.saturating_add(balance);
+                total = total.saturating_add(account.capital);
             }
         }
         (found, total)
     }
 
-    /// Counts the people who are members now, and the other accounts in a sorted list.
-    pub fn count_with(&self, behind: &[SeatId]) -> usize {
+    /// Counts the people who are members now, and the other accounts that are behind.
+    pub fn count(&self) -> usize {
+        let (behind, _) = self.behind();
         let seats = &self.group.state.seats;
         let others = seats.ended_since(0).chain(seats.held_by_groups());
-        let others = others.filter(|seat| behind.binary_search(&seat.seat).is_ok());
-        let invited = behind.len() - behind.partition_point(|number| *number < invited::FIRST);
+        let others = others.filter(|seat| behind.contains(&seat.seat));
+        let invited = behind.range(invited::FIRST..).count();
         seats.held_count() - seats.held_by_groups().count() + others.count() + invited
     }
 
@@ -198,7 +203,11 @@ impl<'a> DuesAccounts<'a> {
         }
     }
 
-    fn page(&self, numbers: Vec<SeatId>, query: &PageQuery) -> Result<Paged<DuesAccount>, Error> {
+    fn page(
+        &self,
+        numbers: impl IntoIterator<Item = SeatId>,
+        query: &PageQuery,
+    ) -> Result<Paged<DuesAccount>, Error> {
         let page = PageRequest::<u32>::new(query)?;
         let rest = numbers
             .into_iter()
@@ -285,7 +294,8 @@ pub async fn arrears_page(
     query: &PageQuery,
 ) -> Result<Paged<DuesAccount>, Error> {
     let accounts = DuesAccounts::of_all(cx, group).await?;
-    accounts.page(accounts.with_balance(Fund::Dues).0, query)
+    let (behind, _) = accounts.behind();
+    accounts.page(behind.iter().copied(), query)
 }
 
 pub async fn accounts_page(

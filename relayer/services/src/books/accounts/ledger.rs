@@ -2,6 +2,7 @@
 //! grow with them.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::{Arc, Mutex};
 
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -14,6 +15,7 @@ use super::types::{AccountAmount, Fund};
 use crate::books::balance::Balance;
 use crate::books::invited;
 use crate::books::transfers::TransferKind;
+use crate::dues_cache::RunningReport;
 use crate::secret::id_of;
 
 /// A line with more accounts than this isn't listed in each of them, to save memory.
@@ -40,12 +42,22 @@ pub(super) struct Charge {
     pub(super) is_agreed: bool,
 }
 
+/// Results that take long to compute in a large group. A new line or a reversal discards them.
+#[derive(Default)]
+pub(super) struct Derived {
+    pub(super) report: Mutex<Option<RunningReport>>,
+}
+
 #[derive(Clone, Default)]
 pub(super) struct Ledger {
     pub(super) revision: i64,
     pub(super) lines: Vec<Line>,
     pub(super) items: Vec<Item>,
     pub(super) accounts: BTreeMap<SeatId, Account>,
+    /// The accounts that owe dues, and their total.
+    pub(super) behind: BTreeSet<SeatId>,
+    pub(super) arrears: i64,
+    pub(super) derived: Arc<Derived>,
     pub(super) rates: Rates,
     pub(super) offset: Offset,
     /// The Unix time up to which everything has been charged. `None` until the group has dues.
@@ -232,7 +244,15 @@ impl Ledger {
             account.capital = account.capital.saturating_add(amount);
             return;
         }
+        let before = account.dues.owed().max(0);
         account.dues.add(kind, amount);
+        let after = account.dues.owed().max(0);
+        self.arrears = self.arrears.saturating_add(after - before);
+        if after == 0 {
+            self.behind.remove(&number);
+        } else if before == 0 {
+            self.behind.insert(number);
+        }
     }
 
     /// Adds an item's parts to their accounts, or takes them out if `sign` is -1.
@@ -286,11 +306,13 @@ impl Ledger {
         if let Some(&index) = self.item_by_id.get(id) {
             self.count(index, -1);
             self.items[index].is_reversed = true;
+            self.derived = Arc::default();
             self.questions.remove(&index);
         }
     }
 
     pub(super) fn add_line(&mut self, group: &Group, line: Line) {
+        self.derived = Arc::default();
         let index = self.lines.len();
         let is_shared = line.accounts().nth(MAX_LISTED).is_some()
             && line.accounts().next_back() < Some(invited::FIRST);

@@ -1,8 +1,7 @@
 //! Compares the members' payments in any period with any amount. It is the only report for dues in coins.
 
-use std::collections::HashMap;
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 
 use cosmwasm_std::Coin;
 use folkmoot_api::books::is_booked;
@@ -18,7 +17,7 @@ use crate::books::access::denom;
 use crate::books::input::date_of;
 use crate::books::movements;
 use crate::context::Context;
-use crate::dues_cache::{DuesKey, DuesReport};
+use crate::dues_cache::{DuesKey, DuesReport, RunningReport};
 use crate::error::Error;
 use crate::permissions::Operation;
 
@@ -35,7 +34,7 @@ pub async fn dues(
     }
     if denom(cx, group).as_ref() == Some(&amount.denom) {
         let ledger = load(cx, group, Purpose::Payments).await?;
-        return Ok(Arc::new(from_books(cx, group, &ledger, amount, period)));
+        return Ok(from_books(cx, group, &ledger, amount, period));
     }
     let key = DuesKey {
         movements: movements::version(group),
@@ -84,22 +83,29 @@ fn membership(group: &Group, account: SeatId, period: &Range<u64>) -> Option<Sea
     Some(held.seat)
 }
 
+/// Reads only the items that have been added since the same report was last shown.
 fn from_books(
     cx: Context<'_>,
     group: &Group,
     ledger: &Ledger,
     amount: &Coin,
     period: &Range<u64>,
-) -> DuesReport {
+) -> Arc<DuesReport> {
     let last = match period.end {
         u64::MAX => Date::MAX,
         end => date_of(cx, end.saturating_sub(1)),
     };
     let days = date_of(cx, period.start)..=last;
-    let mut report = DuesReport::new(&group.state.seats, &[], amount, period);
-    let mut paid: HashMap<SeatId, (i64, u64)> = HashMap::new();
-    for item in ledger
-        .items
+    let seats = &group.on_chain().state.seats;
+    let mut cached = ledger
+        .derived
+        .report
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner);
+    cached.take_if(|known| !known.is_for(seats, amount, period) || known.read > ledger.items.len());
+    let running = cached.get_or_insert_with(|| RunningReport::new(seats, amount, period));
+    let report = Arc::make_mut(&mut running.report);
+    for item in ledger.items[running.read..]
         .iter()
         .filter(|item| !item.is_reversed && days.contains(&item.date))
     {
@@ -112,9 +118,9 @@ fn from_books(
         let mut rest = item.amount;
         for (account, part) in payers(ledger, item) {
             if let Some(seat) = membership(group, account, period) {
-                let (total, last_paid_at) = paid.entry(seat).or_default();
+                let total = running.paid.entry(seat).or_default();
                 *total = total.saturating_add(part);
-                *last_paid_at = at;
+                report.set_paid(seat, (*total).max(0).unsigned_abs().into(), at);
                 rest = rest.saturating_sub(part);
             }
         }
@@ -133,8 +139,6 @@ fn from_books(
             });
         }
     }
-    for (seat, (total, at)) in paid {
-        report.add_payer(seat, total.max(0).unsigned_abs().into(), at);
-    }
-    report
+    running.read = ledger.items.len();
+    Arc::clone(&running.report)
 }

@@ -7,6 +7,7 @@ use folkmoot_rules::SeatId;
 use serde_json::json;
 
 use super::books_steps::{Books, column};
+use super::remote_steps::save_page;
 use super::{Club, DAY, between};
 
 pub(super) async fn make_treasurer(books: &mut Books, seat: SeatId) {
@@ -300,4 +301,29 @@ async fn books_can_be_kept_in_any_currency_with_its_own_decimals() {
             .await
             .shows(200, shown);
     }
+}
+
+#[tokio::test]
+async fn a_payment_that_awaits_confirmation_is_noted_for_its_payer_and_the_officers() {
+    let mut books = Books::new().await;
+    let rate = json!({ "amount": 1_000, "every": "year", "first_day": "2026-01-01" });
+    books
+        .post("Eve", "books/dues", json!({ "rate": rate }))
+        .await;
+    let income = json!({ "amount": 600, "description": "Cash", "payer": 2 });
+    books.sign("Eve", "books/income", income).await;
+    let page = books.coop.at("dues");
+    let note = "€6 is waiting for confirmation";
+    let in_list = "To confirm: €6";
+    books.coop.eve.open(&page).await.shows(200, in_list);
+    save_page(&books.coop.eve, "dues-unconfirmed");
+    books.members[0].open(&page).await.shows(200, note);
+    books.members[2].open(&page).await.lacks(note);
+    let arrears = books.get("Eve", "books/arrears").await;
+    assert_eq!(
+        column(&arrears["items"], "unconfirmed"),
+        json!([null, 600, null, null])
+    );
+    books.confirm().await;
+    books.coop.eve.open(&page).await.lacks(in_list);
 }

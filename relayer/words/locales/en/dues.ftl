@@ -68,6 +68,7 @@ dues-account-hidden = Only the member and the officers can see this account. You
 dues-owes = { $name } owes { $amount }
 dues-owes-nothing = { $name } owes nothing
 dues-in-advance = { $amount } is paid in advance.
+dues-unconfirmed = A payment of { $amount } is waiting for confirmation.
 dues-how-to-pay = How to pay
 dues-see-account = See charges and payments
 dues-name-former = { $name } (has left)

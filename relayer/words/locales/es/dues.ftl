@@ -68,6 +68,7 @@ dues-account-hidden = Solo el miembro y los cargos pueden ver esta cuenta. Puede
 dues-owes = { $name } debe { $amount }
 dues-owes-nothing = { $name } no debe nada
 dues-in-advance = Pagado por adelantado: { $amount }.
+dues-unconfirmed = Un pago de { $amount } está pendiente de confirmación.
 dues-how-to-pay = Cómo pagar
 dues-see-account = Ver cargos y pagos
 dues-name-former = { $name } (se ha ido)

@@ -61,7 +61,11 @@ impl<'a> AccountCard<'a> {
         };
         let amount = req.price(view.owed.saturating_abs(), &view.currency);
         let capital = req.price(view.capital, &view.currency);
+        let unconfirmed = view
+            .unconfirmed
+            .map(|units| req.price(units, &view.currency));
         let details = [
+            unconfirmed.map(|amount| say!(words, "dues-unconfirmed", amount = amount)),
             (view.owed < 0).then(|| say!(words, "dues-in-advance", amount = amount)),
             view.next_day
                 .as_ref()

@@ -64,8 +64,12 @@ pub(super) fn dues_table(
     let columns = ["member", "dues-paid", "dues-short", "dues-reference"];
     page.counted_table(id, columns, numbers.len(), numbers, |number| {
         let account = accounts.account(number);
+        let note = account.unconfirmed.map(|units| {
+            let amount = req.words.money(&Coin::new(units.unsigned_abs(), &denom));
+            format!("{}: {amount}", req.t("to-confirm"))
+        });
         [
-            name_cell(req, group, &accounts.directory, number),
+            name_cell(req, group, &accounts.directory, number).noted(note.unwrap_or_default()),
             req.amount(&Coin::new(account.paid, &denom)),
             req.amount(&Coin::new(account.owed, &denom)),
             Text::of(account.reference),

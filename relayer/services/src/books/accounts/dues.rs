@@ -19,7 +19,7 @@ use super::review::open_questions;
 use super::types::{
     AccountChange, Corrected, DuesAccount, DuesTerms, NewCorrection, NewDues, OwnDues,
 };
-use super::{store, wording};
+use super::{store, unconfirmed, wording};
 use crate::books::access::{require_books, require_statement};
 use crate::books::names::member_name;
 use crate::books::{bank_account, dues_reference, invited, transfers};
@@ -113,6 +113,7 @@ pub struct DuesAccounts<'a> {
     pub directory: Directory<'a>,
     group: &'a Group,
     ledger: Arc<Ledger>,
+    unconfirmed: BTreeMap<SeatId, i64>,
 }
 
 impl<'a> DuesAccounts<'a> {
@@ -121,6 +122,7 @@ impl<'a> DuesAccounts<'a> {
         let ledger = load(cx, group, Purpose::Balances).await?;
         Ok(Self {
             directory: Directory::new(cx, group),
+            unconfirmed: unconfirmed::by_account(cx, group),
             group,
             ledger,
         })
@@ -200,6 +202,7 @@ impl<'a> DuesAccounts<'a> {
             paid: unsigned(balance.paid),
             owed: unsigned(balance.owed()),
             capital: (capital != 0).then_some(capital),
+            unconfirmed: self.unconfirmed.get(&number).copied(),
         }
     }
 

@@ -32,6 +32,7 @@ mod shared_dues;
 mod sharing;
 mod store;
 mod types;
+mod unconfirmed;
 mod views;
 mod waiting;
 mod wording;

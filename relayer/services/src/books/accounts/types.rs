@@ -109,6 +109,9 @@ pub struct DuesAccount {
     /// The member's share capital, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub capital: Option<i64>,
+    /// The member's payments that have been recorded, and count once a second member confirms them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unconfirmed: Option<i64>,
 }
 
 /// The two balances of an account.
@@ -223,6 +226,9 @@ pub struct MemberAccount {
     /// Negative if the member has paid in advance.
     pub owed: i64,
     pub capital: i64,
+    /// The member's payments that have been recorded, and count once a second member confirms them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unconfirmed: Option<i64>,
     /// The next day on which dues fall due.
     pub next_day: Option<String>,
     /// The member's own rate, if they have one.

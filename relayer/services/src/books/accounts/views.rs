@@ -14,7 +14,7 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountLine, Fund, MemberAccount};
-use super::{received, wording};
+use super::{received, unconfirmed, wording};
 use crate::books::access::denom;
 use crate::books::names::member_name;
 use crate::books::{bank_account, dues_reference};
@@ -186,6 +186,7 @@ pub(super) async fn view(
         reference: dues_reference::of(group.address(), account),
         owed: ledger.balance(account).owed(),
         capital: ledger.capital(account),
+        unconfirmed: unconfirmed::by_account(cx, group).remove(&account),
         next_day: next_day.map(|day| day.to_string()),
         own_rate: ledger.rates.set_for(Some(account), Date::MAX).cloned(),
         lines,

@@ -1,0 +1,37 @@
+//! The members' payments that have been recorded, and count once a second member confirms their entry.
+
+use std::collections::BTreeMap;
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+
+use crate::books::amounts::units;
+use crate::books::invited;
+use crate::books::records::{Income, payer_of};
+use crate::context::Context;
+
+/// Returns each account's total. It checks no permission.
+pub(super) fn by_account(cx: Context<'_>, group: &Group) -> BTreeMap<SeatId, i64> {
+    let mut totals: BTreeMap<SeatId, i64> = BTreeMap::new();
+    let mut add = |payer: Option<SeatId>, amount: i64| {
+        if let Some(payer) = payer {
+            let total = totals.entry(invited::resolve(group, payer)).or_default();
+            *total = total.saturating_add(amount);
+        }
+    };
+    let waiting = group
+        .history
+        .pending_entries()
+        .map(|recorded| &recorded.entry);
+    for entry in waiting.filter(|entry| !entry.reversal) {
+        if let Some(income) = Income::find(cx, group, &entry.reference, &entry.amount) {
+            for item in income.items {
+                add(item.payer, i64::try_from(item.amount).unwrap_or(i64::MAX));
+            }
+        } else if let Some(payer) = payer_of(cx, &entry.reference) {
+            let seat = group.state.seats.last_of(payer.address());
+            add(seat.map(|seat| seat.seat), units(&entry.amount));
+        }
+    }
+    totals
+}

@@ -136,6 +136,13 @@ correction-lower = { $name }: take { $amount } off the { $fund ->
     [capital] share capital
    *[dues] debt
     }.
+correction-debt-rises = The debt rises by { $amount } for { $names }.
+correction-debt-falls = The debt falls by { $amount } for { $names }.
+correction-debt-stays = Nobody's debt changes today.
+correction-others = { $count ->
+    [one] { $count } other member
+   *[other] { $count } other members
+    }
 correction-charge = The charge for the period from { $day } becomes { $amount }.
 correction-overlap = The period from { $first } is credited from { $day } on, when a new rate began.
 correction-credit = A payment of { $amount } counts as { $before }. It will count as { $after }.

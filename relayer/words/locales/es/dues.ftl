@@ -136,6 +136,13 @@ correction-lower = { $name }: restar { $amount } { $fund ->
     [capital] del capital social
    *[dues] de la deuda
     }.
+correction-debt-rises = La deuda sube { $amount } para { $names }.
+correction-debt-falls = La deuda baja { $amount } para { $names }.
+correction-debt-stays = Hoy no cambia la deuda de nadie.
+correction-others = { $count ->
+    [one] { $count } miembro más
+   *[other] { $count } miembros más
+    }
 correction-charge = El cargo del periodo desde el { $day } pasa a ser de { $amount }.
 correction-overlap = El periodo desde el { $first } se abona a partir del { $day }, cuando empezó otra cuota.
 correction-credit = Un pago de { $amount } cuenta como { $before }. Contará como { $after }.

@@ -2,10 +2,11 @@
 //! grow with them.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, Weak};
 
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Seats};
 use folkmoot_rules::SeatId;
+use jiff::civil::Date;
 
 use super::item::{Basis, Item};
 use super::line::{Event, Line};
@@ -42,10 +43,21 @@ pub(super) struct Charge {
     pub(super) is_agreed: bool,
 }
 
+/// What a waiting correction would do.
+pub(super) struct Preview {
+    /// The day and the members for which it was computed.
+    pub(super) day: Date,
+    pub(super) seats: Weak<Seats>,
+    /// The accounts whose debts would rise by each amount, in order.
+    pub(super) changes: BTreeMap<i64, Vec<SeatId>>,
+}
+
 /// Results that take long to compute in a large group. A new line or a reversal discards them.
 #[derive(Default)]
 pub(super) struct Derived {
     pub(super) report: Mutex<Option<RunningReport>>,
+    /// By the number of a waiting correction.
+    pub(super) previews: Mutex<HashMap<u32, Arc<Preview>>>,
 }
 
 #[derive(Clone, Default)]

@@ -22,6 +22,7 @@ mod opening;
 mod period;
 mod period_report;
 mod personal;
+mod preview;
 mod rates;
 mod reading;
 mod received;

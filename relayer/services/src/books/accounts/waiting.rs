@@ -10,7 +10,7 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountAmount, AccountChange, PaymentCredit, WaitingCorrection};
-use super::wording;
+use super::{preview, wording};
 use crate::books::access::require_books;
 use crate::books::invited;
 use crate::books::second_member::Endorsements;
@@ -98,6 +98,7 @@ fn details(effects: Effects<'_>, directory: &Directory<'_>, request: &Line) -> V
         name: &name,
     }
     .change(change);
+    all.extend(preview::sentences(effects, directory, request, change));
     if !request.reason.is_empty() && concerns.iter().all(|account| is_shown(*account)) {
         all.push(cx.words.quoted(&request.reason));
     }

@@ -40,3 +40,28 @@ async fn a_report_that_was_shown_follows_payments_and_corrections() {
     assert_eq!(club.report(1_000).await, "1 of 3, 1400 short");
     assert_eq!(club.report(500).await, "2 of 3, 500 short");
 }
+
+#[tokio::test]
+async fn a_backdated_rate_shows_whose_debt_changes() {
+    let club = Club::new().await;
+    club.set_dues(rate(12_000, "year", "2026-01-01")).await;
+    assert!(club.set_dues(rate(10_000, "year", "2026-01-01")).await);
+    let effect = async |name: &str| club.waiting(name).await[0].details[1..].join(" ");
+    assert_eq!(
+        effect("Hana").await,
+        "The debt falls by $20 for Hana, Hugo and Hedy."
+    );
+    assert_eq!(
+        effect("Hugo").await,
+        "The debt falls by $20 for Hugo, Hana and 1 other member."
+    );
+
+    let waiver = json!({ "charge": { "account": 3, "first_day": "2026-01-01", "amount": 0 } });
+    club.correct(waiver).await;
+    assert_eq!(
+        effect("Hana").await,
+        "The debt falls by $20 for Hana and Hugo."
+    );
+    club.answer("Hugo", true).await.unwrap();
+    assert_eq!(club.owed().await, [10_000, 10_000, 0]);
+}

@@ -2,7 +2,7 @@
 
 use folkmoot_api::charter::Delegating;
 use folkmoot_journal::Group;
-use folkmoot_services::books::has_dues;
+use folkmoot_services::books::accounts::{Fund, unused_funds};
 use folkmoot_services::{committees, ventures};
 
 use crate::describe::offers::can_work;
@@ -29,10 +29,14 @@ pub(super) async fn unused(
     let has_own_account = req.books_denom(group).is_some()
         && group.budget().is_none()
         && group.joint_books().is_none();
-    if has_own_account && !has_dues(req.services(), group).await? {
-        let capital = paths::below(group.address(), "dues/capital");
-        features.push(("dues", req.page_link(group, "dues")));
-        features.push(("capital", Some(req.link("page-capital", capital))));
+    if has_own_account {
+        for fund in unused_funds(req.services(), group).await? {
+            let capital = paths::below(group.address(), "dues/capital");
+            features.push(match fund {
+                Fund::Dues => ("dues", req.page_link(group, "dues")),
+                Fund::Capital => ("capital", Some(req.link("page-capital", capital))),
+            });
+        }
     }
     features.extend(among_members(req, group));
     features.extend(with_other_groups(req, group));

@@ -146,6 +146,15 @@ async fn earlier_shares_need_a_second_member_and_stakes_must_be_switched_on() {
     let mut books = with_dues().await;
     let [capital, dues, money] =
         ["dues/capital", "dues", "treasury"].map(|page| books.coop.at(page));
+    let about = books.coop.at("about");
+    let offer = "Keep a register of the shares";
+    books
+        .coop
+        .eve
+        .open(&about)
+        .await
+        .shows(200, offer)
+        .lacks("Collect a regular payment");
     let shares = [("capital-parts", "Ada Quill: 500"), REASON];
     books
         .coop
@@ -174,6 +183,7 @@ async fn earlier_shares_need_a_second_member_and_stakes_must_be_switched_on() {
         .shows(200, "share capital is €500")
         .lacks("funding/pay-in");
 
+    books.coop.eve.open(&about).await.lacks(offer);
     let eve = books.coop.eve.open(&capital).await.shows(200, "Ada Quill");
     eve.send("stakes-on", &[])
         .await

@@ -17,7 +17,7 @@ use super::line::Event;
 use super::load::{Purpose, load};
 use super::review::open_questions;
 use super::types::{
-    AccountChange, Corrected, DuesAccount, DuesTerms, NewCorrection, NewDues, OwnDues,
+    AccountChange, Corrected, DuesAccount, DuesTerms, Fund, NewCorrection, NewDues, OwnDues,
 };
 use super::{store, unconfirmed, wording};
 use crate::books::access::{require_books, require_statement};
@@ -36,6 +36,15 @@ const MAX_PERIODS: usize = 120;
 pub async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
     let revision = transfers::revision_of(cx.db.readers(), &store::payer(group.address())).await?;
     Ok(revision > 0 || store::has_released_plan(cx.db, group.address()).await?)
+}
+
+/// Returns which of dues and share capital the group has yet to start.
+pub async fn unused_funds(cx: Context<'_>, group: &Group) -> Result<Vec<Fund>, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let mut unused = Vec::new();
+    unused.extend((!ledger.has_dues()).then_some(Fund::Dues));
+    unused.extend((!ledger.has_capital).then_some(Fund::Capital));
+    Ok(unused)
 }
 
 /// Sets the dues from a day on. Every member is then reminded whenever they owe anything.

@@ -69,6 +69,8 @@ pub(super) struct Ledger {
     /// The accounts that owe dues, and their total.
     pub(super) behind: BTreeSet<SeatId>,
     pub(super) arrears: i64,
+    /// Whether anybody has ever had share capital.
+    pub(super) has_capital: bool,
     pub(super) derived: Arc<Derived>,
     pub(super) rates: Rates,
     pub(super) offset: Offset,
@@ -253,6 +255,7 @@ impl Ledger {
     fn post(&mut self, number: SeatId, fund: Fund, kind: TransferKind, amount: i64) {
         let account = self.accounts.entry(number).or_default();
         if fund == Fund::Capital {
+            self.has_capital = true;
             account.capital = account.capital.saturating_add(amount);
             return;
         }

@@ -41,11 +41,11 @@ mod wording;
 pub(crate) use cache::AccountsCache;
 pub use corrections::{answer_correction, correct};
 pub use directory::{Directory, own_accounts};
-pub use dues::has_dues;
 pub use dues::{
     CorrectionChoices, DuesAccounts, accounts_page, arrears_page, correction_choices, own_dues,
     set_dues,
 };
+pub use dues::{has_dues, unused_funds};
 pub use effects::MAX_PARTS;
 pub(super) use load::capital_in;
 pub(super) use notices::review_tasks;

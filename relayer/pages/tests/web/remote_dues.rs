@@ -53,7 +53,7 @@ async fn pass_newest(sites: &TwoSites, group: &str, voters: &mut [Browser]) {
 }
 
 /// Admits the Rowers as member 4, because only a group with a partner can invite one from another site.
-async fn admit_rowers(sites: &TwoSites, hikers: &mut [Browser]) {
+async fn admit_rowers(sites: &TwoSites, hikers: &mut [Browser]) -> (String, [Browser; 3]) {
     let town = &sites.town;
     let (address, mut rowers) = Box::pin(town.add_club("Rowers", ["Ria", "Roberta", "Roy"])).await;
     let reader = GroupReader::new(&town.club.world.client, &town.hikers);
@@ -78,6 +78,7 @@ async fn admit_rowers(sites: &TwoSites, hikers: &mut [Browser]) {
     }
     let join = json!({ "join": { "group": town.hikers, "lead_time": lead_time } });
     Box::pin(decide(sites, &address, "Ria", &mut rowers, join)).await;
+    (address, rowers)
 }
 
 /// Admits the Swimmers as member 5.
@@ -94,6 +95,26 @@ async fn admit_swimmers(sites: &TwoSites, (hikers, swimmers): &mut Members) {
     Box::pin(country.decide(&country.swimmers, swimmers, "yes")).await;
     sites.wait(3 * DAY).await;
     assert_eq!(town.view(&town.hikers).await.core_seats, 5);
+}
+
+/// Has the Rowers approve and transfer a payment directly to the Hikers.
+async fn pay_hikers(sites: &TwoSites, rowers: &str, voters: &mut [Browser]) {
+    let town = &sites.town;
+    let books = format!("/api/v1{}", at(rowers, "books"));
+    let request =
+        json!({ "payee": { "group": town.hikers }, "amount": 6_000, "description": "Dues" });
+    let (_, order) = voters[0]
+        .api_post(&format!("{books}/payments"), &request)
+        .await;
+    assert!(order["act"].is_object(), "{order}");
+    submit(&town.club, &voters[0], "Ria", &order).await;
+    Box::pin(pass_newest(sites, rowers, voters)).await;
+    let (_, status) = voters[0].api_get(&books).await;
+    let mark = json!({ "id": status["to_pay"][0]["id"], "reference": "Standing order" });
+    let (code, response) = voters[0]
+        .api_post(&format!("{books}/mark-paid"), &mark)
+        .await;
+    assert!(code < 300, "{response}");
 }
 
 async fn correct(sites: &TwoSites, hana: &Browser, change: Value, reason: &str) {
@@ -170,7 +191,7 @@ async fn a_member_group_reads_its_own_account_on_its_own_site() {
 #[tokio::test]
 async fn a_member_groups_site_is_not_sent_who_else_has_paid() {
     let (sites, mut members) = Box::pin(TwoSites::with_clubs()).await;
-    Box::pin(admit_rowers(&sites, &mut members.0)).await;
+    let (rowers, mut voters) = Box::pin(admit_rowers(&sites, &mut members.0)).await;
     Box::pin(admit_swimmers(&sites, &mut members)).await;
     let TwoSites { town, country } = &sites;
     let ([hana, hugo, _], [sam, ..]) = &mut members;
@@ -178,7 +199,10 @@ async fn a_member_groups_site_is_not_sent_who_else_has_paid() {
         json!({ "amount": 6_000, "every": "year", "first_day": "2026-01-01", "groups_too": true });
     correct(&sites, hana, json!({ "rate": { "rate": rate } }), "").await;
     let books = format!("/api/v1{}", at(&town.hikers, "books"));
+    Box::pin(pay_hikers(&sites, &rowers, &mut voters)).await;
+    let (_, status) = hana.api_get(&books).await;
     for (route, entry) in [
+        ("record-debt", json!({ "id": status["debts"][0]["id"] })),
         (
             "income",
             json!({ "amount": 6_000, "description": "Standing order", "payer": 3 }),
@@ -207,6 +231,9 @@ async fn a_member_groups_site_is_not_sent_who_else_has_paid() {
     let shared = town.shared_json().await;
     assert!(shared.contains("Cake stall"));
     assert!(!shared.contains("Standing order"));
+    // An entry's reference begins with its payer. The keys of the Rowers' votes have their address in the middle.
+    assert!(!shared.contains(&format!("\"{rowers}/")), "{shared}");
+    assert!(!shared.contains(&format!(r#""other":"{}""#, town.hikers)));
     let copy = country.link().own().proxy.clone();
     sam.open(&at(&copy, "treasury"))
         .await

@@ -70,6 +70,17 @@ impl<'m> Scope<'m> {
         self.shared.iter().any(|group| group.address() == address)
     }
 
+    /// Whether a payment may be another member group's dues, so that the partner mustn't learn who made it.
+    pub(super) fn hides_payer(&self, payer: &str, payee: &str) -> bool {
+        let is_other = payer != self.proxy.address() && !self.shares(payer);
+        is_other
+            && self.shared.iter().any(|group| {
+                group.address() == payee
+                    && group.joint_books().is_none()
+                    && group.state.seats.last_of(payer).is_some()
+            })
+    }
+
     /// Whether a group is a copy that came through this link.
     pub(super) fn is_received(&self, group: &Group) -> bool {
         let remote = group.remote();

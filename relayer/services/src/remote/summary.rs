@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{ContentView, LinkSide, Origin, SeatView};
 use folkmoot_journal::{About, BooksHistory, Group, Movement, Proposal, Step};
@@ -14,7 +15,7 @@ use super::scope::Scope;
 use crate::books::ENTRY;
 use crate::group_names::founded_at;
 use crate::membership::group_in_seat;
-use crate::register::{Privacy, Registers};
+use crate::register::{Privacy, Reference, Registers};
 use crate::ventures::refused_shares::refused_share_at;
 use crate::ventures::silence;
 
@@ -45,7 +46,8 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
             all.push(summary);
         }
         if scope.proxy.side == LinkSide::Above {
-            let books = former::books(scope, group);
+            let mut books = former::books(scope, group);
+            hide_payers(scope, group, &mut books);
             let words = books
                 .movements
                 .iter()
@@ -304,6 +306,29 @@ fn books_summary(group: &Group, history: BooksHistory, has_texts: bool) -> Summa
     }
 }
 
+/// Replaces each entry's reference that names another member with a reference to no text.
+fn hide_payers(scope: &Scope<'_>, group: &Group, books: &mut BooksHistory) {
+    let confirmed = books
+        .movements
+        .iter_mut()
+        .filter(|movement| movement.cause == ENTRY);
+    let confirmed = confirmed.map(|movement| &mut movement.other);
+    let recorded = books
+        .entries
+        .iter_mut()
+        .map(|recorded| &mut recorded.entry.reference);
+    let mut numbers: BTreeMap<String, usize> = BTreeMap::new();
+    for reference in recorded.chain(confirmed) {
+        let payer = reference.split('/').next().unwrap_or_default();
+        if scope.hides_payer(payer, group.address()) {
+            // A hash of the reference itself could be guessed.
+            let next = numbers.len();
+            let number = numbers.entry(reference.clone()).or_insert(next);
+            *reference = Reference::of("withheld", &number.to_string()).to_string();
+        }
+    }
+}
+
 /// Returns a team's ledger for its overseers, without payers, payees and descriptions, which can name members.
 fn amounts(team: &Group, until: u64) -> BooksHistory {
     let movements = team.history.movements.iter();
@@ -330,7 +355,10 @@ fn joint_payments(scope: &Scope<'_>, group: &Group) -> BooksHistory {
     };
     let movements = group.history.movements.iter().filter(|movement| {
         let other = movement.other.split('/').next().unwrap_or_default();
-        is_joint(other) && movement.at <= scope.until
+        let may_be_dues = is_booked(&movement.coin)
+            && !movement.is_incoming
+            && scope.hides_payer(group.address(), other);
+        is_joint(other) && !may_be_dues && movement.at <= scope.until
     });
     let movements = movements.map(|movement| Movement {
         tx: None,

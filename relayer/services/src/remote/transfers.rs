@@ -38,6 +38,9 @@ fn item(scope: &Scope<'_>, rows: &[Transfer]) -> Option<(String, String)> {
         .iter()
         .find(|row| row.is_local() || !["", partner].contains(&row.source.as_str()))?;
     let key = Key::parse(&first.key)?;
+    if scope.hides_payer(&first.payer, key.payee) {
+        return None;
+    }
     let payer = scope.chain.group(&first.payer)?;
     let payee = scope.chain.group(key.payee);
     let mut changes = payer.history.holder_changes().iter();

@@ -1,5 +1,6 @@
 //! Settlements between partners on two sites.
 
+use super::bank_accounts::set_account;
 use super::bank_transfers::DIFFERENCE;
 use super::books::form;
 use super::joint_steps::{
@@ -255,4 +256,51 @@ async fn a_holder_on_another_site_shares_a_bill_that_comes_after_closing() {
         sue.open(&books).await.shows(200, "A joint cost of $90"),
         "late-cost",
     );
+}
+
+#[tokio::test]
+async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its_claim() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let [hana, hugo, _] = &mut hikers;
+    Box::pin(record_fee(town, hana, "90")).await;
+    sites.wait(1).await;
+    Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
+    sites.wait(31 * DAY).await;
+    set_account(hana, hugo, &town.hikers, "Hill Bank").await;
+    sites.wait(1).await;
+    follow(&mut swimmers[0], DIFFERENCE)
+        .await
+        .shows(200, "Hill Bank");
+    let path = swimmers[0].path.clone();
+    country
+        .complete(&mut swimmers[0], DIFFERENCE, "pay-claim")
+        .await;
+    country.pass_in(&country.swimmers, &mut swimmers).await;
+    let sam = &mut swimmers[0];
+    let day = today(sam, &country.swimmers).await;
+    let id = form(sam.open(&path).await, "transfer-paid");
+    sam.send(&id, &[("amount", "30"), ("date", &day)]).await;
+    sites.wait(1).await;
+    let day = today(hana, &town.hikers).await;
+    // Her other difference is the fee in her own books.
+    let books = hana.open(&at(&town.hikers, "books")).await.html.clone();
+    for rest in books.split("payments/transfers?id=").skip(1) {
+        let page = format!("payments/transfers?id={}", between(rest, "", "\""));
+        if hana
+            .open(&at(&town.hikers, &page))
+            .await
+            .html
+            .contains("says it has paid $30")
+        {
+            break;
+        }
+    }
+    let id = form(hana, "transfer-arrived");
+    hana.send(&id, &[("amount", "30"), ("date", &day)]).await;
+
+    set_account(hana, hugo, &town.hikers, "Dale Bank").await;
+    sites.wait(8 * DAY).await;
+    hugo.open("/").await.shows(200, "bank account has changed");
+    assert!(!country.club.stores("Dale Bank").await);
 }

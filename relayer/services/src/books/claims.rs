@@ -29,7 +29,7 @@ pub(super) async fn of<'a>(
     transfers: &Transfers,
 ) -> Result<Vec<Obligation<'a>>, Error> {
     let mut all = Vec::from_iter(of_leaver(cx, venture, transfers));
-    for claim in late_money::claims(cx.db, cx.registers, cx.chain, venture).await? {
+    for claim in late_money::claims(cx, venture, transfers).await? {
         all.push(to_late_money(cx, venture, &claim, transfers));
     }
     Ok(all)

@@ -3,7 +3,7 @@
 //! Each partner should have gained what the money would have added to its part. Money that never counted is with the
 //! account holder, and money that counted later went to the later partners. The differences become claims between them.
 
-use cosmwasm_std::{Coin, Uint128};
+use cosmwasm_std::Coin;
 use folkmoot_api::accounts::{Account, ENTRY_WAIT_SECONDS, Exit, Period};
 use folkmoot_api::joint_books::split;
 use folkmoot_journal::{Group, LateClaim, Model, RecordedEntry, SettledPeriod};
@@ -11,13 +11,14 @@ use folkmoot_rules::{SeatId, Seconds};
 
 use super::amounts::{signed, total, units};
 use super::key::{CLAIM, Key};
+use super::late_gains::{Gain, LateGains};
 use super::movements::{self, payments_at, was_confirmed};
 use super::periods;
 use super::records::{EntryKind, Income};
 use super::side::written_off;
-use super::transfers::{self, Transfer, TransferKind};
-use crate::database::Database;
-use crate::register::{Reference, Register, Registers};
+use super::transfers::{Transfer, Transfers};
+use crate::context::Context;
+use crate::register::{Reference, Register};
 
 /// How long after a period's end an entry can still belong to it.
 pub(crate) const MAX_DELAY: Seconds = Seconds::days(366);
@@ -52,72 +53,28 @@ pub(crate) fn is_debtor(joint: &Group, key: &Key<'_>, partner: &str) -> bool {
 
 /// A former partner can't read later records, so the joint group's own site works the claims out for everybody.
 pub(crate) async fn claims(
-    db: &Database,
-    registers: &Registers,
-    chain: &Model,
+    cx: Context<'_>,
     joint: &Group,
+    transfers: &Transfers,
 ) -> sqlx::Result<Vec<LateClaim>> {
     if let Some(remote) = joint.remote() {
         return Ok(remote.claims.clone());
     }
-    let joint = chain.group(joint.address()).unwrap_or(joint);
-    let mut all = Vec::new();
+    let joint = cx.chain.group(joint.address()).unwrap_or(joint);
     if joint.history.settlements().periods.is_empty() {
-        return Ok(all);
+        return Ok(Vec::new());
     }
-    let register = registers.load(db, joint.address()).await?;
-    let history = History {
-        chain,
+    let register = cx.registers.load(cx.db, joint.address()).await?;
+    let mut history = History {
+        chain: cx.chain,
         joint,
         register: &register,
+        transfers,
+        gains: LateGains::default(),
     };
-    let excesses = transfers::with_approved_excess(db, joint.address()).await?;
-    all.extend(transfers::by_side(&excesses).flat_map(|side| history.of_excess(side)));
-    let entries = joint.history.entries();
-    let mut repeats = Vec::new();
-    for (index, recorded) in entries.iter().enumerate() {
-        if was_confirmed(joint, recorded) {
-            if !repeats.contains(&index) {
-                all.extend(history.counted_late(index));
-            }
-            continue;
-        }
-        let Some(period) = history.disputed_in(recorded) else {
-            continue;
-        };
-        let amount = effect(recorded);
-        let fair = history.fair(period, amount);
-        let held = history.with_holder(period, amount);
-        let disputed = history.between(&history.source(index), period, &fair, &held);
-        let Some(repeat) = (index + 1..entries.len())
-            .find(|later| !repeats.contains(later) && history.repeats(recorded, &entries[*later]))
-        else {
-            all.extend(disputed);
-            all.extend(history.holders_cost(index, period));
-            continue;
-        };
-        repeats.push(repeat);
-        // The partners corrected it together, in time for the settlement.
-        if history.period_at(entries[repeat].at) == Some(period) {
-            continue;
-        }
-        // Only the amount that the second entry lacks is still in dispute.
-        let corrected = effect(&entries[repeat]);
-        let mut counted = history.counted(entries[repeat].at, corrected);
-        counted.extend(history.with_holder(period, amount - corrected));
-        let rows = transfers::concerning(db, joint.address()).await?;
-        // Once a treasurer has acted on the dispute it stands, and the holder claims back what the others now gain.
-        if rows
-            .iter()
-            .any(|row| disputed.iter().any(|claim| key(claim) == row.key))
-        {
-            all.extend(disputed);
-            all.extend(history.between(&history.source(repeat), period, &held, &counted));
-        } else {
-            all.extend(history.between(&history.source(repeat), period, &fair, &counted));
-        }
-    }
-    Ok(all)
+    Ok(transfers
+        .claims
+        .get(cx.chain, &register, || history.claims()))
 }
 
 /// Returns an entry's effect on the balance.
@@ -129,9 +86,6 @@ fn effect(recorded: &RecordedEntry) -> i64 {
         amount
     }
 }
-
-/// How much a partner gains, or loses if that is negative.
-type Gain = (SeatId, i64);
 
 /// The entry or the excess that claims arise from.
 struct Source {
@@ -146,10 +100,76 @@ struct History<'a> {
     chain: &'a Model,
     joint: &'a Group,
     register: &'a Register,
+    transfers: &'a Transfers,
+    gains: LateGains,
 }
 
-impl History<'_> {
-    fn settled(&self) -> &[SettledPeriod] {
+impl<'a> History<'a> {
+    fn claims(&mut self) -> Vec<LateClaim> {
+        let entries = self.joint.history.entries();
+        let mut repeats = Vec::new();
+        let mut late = Vec::new();
+        for (index, recorded) in entries.iter().enumerate() {
+            if was_confirmed(self.joint, recorded) {
+                late.extend((!repeats.contains(&index)).then_some((index, None)));
+            } else if let Some(period) = self.disputed_in(recorded) {
+                let repeat = (index + 1..entries.len()).find(|later| {
+                    !repeats.contains(later) && self.repeats(recorded, &entries[*later])
+                });
+                repeats.extend(repeat);
+                late.push((index, Some((period, repeat))));
+            }
+        }
+        late.sort_by_key(|(index, _)| entries[*index].ended.map(|(_, height)| height));
+        let mut excesses = self.transfers.excesses().into_iter().peekable();
+        let mut all = Vec::new();
+        for (index, dispute) in late {
+            while let Some((first, row)) = excesses.next_if(|(_, row)| row.at <= entries[index].at)
+            {
+                all.extend(self.approved_late(first, row).unwrap_or_default());
+            }
+            all.extend(match dispute {
+                Some((period, repeat)) => self.disputed(index, period, repeat),
+                None => self.counted_late(index),
+            });
+        }
+        for (first, row) in excesses {
+            all.extend(self.approved_late(first, row).unwrap_or_default());
+        }
+        all
+    }
+
+    /// `repeat` is the position of a later entry that has counted the same money.
+    fn disputed(&mut self, index: usize, period: usize, repeat: Option<usize>) -> Vec<LateClaim> {
+        let entries = self.joint.history.entries();
+        // The partners corrected it together, in time for the settlement.
+        if repeat.is_some_and(|repeat| self.period_at(entries[repeat].at) == Some(period)) {
+            return Vec::new();
+        }
+        let amount = effect(&entries[index]);
+        let fair = self.gains.add(self.settled(), period, amount);
+        let held = self.with_holder(period, amount);
+        let mut all = self.between(&self.source(index), period, &fair, &held);
+        let Some(repeat) = repeat else {
+            all.extend(self.holders_cost(index, period));
+            return all;
+        };
+        // Only the amount that the second entry lacks is still in dispute.
+        let corrected = effect(&entries[repeat]);
+        let mut counted = self.counted(entries[repeat].at, corrected);
+        counted.extend(self.with_holder(period, amount - corrected));
+        if all
+            .iter()
+            .all(|claim| self.transfers.rows(&key(claim)).is_empty())
+        {
+            return self.between(&self.source(repeat), period, &fair, &counted);
+        }
+        // Once a treasurer has acted on the dispute it stands, and the holder claims back what the others now gain.
+        all.extend(self.between(&self.source(repeat), period, &held, &counted));
+        all
+    }
+
+    fn settled(&self) -> &'a [SettledPeriod] {
         &self.joint.history.settlements().periods
     }
 
@@ -307,19 +327,9 @@ impl History<'_> {
         }
     }
 
-    fn of_excess(&self, side: &[Transfer]) -> Vec<LateClaim> {
-        let approvals = side
-            .iter()
-            .filter(|row| row.kind == TransferKind::WrittenOff);
-        approvals
-            .filter_map(|row| self.approved_late(&side[0], row))
-            .flatten()
-            .collect()
-    }
-
     /// Shares a cost that was approved only after its period: a higher invoice, or a payment that a restore had lost.
     /// `first` is the first row of the same payment.
-    fn approved_late(&self, first: &Transfer, approval: &Transfer) -> Option<Vec<LateClaim>> {
+    fn approved_late(&mut self, first: &Transfer, approval: &Transfer) -> Option<Vec<LateClaim>> {
         let joint = self.joint;
         // Refunding a partner twice is no cost of the venture.
         let key = Key::parse(&approval.key)
@@ -348,7 +358,8 @@ impl History<'_> {
             at: approval.at,
             height: key.height,
         };
-        Some(self.between(&source, period, &self.fair(period, amount), &actual))
+        let fair = self.gains.add(self.settled(), period, amount);
+        Some(self.between(&source, period, &fair, &actual))
     }
 
     /// Returns when the first payment to an address since a height passed, in Unix seconds.
@@ -361,7 +372,7 @@ impl History<'_> {
         Some(receipt.map_or(payment.at, |receipt| receipt.decided_at))
     }
 
-    fn counted_late(&self, index: usize) -> Vec<LateClaim> {
+    fn counted_late(&mut self, index: usize) -> Vec<LateClaim> {
         let recorded = &self.joint.history.entries()[index];
         let mut all = Vec::new();
         for (period, settled) in self.settled().iter().enumerate() {
@@ -376,40 +387,18 @@ impl History<'_> {
             let origins = self.origins(recorded).unwrap_or_default().into_iter();
             let own = origins.filter(|(at, _)| self.period_at(*at) == Some(period));
             let amount = total(own.map(|(_, amount)| amount));
+            if amount == 0 {
+                continue;
+            }
+            let fair = self.gains.add(self.settled(), period, amount);
             all.extend(self.between(
                 &self.source(index),
                 period,
-                &self.fair(period, amount),
+                &fair,
                 &self.counted(recorded.at, amount),
             ));
         }
         all
-    }
-
-    /// Returns what an amount would have added to each part. Money that would have stayed in the reserves is left out.
-    fn fair(&self, period: usize, amount: i64) -> Vec<Gain> {
-        let period = &self.settled()[period].period;
-        let change = Uint128::from(amount.unsigned_abs());
-        let after = period.parts_of(match amount {
-            0.. => period.total.saturating_add(change),
-            _ => period.total.saturating_sub(change),
-        });
-        let gains = period
-            .parts()
-            .into_iter()
-            .zip(after)
-            .map(|(before, after)| {
-                let kept = if period.is_capped {
-                    0
-                } else {
-                    signed(after.kept) - signed(before.kept)
-                };
-                (
-                    after.seat,
-                    kept.saturating_add(signed(after.refund) - signed(before.refund)),
-                )
-            });
-        gains.collect()
     }
 
     fn with_holder(&self, period: usize, amount: i64) -> Vec<Gain> {

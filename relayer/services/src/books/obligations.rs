@@ -72,6 +72,45 @@ pub(super) async fn list<'a>(
     group: &'a Group,
     selection: &mut Selection<'_>,
 ) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut found = gather(cx, group, selection).await?;
+    let mut checks = Checks::new(cx);
+    for obligation in &mut found {
+        end_sides(cx, obligation).await?;
+        obligation.check = match (&obligation.handover, obligation.position) {
+            _ if obligation.to_pay() == 0 => Check::default(),
+            (Some(handover), _) => checks.handover(handover).await?,
+            (None, Some(position)) => checks.payment(obligation.payer, position).await?,
+            (None, None) => Check::default(),
+        };
+        obligation.pay_to = bank_account::for_debtor(cx, obligation).await?;
+    }
+    Ok(found)
+}
+
+/// Whether either side's figures say that a group has yet to pay a debt, or to return an excess.
+pub(crate) async fn has_to_transfer(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+    for mut obligation in gather(cx, group, &mut Selection::default()).await? {
+        end_sides(cx, &mut obligation).await?;
+        for side in &obligation.sides {
+            let sender = if side.owed() > 0 {
+                Role::Payer
+            } else {
+                Role::Payee
+            };
+            if side.owed() != 0 && obligation.has(sender, group) {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// The part of [`list`] that is the same for every caller.
+async fn gather<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    selection: &mut Selection<'_>,
+) -> Result<Vec<Obligation<'a>>, Error> {
     let held = with_held(cx.chain, group);
     let mut found = Vec::new();
     for payer in &held {
@@ -100,17 +139,6 @@ pub(super) async fn list<'a>(
     found.retain(|obligation| {
         obligation.has(Role::Payer, group) || obligation.has(Role::Payee, group)
     });
-    let mut checks = Checks::new(cx);
-    for obligation in &mut found {
-        end_sides(cx, obligation).await?;
-        obligation.check = match (&obligation.handover, obligation.position) {
-            _ if obligation.to_pay() == 0 => Check::default(),
-            (Some(handover), _) => checks.handover(handover).await?,
-            (None, Some(position)) => checks.payment(obligation.payer, position).await?,
-            (None, None) => Check::default(),
-        };
-        obligation.pay_to = bank_account::for_debtor(cx, obligation).await?;
-    }
     Ok(found)
 }
 

@@ -13,7 +13,7 @@ use super::transfers::{self, Transfer, Transfers};
 use crate::context::Context;
 
 /// Reads the rows again only after this or another process has changed one, or the books have changed.
-pub(super) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Transfers>> {
+pub(crate) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Transfers>> {
     let revision = transfers::revision_of(cx.db.readers(), payer.address()).await?;
     let cache = cx
         .ledgers

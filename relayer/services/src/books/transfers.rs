@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use sqlx::{AnyConnection, AnyExecutor};
 
 use super::amounts::total;
+use super::claims_cache::ClaimsCache;
 use super::dated::{PaymentsToGroup, Times};
 use super::key::{HANDOVER, Key, PaymentPosition};
 use crate::database::Database;
@@ -299,6 +300,7 @@ pub(crate) struct Transfers {
     pub(super) to_groups: Mutex<HashMap<String, Arc<PaymentsToGroup>>>,
     /// The keys that have rows, and belong to no payment in the books.
     pub(super) unmatched: Vec<String>,
+    pub(super) claims: ClaimsCache,
 }
 
 impl Transfers {
@@ -319,6 +321,19 @@ impl Transfers {
         total(standing(&self.side(key, "")).iter().map(Transfer::paid))
     }
 
+    /// Returns each of the payer's rows that puts an excess to a vote, after the first row of its payment. Oldest first.
+    pub(super) fn excesses(&self) -> Vec<(&Transfer, &Transfer)> {
+        let mut all = Vec::new();
+        for rows in self.by_key.values() {
+            let approvals = rows
+                .iter()
+                .filter(|row| row.receiver.is_empty() && row.kind == TransferKind::WrittenOff);
+            all.extend(approvals.map(|row| (&rows[0], row)));
+        }
+        all.sort_by_key(|&(_, row)| (row.at, &row.key, row.number));
+        all
+    }
+
     pub(super) fn keys(&self) -> impl Iterator<Item = &str> {
         self.by_key.keys().map(String::as_str)
     }
@@ -335,18 +350,6 @@ pub(crate) async fn concerning(db: &Database, group: &str) -> sqlx::Result<Vec<T
         "SELECT * FROM payments_made WHERE grp = $1 OR payee = $1 ORDER BY grp, payment, receiver, number",
     );
     query.bind(group).fetch_all(db.readers()).await
-}
-
-/// Returns the payer's rows for each of its payments whose excess has been put to a vote, sorted for [`by_side`].
-pub(super) async fn with_approved_excess(
-    db: &Database,
-    payer: &str,
-) -> sqlx::Result<Vec<Transfer>> {
-    let query = sqlx::query_as(
-        "SELECT * FROM payments_made WHERE grp = $1 AND receiver = '' AND payment IN \
-         (SELECT payment FROM payments_made WHERE grp = $1 AND kind = 'written_off') ORDER BY payment, number",
-    );
-    query.bind(payer).fetch_all(db.readers()).await
 }
 
 pub(crate) fn by_side(rows: &[Transfer]) -> impl Iterator<Item = &[Transfer]> {

@@ -8,26 +8,44 @@ use sqlx::AnyConnection;
 
 use super::addresses::local_address;
 use super::items::{Item, SharedAccount, to_json};
-use super::marks::has_held;
 use super::scope::Scope;
 use super::summary;
-use crate::books::MAX_DETAILS;
 use crate::books::bank_account::{self, Published};
-use crate::books::late_money;
+use crate::books::{MAX_DETAILS, has_to_transfer};
+use crate::context::Context;
 use crate::database::Database;
 use crate::membership::has_joined;
-use crate::register::Registers;
+use crate::secret::id_of;
 
 pub(super) const KEY: &str = "account/";
 
-/// Returns the key and the JSON of each account. Without joint books, a member group gets only the account for its dues.
+/// Returns the key and the JSON of each account. A former partner learns of a new account only while it owes money.
 pub(super) async fn to_send(
-    db: &Database,
-    registers: &Registers,
+    cx: Context<'_>,
     scope: &Scope<'_>,
 ) -> sqlx::Result<Vec<(String, String)>> {
+    let mut all = current(cx.db, scope).await?;
+    if all.is_empty() || !scope.is_former() {
+        return Ok(all);
+    }
+    let query = sqlx::query_scalar(
+        "SELECT hash FROM sent_items WHERE proxy = $1 AND item LIKE 'account/%'",
+    );
+    let sent: Vec<String> = query
+        .bind(scope.proxy.address())
+        .fetch_all(cx.db.readers())
+        .await?;
+    let is_sent = |(_, json): &(String, String)| sent.contains(&id_of(json));
+    if !all.iter().all(is_sent) && !still_owes(cx, scope).await? {
+        all.retain(is_sent);
+    }
+    Ok(all)
+}
+
+/// Without joint books, a member group gets only the account for its dues.
+async fn current(db: &Database, scope: &Scope<'_>) -> sqlx::Result<Vec<(String, String)>> {
     let joint = match scope.proxy.side {
-        LinkSide::Above if can_owe(db, registers, scope).await? => scope.shared.clone(),
+        LinkSide::Above if scope.until != 0 => scope.shared.clone(),
         LinkSide::Below => scope.written_in(),
         _ => Vec::new(),
     };
@@ -60,37 +78,25 @@ pub(super) async fn to_send(
     Ok(all)
 }
 
-/// Whether a partner can have to transfer money. After leaving, that is an unpaid share, money that it held,
-/// or its fraction of a late cost.
-async fn can_owe(db: &Database, registers: &Registers, scope: &Scope<'_>) -> sqlx::Result<bool> {
-    if scope.until == 0 {
-        return Ok(false);
-    }
+async fn still_owes(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<bool> {
+    let address = scope.proxy.address();
+    // The joint books know of an unpaid share even if the partner's own payments haven't arrived.
     let books = scope.local.joint_books();
-    let owes_share = books.is_some_and(|books| {
-        books
-            .due
-            .iter()
-            .any(|due| due.group == scope.proxy.address())
-    });
-    let mut debts = scope.local.history.settlements().debts.iter();
-    let owes_refund = debts.any(|debt| debt.debtor == scope.proxy.address());
-    if !scope.is_former() || owes_share || owes_refund || has_held(scope, scope.local) {
+    if books.is_some_and(|books| !books.unpaid(address).is_zero()) {
         return Ok(true);
     }
-    let claims = late_money::claims(db, registers, scope.chain, scope.local).await?;
-    Ok(claims
-        .iter()
-        .any(|claim| claim.debtor == scope.proxy.address()))
+    let Some(partner) = cx.chain.group(address) else {
+        return Ok(false);
+    };
+    let owes = Box::pin(has_to_transfer(cx, partner)).await;
+    owes.map_err(|error| {
+        sqlx::Error::Protocol(format!("a partner's debts can't be read: {}", error.code))
+    })
 }
 
-/// Returns a number that changes whenever the items do, which the passing of time can cause.
-pub(super) async fn version(
-    db: &Database,
-    registers: &Registers,
-    scope: &Scope<'_>,
-) -> sqlx::Result<i64> {
-    let items = to_send(db, registers, scope).await?;
+/// Returns a number that changes whenever an account does, which the passing of time can cause.
+pub(super) async fn version(db: &Database, scope: &Scope<'_>) -> sqlx::Result<i64> {
+    let items = current(db, scope).await?;
     let mut hasher = DefaultHasher::new();
     items.hash(&mut hasher);
     Ok(hasher.finish().cast_signed())

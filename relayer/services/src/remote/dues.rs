@@ -45,7 +45,7 @@ impl Sender {
         }
     }
 
-    fn context<'a>(&'a self, chain: &'a Arc<Model>) -> Context<'a> {
+    pub(super) fn context<'a>(&'a self, chain: &'a Arc<Model>) -> Context<'a> {
         Context {
             db: &self.db,
             registers: &self.registers,

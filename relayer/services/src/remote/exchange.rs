@@ -114,7 +114,7 @@ impl Exchange {
         {
             return Ok(Some(Arc::clone(&known.outbox)));
         }
-        let mut outbox = Outbox::gather(&self.db, &self.registers, &scope).await?;
+        let mut outbox = Outbox::gather(self.dues.context(&chain), &scope).await?;
         if let Some(json) = self.dues.item(&chain, &scope).await? {
             outbox.add_json(dues::KEY.to_owned(), json);
         }
@@ -152,7 +152,7 @@ impl Exchange {
             counts.extend([posts, length, marks]);
             counts.push(self.edits(group.address()).await?);
         }
-        counts.push(accounts::version(&self.db, &self.registers, scope).await?);
+        counts.push(accounts::version(&self.db, scope).await?);
         counts.push(self.dues.version(chain, scope).await?);
         for group in &scope.shared {
             let silences = silence::lasting(group, chain.now.at);

@@ -16,8 +16,8 @@ use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
 use super::scope::Scope;
 use super::texts::TextToSend;
 use super::{accounts, details, marks, parts, posts, summary, texts, transfers};
+use crate::context::Context;
 use crate::database::Database;
-use crate::register::Registers;
 use crate::secret::id_of;
 
 /// The bytes of items in a page. The rest is left for keys and cursors, and for other kinds of attachment.
@@ -46,11 +46,8 @@ pub(super) struct Outbox {
 }
 
 impl Outbox {
-    pub(super) async fn gather(
-        db: &Database,
-        registers: &Registers,
-        scope: &Scope<'_>,
-    ) -> sqlx::Result<Self> {
+    pub(super) async fn gather(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<Self> {
+        let Context { db, registers, .. } = cx;
         let mut outbox = Self {
             keeps_records: scope.is_former(),
             ..Self::default()
@@ -69,7 +66,7 @@ impl Outbox {
             let hash = last_summaries.version(scope, &summary.key, &summary.json);
             outbox.add(summary.key, hash, Source::Json(summary.json));
         }
-        for (key, json) in parts::to_send(db, registers, scope).await? {
+        for (key, json) in parts::to_send(cx, scope).await? {
             outbox.add_json(key, json);
         }
         for (key, json) in marks::to_send(db, scope).await? {
@@ -78,7 +75,7 @@ impl Outbox {
         for (key, json) in transfers::to_send(db, scope).await? {
             outbox.add_json(key, json);
         }
-        for (key, json) in accounts::to_send(db, registers, scope).await? {
+        for (key, json) in accounts::to_send(cx, scope).await? {
             outbox.add_json(key, json);
         }
         let authors = Authors {

@@ -8,9 +8,8 @@ use super::addresses::{Incoming, local_address, replace_in};
 use super::former::movements_for;
 use super::items::{Item, SharedParts, to_json};
 use super::scope::Scope;
-use crate::books::late_money;
-use crate::database::Database;
-use crate::register::Registers;
+use crate::books::{late_money, transfers_of};
+use crate::context::Context;
 
 /// Limits on what a partner's site can make this one calculate.
 const MAX_ACCOUNTS: usize = 200;
@@ -18,8 +17,7 @@ const MAX_WAITING: usize = 50;
 
 /// Returns the key and the JSON of each shared joint group's item.
 pub(super) async fn to_send(
-    db: &Database,
-    registers: &Registers,
+    cx: Context<'_>,
     scope: &Scope<'_>,
 ) -> sqlx::Result<Vec<(String, String)>> {
     let mut all = Vec::new();
@@ -30,11 +28,12 @@ pub(super) async fn to_send(
         else {
             continue;
         };
+        let transfers = transfers_of(cx, joint).await?;
         let mut parts = SharedParts {
             group: joint.address().to_owned(),
             accounts: accounts.clone(),
             settlements: joint.history.settlements().clone(),
-            claims: late_money::claims(db, registers, scope.chain, joint).await?,
+            claims: late_money::claims(cx, joint, &transfers).await?,
         };
         if scope.until == 0 || scope.is_former() {
             parts.keep_own(scope, joint);

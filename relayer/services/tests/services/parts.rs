@@ -424,3 +424,24 @@ async fn a_successor_that_leaves_passes_on_the_part_that_it_has_received() {
         assert_eq!(club.expected_at_bank().await, 100_000, "{:?}", club.members);
     }
 }
+
+#[tokio::test]
+async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, _] = founders(&venture);
+    spend(&both, 45_000).await;
+    hikers.propose(&venture.address, Decision::Close {}).await;
+    pass(&both).await;
+    assert_eq!(finish(&both).await, [70_000, 85_000]);
+    // The Swimmers approved $200, so they keep $800. Late income raises their refund by $10.
+    for (amount, balances) in [
+        (-12_000, [62_000, 81_000]),
+        (3_000, [64_000, 82_000]),
+        (-9_000, [57_000, 80_000]),
+        (-1_500, [55_500, 80_000]),
+    ] {
+        hikers.record(amount, None).await;
+        assert_eq!(finish(&both).await, balances, "after {amount}");
+    }
+    assert_eq!(hikers.expected_at_bank().await, 55_500);
+}

@@ -1,0 +1,80 @@
+//! Divides late money between the partners of its own period, so that no partner bears more than its part in total.
+
+use std::collections::HashMap;
+
+use folkmoot_api::accounts::{Account, Period};
+use folkmoot_journal::SettledPeriod;
+use folkmoot_rules::SeatId;
+
+use super::amounts::signed;
+
+/// How much a partner gains, or loses if that is negative.
+pub(super) type Gain = (SeatId, i64);
+
+/// Add the amounts in the order in which they began to count, so that a new one changes no earlier claim.
+#[derive(Default)]
+pub(super) struct LateGains {
+    by_period: HashMap<usize, Divided>,
+}
+
+/// The late money of one period so far.
+#[derive(Default)]
+struct Divided {
+    /// Leaves out the costs that the period's total couldn't cover.
+    amount: i64,
+    by_seat: HashMap<u32, i64>,
+}
+
+impl LateGains {
+    /// Returns what a further amount would have added to each part of the period at this position.
+    pub(super) fn add(
+        &mut self,
+        settled: &[SettledPeriod],
+        position: usize,
+        amount: i64,
+    ) -> Vec<Gain> {
+        let period = &settled[position].period;
+        // Closed books settle their last period again after each late income.
+        let is_last = |other: &SettledPeriod| !other.period.accounts.iter().any(Account::stays);
+        let first = settled[..position].iter().position(is_last);
+        let divided = self.by_period.entry(first.unwrap_or(position)).or_default();
+        let earlier = divided.amount;
+        divided.amount = earlier.saturating_add(amount).max(-signed(period.total));
+
+        // While no part runs out, an amount is rounded by itself, and doesn't depend on the others.
+        let lowest = earlier.min(divided.amount).min(amount).min(0);
+        let is_independent =
+            parts_after(period, lowest).iter().all(|part| *part > 0) && !period.is_capped;
+        let before = parts_after(period, 0);
+        let after = parts_after(
+            period,
+            if is_independent {
+                amount
+            } else {
+                divided.amount
+            },
+        );
+        let mut gains = Vec::new();
+        for ((account, before), after) in period.accounts.iter().zip(before).zip(after) {
+            let so_far = divided.by_seat.entry(account.seat.0).or_default();
+            let gain = match is_independent {
+                true => after - before,
+                false => (after - before).saturating_sub(*so_far),
+            };
+            *so_far = so_far.saturating_add(gain);
+            gains.push((account.seat, gain));
+        }
+        gains
+    }
+}
+
+/// Returns each account's part after a change of the total. Money that would have stayed in the reserves is left out.
+fn parts_after(period: &Period, change: i64) -> Vec<i64> {
+    let total = signed(period.total).saturating_add(change).max(0);
+    let parts = period.parts_of(total.unsigned_abs().into()).into_iter();
+    let amounts = parts.map(|part| match period.is_capped {
+        true => signed(part.refund),
+        false => signed(part.refund.saturating_add(part.kept)),
+    });
+    amounts.collect()
+}

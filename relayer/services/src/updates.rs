@@ -1,7 +1,6 @@
 //! Recent events between groups that a member should hear of, although they need no answer.
 
-use folkmoot_api::books::is_booked;
-use folkmoot_journal::{Group, Movement, Proposal};
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_words::say;
 
@@ -33,7 +32,6 @@ pub(crate) fn notices(reader: Reader<'_>, membership: &Membership<'_>) -> Vec<No
         all.extend(concerns(reader, group, proposal));
     }
     all.extend(departures(cx, group));
-    all.extend(debts(cx, group, since));
     all.retain(|update| update.since >= Some(since));
     all
 }
@@ -133,43 +131,4 @@ fn departures(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         all.push(Notice::update(cx, group, key, title, path, at));
     }
     all
-}
-
-/// Returns what a group owes other groups, and what they owe it.
-fn debts(cx: Context<'_>, group: &Group, since: u64) -> Vec<Notice> {
-    let mut all = Vec::new();
-    for payer in cx.chain.groups.values() {
-        let newest_first = payer.history.movements.iter().enumerate().rev();
-        for (index, payment) in newest_first.take_while(|(_, movement)| movement.at >= since) {
-            if [payer.address(), &payment.other].contains(&group.address())
-                && let Some(payee) = cx.chain.group(&payment.other)
-                && is_owed(payer, payee, payment)
-            {
-                let key = key(payer, "debt", index, payment.at);
-                let title = say!(
-                    cx.words,
-                    "update-debt",
-                    payer = name(cx, payer),
-                    payee = name(cx, payee),
-                    amount = cx.words.money(&payment.coin)
-                );
-                let path = paths::below(group.address(), "books");
-                all.push(Notice::update(cx, group, key, title, path, payment.at).about_money(cx));
-            }
-        }
-    }
-    all
-}
-
-/// A partner's share doesn't count: it isn't due until all partners have agreed, and is then its treasurer's task.
-fn is_owed(payer: &Group, payee: &Group, payment: &Movement) -> bool {
-    let reference = format!("{}/{}/", payer.address(), payment.height);
-    let newest_first = payee.history.movements.iter().rev();
-    let is_confirmed = newest_first
-        .take_while(|entry| entry.height >= payment.height)
-        .any(|entry| {
-            entry.is_incoming && entry.other.starts_with(&reference) && entry.coin == payment.coin
-        });
-    let is_share = payee.state.seats.last_of(payer.address()).is_some();
-    !payment.is_incoming && is_booked(&payment.coin) && !is_confirmed && !is_share
 }

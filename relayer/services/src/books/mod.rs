@@ -138,4 +138,5 @@ pub use tasks::tasks;
 pub(crate) use transfer_cache::transfers_of;
 pub use transfer_steps::update_transfers;
 pub use types::*;
+pub(crate) use updates::new_debts;
 pub use updates::updates;

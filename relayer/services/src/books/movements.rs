@@ -164,6 +164,14 @@ pub(super) fn all_payments(group: &Group) -> impl Iterator<Item = (&Movement, Pa
     positioned(group, 0..count(group)).filter(|(movement, _)| is_payment(movement))
 }
 
+/// Returns the payments at this Unix time or later.
+pub(super) fn payments_since(group: &Group, time: u64) -> Vec<PaymentPosition> {
+    let all = &group.history.movements;
+    let start = all.partition_point(|movement| movement.at < time);
+    let recent = positioned(group, start..all.len()).filter(|(movement, _)| is_payment(movement));
+    recent.map(|(_, position)| position).collect()
+}
+
 pub(super) fn payments_at(group: &Group, height: u64) -> impl Iterator<Item = &Movement> {
     let block = group.history.movements[block_at(group, height)].iter();
     block.filter(|movement| is_payment(movement))

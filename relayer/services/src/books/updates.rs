@@ -9,14 +9,15 @@ use super::custody::joint_groups;
 use super::key::key;
 use super::movements;
 use super::obligation::Obligation;
+use super::obligation_types::Role;
 use super::records::{Party, Payment};
 use super::transfer_cache::transfers_of;
 use super::{discards, obligations, settlement_notes};
 use crate::context::Context;
 use crate::error::Error;
 use crate::notices::Notice;
-use crate::paths;
 use crate::updates::RECENT;
+use crate::{group_names, paths};
 
 /// Returns the news from a group's own books, and from those of its present and former joint groups.
 pub async fn updates(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {
@@ -73,6 +74,51 @@ async fn owed_to_caller(
             let path = paths::below(home.address(), "bank-details");
             let notice = Notice::update(cx, payer, key, title, path, at);
             all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
+        }
+    }
+    Ok(all)
+}
+
+/// Announces the recent payments between a group and others, until they arrive. `member_since` is in Unix seconds.
+pub(crate) async fn new_debts(
+    cx: Context<'_>,
+    group: &Group,
+    member_since: u64,
+) -> Result<Vec<Notice>, Error> {
+    let since = cx.now().saturating_sub(RECENT.0).max(member_since);
+    let name = |party: &Group| group_names::label(cx.chain, cx.words, party);
+    let mut all = Vec::new();
+    for payer in cx.chain.groups.values() {
+        for position in movements::payments_since(payer, since) {
+            let payment = movements::at(payer, position.index);
+            let is_own = [payer.address(), &payment.other].contains(&group.address());
+            let Some(payee) = cx.chain.group(&payment.other).filter(|_| is_own) else {
+                continue;
+            };
+            // A share isn't due until all partners have agreed, and a member group's dues are no news for the others.
+            if payee.state.seats.last_of(payer.address()).is_some() {
+                continue;
+            }
+            let transfers = transfers_of(cx, payer).await?;
+            let mut debt = Obligation::of_payment(cx, payer, position, &transfers);
+            obligations::end_sides(cx, &mut debt).await?;
+            if let Some(creditor) = debt.side(Role::Payee).filter(|side| side.owed() > 0) {
+                let title = say!(
+                    cx.words,
+                    "update-debt",
+                    payer = name(debt.debtor()),
+                    payee = name(creditor.group),
+                    amount = cx.words.money(&debt.coin(creditor.owed()))
+                );
+                let key = format!(
+                    "update/{}/debt/{}/{}",
+                    payer.address(),
+                    position.index,
+                    debt.at
+                );
+                let path = paths::below(group.address(), "books");
+                all.push(Notice::update(cx, group, key, title, path, debt.at).about_money(cx));
+            }
         }
     }
     Ok(all)

@@ -63,6 +63,7 @@ async fn of_membership(
             all.extend(discussion::for_attendee(reader, team).await?);
         }
     }
+    all.extend(Box::pin(crate::books::new_debts(cx, group, membership.seat.since)).await?);
     all.extend(plans::notices(cx, group, plans));
     all.extend(Box::pin(of_group(cx, group)).await?);
     all.extend(discussion::for_attendee(reader, group).await?);

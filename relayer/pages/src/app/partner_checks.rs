@@ -7,6 +7,7 @@ use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Model;
 use folkmoot_protocol::links::{AttachmentPage, Attachments, Backlog, LinkStatus};
 use folkmoot_services::trust::{Env, exchange, findings};
+use folkmoot_services::ventures::ANSWER_KEY;
 
 use crate::site::{Pages, Site};
 
@@ -145,11 +146,20 @@ impl Attachments for WithChecks {
         let Some(cursor) = content.filter(|_| content != content_before) else {
             return Ok(());
         };
+        let has_answers = page.items.iter().any(|item| {
+            item.body["key"]
+                .as_str()
+                .is_some_and(|key| key.starts_with(ANSWER_KEY))
+        });
         let content = AttachmentPage {
             after: content_before.map(str::to_owned),
             cursor: cursor.to_owned(),
             items: page.items,
         };
-        self.content.accept(link, content).await
+        self.content.accept(link, content).await?;
+        if has_answers && let Some(site) = self.site.upgrade() {
+            site.pairing_news.notify_one();
+        }
+        Ok(())
     }
 }

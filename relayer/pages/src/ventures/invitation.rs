@@ -58,7 +58,7 @@ async fn render(req: &RequestContext, invitation: &Invitation) -> Reply {
     let heading = ventures::invitation_line(words, &req.chain, plan, invited);
     let mut page = Page::new(req, heading.clone());
     let (mut eligible, mut obstacles) = sort_groups(req, plan);
-    obstacles.extend(answer_elsewhere(req, invited));
+    obstacles.extend(answer_elsewhere(req, plan, invited));
     let form = match choose(req, &eligible, invited) {
         Some(index) => {
             Some(answer(&mut page, plan, invitation.number, eligible.remove(index)).await)
@@ -104,11 +104,19 @@ async fn render(req: &RequestContext, invitation: &Invitation) -> Reply {
     page.finish()
 }
 
+fn candidates<'a>(req: &'a RequestContext, plan: &Plan) -> Vec<&'a Group> {
+    let mut groups = ventures::own_groups(req.services());
+    if plan.oversight.is_none() {
+        groups.extend(ventures::groups_elsewhere(req.services()));
+    }
+    groups
+}
+
 /// Returns the visitor's groups that could answer, and a sentence about each that couldn't.
 fn sort_groups<'a>(req: &'a RequestContext, plan: &Plan) -> (Vec<&'a Group>, Vec<String>) {
     let mut eligible = Vec::new();
     let mut obstacles = Vec::new();
-    for group in ventures::own_groups(req.services()) {
+    for group in candidates(req, plan) {
         match ventures::check_partner(req.services(), plan, group) {
             Ok(()) => eligible.push(group),
             Err(error) => {
@@ -127,10 +135,17 @@ fn named_group<'a>(req: &'a RequestContext, invited: &str) -> Option<&'a Group> 
     groups.find(|group| group.name().to_lowercase() == invited.to_lowercase())
 }
 
-/// Only a joint group's own site has the keys with which it answers.
-fn answer_elsewhere(req: &RequestContext, invited: &str) -> Option<String> {
+/// Says who can answer for a joint group on another site, if this site can't forward the answer.
+fn answer_elsewhere(req: &RequestContext, plan: &Plan, invited: &str) -> Option<String> {
     let words = &req.words;
-    let site = remote::site_of(req.services(), named_group(req, invited)?)?;
+    let named = named_group(req, invited)?;
+    if candidates(req, plan)
+        .iter()
+        .any(|group| group.address() == named.address())
+    {
+        return None;
+    }
+    let site = remote::site_of(req.services(), named)?;
     Some(say!(
         words,
         "forming-answer-elsewhere",
@@ -141,9 +156,11 @@ fn answer_elsewhere(req: &RequestContext, invited: &str) -> Option<String> {
 
 /// Returns the index of the group that the visitor chose, of their only group, or of the only one with the invited name.
 fn choose(req: &RequestContext, eligible: &[&Group], invited: &str) -> Option<usize> {
-    let is_only_choice = eligible.len() == 1 && named_group(req, invited).is_none();
+    let local = eligible.iter().filter(|group| group.remote().is_none());
+    let is_only_choice = local.count() == 1 && named_group(req, invited).is_none();
     let is_meant = |group: &&Group| match req.query_param("group") {
-        "" => is_only_choice || group.name().to_lowercase() == invited.to_lowercase(),
+        "" if is_only_choice => group.remote().is_none(),
+        "" => group.name().to_lowercase() == invited.to_lowercase(),
         address => group.address() == address,
     };
     let first = eligible.iter().position(is_meant);
@@ -156,7 +173,8 @@ async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, number: usize, group: &Gro
     // Across sites, the member first compares the fingerprint.
     let votes_second = plan.is_admission()
         || plan.side_of(number) == Some(OversightSide::Team)
-        || plan.original.is_some();
+        || plan.original.is_some()
+        || group.remote().is_some();
     let can_vote = plan.unanswered() == 1 && !votes_second && waiting_notice(req, group).is_none();
     let mut form = Form::new(req, "agree");
     form.post_to(paths::with(req.uri.path(), &[("group", group.address())]));

@@ -1,4 +1,4 @@
-//! What a group's own pages show of ventures and oversight: the open plans, and the links that start one.
+//! Lists a group's open plans for ventures and oversight, and links to the pages that start a plan.
 
 use folkmoot_journal::Group;
 use folkmoot_services::ventures::{self, Progress};

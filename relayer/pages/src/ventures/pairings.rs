@@ -4,7 +4,9 @@ use std::collections::HashMap;
 use std::convert::Infallible;
 use std::time::Duration;
 
-use folkmoot_services::ventures::{call_site, prepare_pairing, unfinished_pairings};
+use folkmoot_services::ventures::{
+    advance_answers, call_site, prepare_pairing, unfinished_pairings,
+};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 
@@ -17,6 +19,8 @@ const SEARCH_INTERVAL: Duration = Duration::from_secs(30);
 const MIN_PAUSE: Duration = Duration::from_secs(1);
 const MAX_LOCAL_PAUSE: Duration = Duration::from_secs(10);
 const MAX_CALL_PAUSE: Duration = Duration::from_secs(60);
+/// How often the progress of a forwarded answer is reported.
+const ANSWER_PAUSE: Duration = Duration::from_secs(3);
 /// A pause is this fraction of the time since the last news.
 const PAUSE_DIVISOR: u32 = 20;
 
@@ -49,6 +53,7 @@ impl Pages {
         let mut schedules: HashMap<String, Option<Schedule>> = HashMap::new();
         let mut steps = JoinSet::new();
         loop {
+            let has_answers = is_leader() && Box::pin(self.advance_answers()).await;
             let links = match is_leader() {
                 true => self.unfinished_pairings().await,
                 false => Vec::new(),
@@ -62,6 +67,7 @@ impl Pages {
             }
             let start = Instant::now();
             let mut pause = match steps.is_empty() {
+                _ if has_answers => ANSWER_PAUSE,
                 true => SEARCH_INTERVAL,
                 false => MAX_LOCAL_PAUSE,
             };
@@ -83,6 +89,22 @@ impl Pages {
         let req = self.own_context();
         let links = unfinished_pairings(req.services()).await;
         links.unwrap_or_default()
+    }
+
+    /// Returns true while an answer from a member on another site is unfinished.
+    async fn advance_answers(&self) -> bool {
+        let req = self.own_context();
+        let mut has_work = false;
+        for group in req.chain.groups.values() {
+            for proxy in group.proxies() {
+                let result = advance_answers(req.services(), &*self.0, group, proxy).await;
+                has_work |= result.unwrap_or_else(|refusal| {
+                    tracing::debug!(?refusal, "a forwarded answer couldn't be handled");
+                    true
+                });
+            }
+        }
+        has_work
     }
 
     fn own_context(&self) -> RequestContext {

@@ -280,6 +280,12 @@ fn form_for<'a>(
 
 fn note(req: &RequestContext, plan: &Plan, progress: &Progress) -> Option<String> {
     let stage = progress.stage;
+    if let Some(code) = plan
+        .forwarded()
+        .and_then(|forwarded| forwarded.refusal.as_deref())
+    {
+        return Some(Refusal::conflict(code).sentence(&req.words));
+    }
     if plan.kind() == PlanKind::Oversight {
         let state = Sides::of(plan, &req.chain).and_then(Sides::state);
         return Some(req.t(match stage {

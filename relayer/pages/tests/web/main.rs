@@ -86,6 +86,7 @@ mod proposal_page;
 mod public_fields;
 mod reader_answers;
 mod recovery;
+mod remote_answers;
 mod remote_books;
 mod remote_decisions;
 mod remote_departures;

@@ -216,8 +216,8 @@ async fn an_invitation_to_a_venture_is_not_answered_for_a_club_by_mistake() {
     let plan = country.plan(&mut ria, &club, &terms).await;
     sam.open(&plan.links[0])
         .await
-        .shows(200, "Send the link to a member")
-        .lacks("form-agree");
+        .shows(200, "Answer for Summer Committee")
+        .lacks("Answer for Swimmers");
 }
 
 #[tokio::test]

@@ -25,6 +25,7 @@ impl Operation {
                 | Self::ReadLedger
                 | Self::ReadBooks
                 | Self::ReadPlans
+                | Self::AgreeToPlan
                 | Self::JoinSharedDiscussion
                 | Self::ReadDiscussion
                 | Self::Comment

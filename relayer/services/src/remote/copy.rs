@@ -69,6 +69,7 @@ pub(super) fn build(
             | Item::Paid(_)
             | Item::Account(_)
             | Item::Dues(_)
+            | Item::Answer(_)
             | Item::Transfers(_) => {}
         }
     }

@@ -9,7 +9,7 @@ use super::addresses::local_address;
 /// erase a post in a higher group. The cursor stays too, so that the partner doesn't send everything again.
 const DELETIONS: &[&str] = &[
     "DELETE FROM received_items WHERE proxy = $1 \
-     AND (item LIKE 'group/%' OR item LIKE 'proposal/%' OR item LIKE 'books/%')",
+     AND (item LIKE 'group/%' OR item LIKE 'proposal/%' OR item LIKE 'books/%' OR item LIKE 'parts/%' OR item LIKE 'answer/%')",
     "UPDATE link_cursors SET unfinished = '', version = version + 1 WHERE proxy = $1",
     "DELETE FROM unread_items WHERE proxy = $1",
     "DELETE FROM link_evidence WHERE proxy = $1",

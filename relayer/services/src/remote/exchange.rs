@@ -10,13 +10,15 @@ use folkmoot_protocol::links::{AttachmentPage, Attachments, Backlog, LinkStatus,
 use tokio::sync::{Mutex, watch};
 
 use super::copies::Copies;
+use super::items::{Item, to_json};
 use super::outbox::Outbox;
 use super::scope::Scope;
 use super::{accounts, dues, posts, receive, unread};
 use crate::database::Database;
 use crate::ledger_cache::LedgerCache;
 use crate::register::Registers;
-use crate::ventures::silence;
+use crate::ventures::forwarding::items::SharedAnswer;
+use crate::ventures::{forwarding, silence};
 
 pub struct Exchange {
     db: Database,
@@ -33,6 +35,7 @@ struct Gathered {
     outbox: Arc<Outbox>,
     chain: Arc<Model>,
     counts: Vec<i64>,
+    answers: Vec<(String, SharedAnswer)>,
     /// Whether it has changes that the transport hasn't been told of.
     has_news: bool,
 }
@@ -108,7 +111,9 @@ impl Exchange {
             return Ok(None);
         };
         let counts = self.counts(&chain, &scope).await?;
+        let answers = forwarding::items::to_send(&self.db, &chain, scope.proxy).await?;
         if let Some(known) = outboxes.get(proxy)
+            && known.answers == answers
             && known.counts == counts
             && has_same_groups(&known.chain, &chain)
         {
@@ -118,12 +123,16 @@ impl Exchange {
         if let Some(json) = self.dues.item(&chain, &scope).await? {
             outbox.add_json(dues::KEY.to_owned(), json);
         }
+        for (key, answer) in answers.clone() {
+            outbox.add_json(key, to_json(&Item::Answer(Box::new(answer))));
+        }
         let outbox = Arc::new(outbox);
         let has_changed = outbox.record(&self.db, proxy, chain.now.at).await?;
         let gathered = Gathered {
             outbox: Arc::clone(&outbox),
             chain: Arc::clone(&chain),
             counts,
+            answers,
             has_news: has_changed || outboxes.get(proxy).is_none_or(|known| known.has_news),
         };
         outboxes.insert(proxy.to_owned(), gathered);

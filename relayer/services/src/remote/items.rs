@@ -18,6 +18,7 @@ use serde_json::{Value, json};
 use crate::books::accounts::SharedDues;
 use crate::books::transfers::TransferKind;
 use crate::discussion::Kind;
+use crate::ventures::forwarding::items::SharedAnswer;
 
 /// The largest item, in bytes of JSON. The largest file fits.
 pub(super) const MAX_ITEM_BYTES: usize = 4_000_000;
@@ -40,6 +41,7 @@ pub(super) enum Item {
     Transfers(SharedTransfers),
     Parts(Box<SharedParts>),
     Dues(SharedDues),
+    Answer(Box<SharedAnswer>),
 }
 
 /// A group without its people.

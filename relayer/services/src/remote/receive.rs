@@ -6,12 +6,13 @@ use folkmoot_protocol::links::{AttachmentPage, RELEASE};
 use serde::de::IgnoredAny;
 use sqlx::AnyConnection;
 
-use super::items::{Item, MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, Thread, from_json};
+use super::items::{Item, MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, Thread, from_json, to_json};
 use super::quotas::{KEPT_FOR_COMMENTS, Quota, Usage};
 use super::scope::Scope;
 use super::unread::{self, Unread, size};
 use super::{accounts, dues, marks, posts, texts, transfers};
 use crate::database::Database;
+use crate::ventures::ANSWER_KEY;
 
 /// What a row takes besides its item, roughly, in bytes.
 const ROW_OVERHEAD: i64 = 200;
@@ -338,6 +339,9 @@ impl<'a> Receiver<'a> {
                 let is_stored = dues::store(self.db, scope, &shared).await?;
                 is_stored.then(Stored::default)
             }
+            Item::Answer(answer) if key.starts_with(ANSWER_KEY) => {
+                Some(with_body(to_json(&answer)))
+            }
             Item::Paid(mark) if key.starts_with("paid/") => {
                 let is_stored = marks::store(self.db, scope, mark).await?;
                 is_stored.then(Stored::default)
@@ -384,7 +388,7 @@ impl<'a> Receiver<'a> {
         } else if key.starts_with(TEXT_KEY) && !stored.body.is_empty() {
             texts::erase(self.db, &stored.body, key).await?;
             self.has_erased = true;
-        } else {
+        } else if !key.starts_with(ANSWER_KEY) {
             return self.save(key, stored).await;
         }
         self.usage.add(&stored.quota, ROW_OVERHEAD - stored.bytes);

@@ -92,6 +92,12 @@ fn may_name(scope: &Scope<'_>, group: &Group, proposal: &Proposal, other: &Group
     if group.remote().is_some() {
         return is_within_reach(group, other);
     }
+    // The partner votes on joining a federation that has invited the group.
+    if other.state.seats.last_of(group.address()).is_some()
+        || group.proxy(other.address()).is_some()
+    {
+        return true;
+    }
     let is_local = |address: &str| scope.chain.proxy(address).is_none();
     match &proposal.view.origin {
         Origin::Own { seat } => {

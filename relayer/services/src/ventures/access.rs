@@ -9,6 +9,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::membership::{Membership, all_memberships};
 use crate::permissions::Operation;
+use crate::remote::runs_old_release;
 
 /// How long after its deadline a plan still counts as current.
 const AFTERMATH: Seconds = Seconds::days(14);
@@ -51,10 +52,27 @@ pub fn own_groups(cx: Context<'_>) -> Vec<&Group> {
     groups
 }
 
+/// Returns the joint groups on other sites for which the caller can answer a link.
+pub fn groups_elsewhere(cx: Context<'_>) -> Vec<&Group> {
+    let mut groups = groups_for(cx, Operation::AgreeToPlan);
+    groups.retain(|group| takes_forwarded_answers(cx, group));
+    groups
+}
+
+/// An answer crosses only one link, and release 0.1.1 doesn't read it.
+pub(super) fn takes_forwarded_answers(cx: Context<'_>, group: &Group) -> bool {
+    let remote = group.remote();
+    remote.is_some_and(|remote| remote.proxy == group.address()) && !runs_old_release(cx, group)
+}
+
 /// Returns the numbers of the partners for which the caller can act.
 pub fn own_numbers(cx: Context<'_>, plan: &Plan) -> Vec<usize> {
-    let groups = own_groups(cx).into_iter();
+    let groups = match plan.forwarded() {
+        Some(_) => groups_elsewhere(cx),
+        None => own_groups(cx),
+    };
     groups
+        .into_iter()
         .filter_map(|group| plan.number_of(group.address()))
         .collect()
 }

@@ -7,6 +7,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PartnerLinkChange, PlanStage};
 
 use super::access::{self, own_numbers, require_inviter};
+use super::forwarding::answer as forwarded;
 use super::host::Host;
 use super::pairing::record::Pairing;
 use super::pairing::site::split_link;
@@ -77,17 +78,26 @@ pub(super) async fn issue(
     Ok(Issued { plan, links })
 }
 
+fn unknown() -> Error {
+    Error::missing("partner-link-unknown")
+}
+
+/// Returns a link's plan and the invited partner's number, even if the link has been used.
+pub(super) async fn find(cx: Context<'_>, secret: &str) -> Result<(Plan, usize), Error> {
+    let link_hash = id_of(secret);
+    if let Some(found) = store::by_link(cx.db, &link_hash).await? {
+        return Ok(found);
+    }
+    let opened = Pairing::load(cx.db, &link_hash).await?;
+    let opened = opened.filter(|pairing| pairing.invited.is_some());
+    invited::plan_of(cx, &opened.ok_or_else(unknown)?).await
+}
+
 /// Looks up a link without using it. The caller needn't be signed in.
 pub async fn invitation(cx: Context<'_>, secret: &str) -> Result<Invitation, Error> {
-    let unknown = || Error::missing("partner-link-unknown");
-    let link_hash = id_of(secret);
-    let (plan, number) = match store::by_link(cx.db, &link_hash).await? {
+    let (plan, number) = match forwarded::find(cx, secret).await? {
         Some(found) => found,
-        None => {
-            let opened = Pairing::load(cx.db, &link_hash).await?;
-            let opened = opened.filter(|pairing| pairing.invited.is_some());
-            invited::plan_of(cx, &opened.ok_or_else(unknown)?).await?
-        }
+        None => find(cx, secret).await?,
     };
     let expires = plan.partners.get(number).ok_or_else(unknown)?.link_expires;
     let is_answered = own_numbers(cx, &plan).contains(&number);
@@ -160,7 +170,10 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
         return Err(Error::conflict("plan-already-partner"));
     }
     cx.require_active(plan.inviter())?;
-    check_ready(group)?;
+    // The group's own site checks that it is ready.
+    if plan.oversight.is_some() || !access::takes_forwarded_answers(cx, group) {
+        check_ready(group)?;
+    }
     oversight::check_answer(cx.chain, plan, group)?;
     if plan.denom.is_some() && group.budget().is_some() {
         return Err(Error::conflict("plan-committee"));
@@ -190,6 +203,16 @@ pub async fn accept<H: Host>(
     secret: &str,
 ) -> Result<Plan, H::Error> {
     cx.require(group, Operation::AgreeToPlan)?;
+    Box::pin(answer(cx, host, group, secret)).await
+}
+
+/// Like [`accept`], without checking the caller.
+pub(super) async fn answer<H: Host>(
+    cx: Context<'_>,
+    host: &H,
+    group: &Group,
+    secret: &str,
+) -> Result<Plan, H::Error> {
     let Invitation {
         plan: before,
         number,
@@ -199,11 +222,16 @@ pub async fn accept<H: Host>(
     match before.address_of(number) {
         Some(answered) if answered == group.address() => {}
         Some(_) => return Err(Error::new(410, "partner-link-used").into()),
+        None if group.remote().is_some() => {
+            check_partner(cx, &plan, group)?;
+            return Ok(forwarded::forward(cx, host.origin(), group, secret, &plan, number).await?);
+        }
         None if plan.original.is_some() => {
             check_partner(cx, &plan, group)?;
             invited::answer(cx, group, secret, plan).await?;
             call_inviter(cx, host, secret).await;
-            return Ok(invitation(cx, secret).await?.plan);
+            let (plan, _) = find(cx, secret).await?;
+            return Ok(plan);
         }
         None => {
             check_partner(cx, &plan, group)?;

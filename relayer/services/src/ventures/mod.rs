@@ -9,6 +9,7 @@
 mod access;
 pub mod agreed;
 mod creation;
+pub(crate) mod forwarding;
 mod host;
 mod links;
 mod names;
@@ -26,7 +27,9 @@ mod store;
 mod terms;
 pub mod voting_time;
 
-pub use access::{current_plans, own_groups, own_numbers, plan, plans};
+pub use access::{current_plans, groups_elsewhere, own_groups, own_numbers, plan, plans};
+pub use forwarding::items::KEY as ANSWER_KEY;
+pub use forwarding::task::advance_answers;
 pub use host::Host;
 pub use links::{
     Invitation, accept, cancel, change_link, check_partner, check_ready, invitation, open_link,

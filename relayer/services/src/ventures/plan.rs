@@ -1,6 +1,7 @@
 //! A plan as it is stored. Its JSON can only gain optional fields.
 
 use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Model};
 use folkmoot_protocol::links::{Party, Terms, fingerprint};
 use folkmoot_protocol::site_api::ventures::{
@@ -44,7 +45,7 @@ pub struct Plan {
     pub sharing: Option<SharingTerms>,
 }
 
-/// What the inviting site last reported about its plan.
+/// The inviting site's last report about its plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Original {
     pub kind: PlanKind,
@@ -58,6 +59,22 @@ pub struct Original {
     pub earlier: Vec<(String, u64)>,
     /// The name of a running venture's account holder.
     pub holder: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub forwarded: Option<Box<Forwarded>>,
+}
+
+/// A member's answer for a joint group on another site, with that site's last report.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Forwarded {
+    pub link: String,
+    /// The hash of the terms that the member saw.
+    pub terms: String,
+    pub state: PartnerState,
+    /// The joint group's next proposal, with the addresses of its own chain.
+    pub actions: Vec<Action>,
+    pub fingerprint: Option<String>,
+    /// The error's code, if the joint group's site couldn't answer.
+    pub refusal: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -177,6 +194,10 @@ impl Plan {
         }
     }
 
+    pub fn forwarded(&self) -> Option<&Forwarded> {
+        self.original.as_ref()?.forwarded.as_deref()
+    }
+
     pub fn kind(&self) -> PlanKind {
         match self.oversight {
             Some(_) => PlanKind::Oversight,
@@ -220,6 +241,9 @@ impl Plan {
 
     /// Returns the code that this site and a partner's site both show.
     pub fn fingerprint(&self, number: usize) -> Option<String> {
+        if let Some(forwarded) = self.forwarded().filter(|_| number == INVITER) {
+            return forwarded.fingerprint.clone();
+        }
         let id = self.link_with(number)?.terms.link_id().ok()?;
         Some(fingerprint(&id))
     }

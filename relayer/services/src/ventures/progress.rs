@@ -8,7 +8,7 @@ use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanSta
 use folkmoot_rules::{ProposalId, Status};
 
 use super::oversight::Sides;
-use super::plan::{INVITER, Plan, PlanKind, Remote};
+use super::plan::{Forwarded, INVITER, Plan, PlanKind, Remote};
 use crate::membership::{has_joined, with_partners_at};
 use crate::oversight::ReviewState;
 
@@ -166,7 +166,31 @@ impl PartnerProgress {
         }
     }
 
+    /// The joint group's site doesn't know that a group here is voting on whether to make the proposal.
+    fn of_forwarded(chain: &Model, joint: &str, forwarded: &Forwarded) -> Self {
+        let own = chain
+            .proxy(joint)
+            .and_then(|proxy| chain.group(&proxy.own().group));
+        let unfinished = own.into_iter().flat_map(|group| group.unfinished());
+        let mut actions = unfinished.flat_map(|proposal| &proposal.content.actions);
+        let is_requested = actions.any(|action| {
+matches!(action, Action::ProposeUpstream { group, proposal } if group == joint && proposal.actions == forwarded.actions)
+});
+        let state = match forwarded.state {
+            PartnerState::ToPropose if is_requested => PartnerState::Voting,
+            reported => reported,
+        };
+        Self {
+            state,
+            proposal: None,
+            decided_at: None,
+        }
+    }
+
     fn of(plan: &Plan, chain: &Model, number: usize) -> Self {
+        if let Some((joint, forwarded)) = plan.address_of(number).zip(plan.forwarded()) {
+            return Self::of_forwarded(chain, joint, forwarded);
+        }
         if let Some(remote) = plan.remote(number) {
             return Self::of_remote(plan, chain, number, remote);
         }

@@ -44,19 +44,17 @@ pub async fn proposal<H: Host>(
         .number_of(group.address())
         .ok_or_else(|| Error::missing("plan-unknown"))?;
     check_turn(&Progress::of(&plan, cx.chain), number)?;
-    let chain = ensure_venture(cx, host, &mut plan).await?;
-    let steps = outstanding(&plan, &chain, number, group);
-    let actions = steps
-        .iter()
-        .map(|step| action(&plan, &chain, number, *step));
-    let mut actions = actions
-        .collect::<Option<Vec<_>>>()
-        .ok_or_else(Error::try_later)?;
     // The contract refuses the characters that isolate right-to-left text.
     let words = Words {
         isolates: false,
         ..cx.words.clone()
     };
+    if group.remote().is_some() {
+        return Ok(forwarded_proposal(&words, cx.chain, &plan)?);
+    }
+    let chain = ensure_venture(cx, host, &mut plan).await?;
+    let steps = outstanding(&plan, &chain, number, group);
+    let mut actions = actions_for(&plan, &chain, number, &steps)?;
     let untrusted = untrusted_proxy(cx, &plan, group)?;
     let (key, named) = if let Some(sides) = Sides::of(&plan, cx.chain) {
         let has_funders = plan.oversight.is_some_and(|terms| terms.has_funders);
@@ -96,6 +94,50 @@ pub async fn proposal<H: Host>(
         title,
         text: Text::Stored(proposal_text(&words, &chain, &plan)),
         actions,
+        parties: Vec::new(),
+    })
+}
+
+fn actions_for(
+    plan: &Plan,
+    chain: &Model,
+    number: usize,
+    steps: &[Step],
+) -> Result<Vec<Action>, Error> {
+    let actions = steps.iter().map(|step| action(plan, chain, number, *step));
+    actions.collect::<Option<_>>().ok_or_else(Error::try_later)
+}
+
+/// Returns the actions with which an invited joint group agrees, for a member on another site to propose.
+pub(super) fn joining_actions(
+    cx: Context<'_>,
+    chain: &Model,
+    plan: &Plan,
+    number: usize,
+    joint: &Group,
+) -> Result<Vec<Action>, Error> {
+    let steps = outstanding(plan, chain, number, joint);
+    let mut actions = actions_for(plan, chain, number, &steps)?;
+    let untrusted = untrusted_proxy(cx, plan, joint)?;
+    keep_one_decision(joint, untrusted.as_ref(), &mut actions);
+    Ok(actions)
+}
+
+fn forwarded_proposal(words: &Words, chain: &Model, plan: &Plan) -> Result<ProposalSpec, Error> {
+    let forwarded = plan
+        .forwarded()
+        .ok_or_else(|| Error::forbidden("plan-other-host"))?;
+    let name = plan.name.as_str();
+    let title = match forwarded.actions.as_slice() {
+        [] => return Err(Error::conflict("plan-waiting")),
+        [Action::ChangeRules { .. }] => say!(words, "pairing-title-trust"),
+        [Action::PayShare { .. }] => say!(words, "forming-title-pay", group = name),
+        _ => say!(words, "forming-title-join", group = name),
+    };
+    Ok(ProposalSpec {
+        title,
+        text: Text::Stored(proposal_text(words, chain, plan)),
+        actions: forwarded.actions.clone(),
         parties: Vec::new(),
     })
 }

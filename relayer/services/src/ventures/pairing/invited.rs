@@ -36,6 +36,16 @@ pub async fn start(
         .map(Group::address)
         .find(|group| host.relays_for(group));
     let group = group.ok_or_else(|| Error::forbidden("plan-voters-only"))?;
+    start_for(cx, group, site, secret).await
+}
+
+/// Like [`start`], without a caller. The pairing counts towards this group's quota.
+pub async fn start_for(
+    cx: Context<'_>,
+    group: &str,
+    site: String,
+    secret: &str,
+) -> Result<(), Error> {
     check_allowed(cx, &site)?;
     let link = id_of(secret);
     let before = Pairing::load(cx.db, &link).await?;
@@ -63,13 +73,12 @@ pub async fn plan_of(cx: Context<'_>, pairing: &Pairing) -> Result<(Plan, usize)
         Some(answered) => store::by_id(cx.db, &answered.plan).await?,
         None => None,
     };
-    let plan = stored.unwrap_or_else(|| copy(cx, pairing, received));
+    let plan = stored.unwrap_or_else(|| copy(cx, &pairing.site, &received.offer, &received.status));
     Ok((plan, received.offer.number))
 }
 
 /// The copy has no address of the other chain, because a group here could have the same one.
-fn copy(cx: Context<'_>, pairing: &Pairing, received: &Received) -> Plan {
-    let Received { offer, status, .. } = received;
+pub fn copy(cx: Context<'_>, site: &str, offer: &Offer, status: &Status) -> Plan {
     let expires = offer.expires.min(LINK_LIFETIME.after(cx.now()));
     let partners = offer.places.iter().map(|place| Partner {
         name: place.name.clone(),
@@ -101,14 +110,15 @@ fn copy(cx: Context<'_>, pairing: &Pairing, received: &Received) -> Plan {
             is_our_turn: false,
             earlier: Vec::new(),
             holder: None,
+            forwarded: None,
         }),
     };
-    update(cx, &mut plan, &pairing.site, status);
+    update(cx, &mut plan, site, status);
     plan
 }
 
 /// Copies what the inviting site reports about the plan and the other partners.
-fn update(cx: Context<'_>, plan: &mut Plan, site: &str, status: &Status) {
+pub fn update(cx: Context<'_>, plan: &mut Plan, site: &str, status: &Status) {
     if plan.link_with(INVITER).is_some() {
         plan.deadline = status.deadline.min(MAX_PERIOD.after(plan.created_at));
     }

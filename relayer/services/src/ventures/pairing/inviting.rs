@@ -115,7 +115,7 @@ pub fn note(cx: Context<'_>, origin: &str, plan: &Plan, number: usize) -> Body {
     }))
 }
 
-fn offer(plan: &Plan, number: usize) -> Offer {
+pub fn offer(plan: &Plan, number: usize) -> Offer {
     let places = plan.partners.iter().map(|partner| Place {
         name: partner.name.clone(),
         share: partner.share,
@@ -145,7 +145,7 @@ const fn without_funders(oversight: Oversight) -> Oversight {
     }
 }
 
-fn status(chain: &Model, origin: &str, plan: &Plan) -> Status {
+pub fn status(chain: &Model, origin: &str, plan: &Plan) -> Status {
     let progress = Progress::of(plan, chain);
     let identity = |number| match plan.remote(number) {
         Some(remote) => Some(Identity {

@@ -316,7 +316,7 @@ impl Offer {
 }
 
 impl Status {
-    fn is_valid(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         let mut groups = self.partners.iter().filter_map(|one| one.group.as_ref());
         groups.all(|group| is_name(&group.name) && is_site(&group.site))
             && self.earlier.len() <= MAX_EARLIER

@@ -35,7 +35,6 @@ impl Site {
             db: &self.db,
             client: self.intake.chain().ok_or("the web app has no node")?,
             chain,
-            links: self.intake.links(),
             is_chain_closed: self.is_chain_closed(),
         })
     }

@@ -3,8 +3,10 @@
 use folkmoot_booth::Selection;
 
 use super::assembly::{BYLAWS, NAMES};
+use super::paired::Members;
 use super::partners::BARBECUE;
 use super::remote_steps::SENT;
+use super::silent_partners::{SILENT, summarise_one_ballot, until_silence_ends};
 use super::two_sites::TwoSites;
 use super::venture::Venture;
 use super::{Browser, DAY, ethereum};
@@ -67,8 +69,7 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
     members
 }
 
-#[tokio::test]
-async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
+async fn with_secretive_partner() -> (TwoSites, Members) {
     let mut sites = Box::pin(TwoSites::start()).await;
     let (address, hikers) = sites
         .town
@@ -83,6 +84,26 @@ async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
         ("public", "on"),
     ];
     Box::pin(sites.form_venture(&mut members, &terms)).await;
+    (sites, members)
+}
+
+#[tokio::test]
+async fn a_secret_ballot_that_was_neither_counted_nor_reported_ends_a_silence() {
+    let (sites, (mut hikers, _)) = Box::pin(with_secretive_partner()).await;
+    let town = &sites.town;
+    sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    for days in [8, 2, 5] {
+        sites.wait(days * DAY).await;
+    }
+    hikers[0].open("/").await.shows(200, SILENT);
+    summarise_one_ballot(&sites, "/electorate/vote/in_box/view/turnout").await;
+    until_silence_ends(&sites, &mut hikers[0]).await;
+}
+
+#[tokio::test]
+async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
+    let (sites, mut members) = Box::pin(with_secretive_partner()).await;
     let TwoSites { town, country } = &sites;
     let (hikers, [eve, ..]) = &mut members;
     let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;

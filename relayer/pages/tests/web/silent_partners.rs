@@ -1,16 +1,15 @@
 //! Removing a partner that ignores joint votes, or whose site has gone.
 
-use folkmoot_protocol::links::Subject;
-use folkmoot_rules::ProposalId;
+use serde_json::{Value, json};
 
-use super::DAY;
 use super::partners::BARBECUE;
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
 use super::venture::{Planned, Venture, at};
+use super::{Browser, DAY};
 
 const REMOVE: &str = "Remove silent partners";
-const SILENT: &str = "answered since";
+pub(super) const SILENT: &str = "answered since";
 const OWN_GROUP: &str = "the other partners can remove your group";
 const TITLE: [(&str, &str); 1] = [("title", "Remove Swimmers")];
 
@@ -113,26 +112,51 @@ async fn a_partner_whose_site_has_gone_is_removed_and_can_be_invited_again() {
     assert_eq!(town.view(&town.venture).await.core_seats, 2);
 }
 
+/// Has the Hikers' site hear of one ballot in the Swimmers' newest vote from its summary alone, as from release 0.1.1.
+/// `count` is the JSON pointer of a number in that vote.
+pub(super) async fn summarise_one_ballot(sites: &TwoSites, count: &str) {
+    let TwoSites { town, country } = sites;
+    let newest = country.view(&country.swimmers).await.proposals;
+    let key = format!("proposal/{}/{newest}", country.swimmers);
+    let mut page = country.shared_page().await;
+    let mut items = page.items.iter_mut().map(|item| &mut item.body);
+    let vote = &mut items.find(|item| item["key"] == key).unwrap()["item"]["proposal"]["proposal"];
+    assert!(vote.pointer(count).is_some(), "{vote}");
+    let count = vote.pointer_mut(count).unwrap();
+    *count = match count {
+        Value::String(_) => json!("1"),
+        _ => json!(1),
+    };
+    town.accept_json(&json!(page).to_string()).await;
+}
+
+pub(super) async fn until_silence_ends(sites: &TwoSites, member: &mut Browser) {
+    for _ in 0..600 {
+        sites.settles().await;
+        if !member.open("/").await.html.contains(SILENT) {
+            return;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(200)).await;
+    }
+    panic!("the silence never ended:\n{}", member.html);
+}
+
 #[tokio::test]
-async fn the_ventures_site_can_report_ballots_that_a_partner_has_not() {
+async fn a_ballot_that_a_partners_proxy_has_not_reported_stops_its_removal() {
     let (sites, (mut hikers, _)) = Box::pin(TwoSites::with_venture()).await;
-    let TwoSites { town, country } = &sites;
-    let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    let town = &sites.town;
+    sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
     town.decide(&town.hikers, &mut hikers, "yes").await;
     sites.wait(8 * DAY).await;
-    sites.wait(7 * DAY).await;
+    sites.wait(83 * DAY).await;
+    town.submit(&mut hikers[0], &town.venture, "remove-silent", &TITLE)
+        .await;
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    sites.wait(8 * DAY).await;
     hikers[0].open("/").await.shows(200, SILENT);
 
-    let proxy = town.link().own().proxy.clone();
-    let asked = town
-        .links()
-        .progress(&proxy, Subject::Question(ProposalId(number)));
-    let question = asked.await.unwrap().unwrap().statement;
-    let mirror = ProposalId(country.view(&country.swimmers).await.proposals);
-    town.links()
-        .report_turnout(&proxy, question, mirror)
-        .await
-        .unwrap();
-    sites.wait(1).await;
-    hikers[0].open("/").await.lacks(SILENT);
+    summarise_one_ballot(&sites, "/view/tally/seats/no").await;
+    until_silence_ends(&sites, &mut hikers[0]).await;
+    sites.wait(7 * DAY).await;
+    assert_eq!(town.view(&town.venture).await.core_seats, 2);
 }

@@ -13,7 +13,7 @@ use super::copies::Copies;
 use super::items::{Item, to_json};
 use super::outbox::Outbox;
 use super::scope::Scope;
-use super::{accounts, dues, posts, receive, unread};
+use super::{accounts, dues, posts, receive, turnout, unread};
 use crate::database::Database;
 use crate::ledger_cache::LedgerCache;
 use crate::register::Registers;
@@ -25,6 +25,7 @@ pub struct Exchange {
     registers: Arc<Registers>,
     copies: Arc<Copies>,
     dues: dues::Sender,
+    turnout: turnout::Reporter,
     journal: watch::Receiver<Arc<Model>>,
     /// By proxy. It is locked while one is gathered, so that changes are numbered in order.
     outboxes: Mutex<HashMap<String, Gathered>>,
@@ -54,6 +55,7 @@ impl Exchange {
             registers: Arc::clone(registers),
             copies: Arc::clone(copies),
             journal,
+            turnout: turnout::Reporter::default(),
             outboxes: Mutex::default(),
         }
     }
@@ -64,7 +66,8 @@ impl Exchange {
         self.copies.add_to(journal)
     }
 
-    /// Wakes each link that has something new to send. A site without links doesn't use its database.
+    /// Wakes each link that has something new to send, and reports its partner's turnout.
+    /// A site without links doesn't use its database.
     pub async fn wake_changed(&self, links: &dyn Links) -> sqlx::Result<()> {
         let mut proxies = Vec::new();
         for group in self.chain().groups.values() {
@@ -80,6 +83,9 @@ impl Exchange {
                 && std::mem::take(&mut gathered.has_news)
             {
                 links.wake(&proxy);
+            }
+            if let Err(error) = self.turnout.report(links, &self.chain(), &proxy).await {
+                tracing::debug!(proxy, %error, "a partner's turnout can't be reported yet");
             }
         }
         Ok(())

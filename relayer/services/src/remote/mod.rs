@@ -30,6 +30,7 @@ mod status;
 mod summary;
 mod texts;
 mod transfers;
+mod turnout;
 mod unread;
 
 pub(crate) use acts::address_to_partner;

@@ -2,8 +2,8 @@
 
 use folkmoot_chain::{ChainError, Client};
 use folkmoot_journal::Model;
+use folkmoot_protocol::links::Sent;
 use folkmoot_protocol::links::proxy::msg::ProxyQuery;
-use folkmoot_protocol::links::{Links, Sent};
 use serde::de::DeserializeOwned;
 
 use crate::database::Database;
@@ -15,7 +15,6 @@ pub struct Env<'a> {
     /// The model can be a few blocks behind, so a check that is final reads the chain.
     pub client: &'a Client,
     pub chain: &'a Model,
-    pub links: Option<&'a dyn Links>,
     pub is_chain_closed: bool,
 }
 

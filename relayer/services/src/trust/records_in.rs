@@ -1,14 +1,13 @@
 //! Collects the parts of a partner's record, and compares it with the vote that was counted.
 
 use folkmoot_protocol::links::LinkStatus;
-use folkmoot_protocol::links::proxy::msg::{Evidence, ProxyQuery};
-use folkmoot_rules::Signal;
+use folkmoot_protocol::links::proxy::msg::Evidence;
 
 use super::env::Env;
 use super::index::{Checked, Finding};
 use super::items::RecordPart;
-use super::record::{self, Support, VoteRecord};
-use super::signed::{Vote, VoteKind, vote_of};
+use super::record::{self, Support};
+use super::signed::vote_of;
 use super::store::{Changes, Kind, Store};
 use crate::error::Error;
 
@@ -43,7 +42,6 @@ pub(super) async fn accept(
         return Ok(());
     };
     let text = store.all::<String>(Kind::RecordPart, &name).await?.concat();
-    report_turnout(env, store.proxy, &vote, &text).await?;
     let group = link.partner().group.clone();
     let result = tokio::task::spawn_blocking(move || record::check(&text, &group, &vote)).await;
     checked.finding = match result.map_err(|error| Error::try_later().because(error))? {
@@ -58,24 +56,4 @@ pub(super) async fn accept(
     let mut changes = Changes::default();
     changes.put_at(Kind::Finding, &name, 1, &checked)?;
     store.save(changes, now).await
-}
-
-/// A 0.1.1 proxy doesn't say that members took part in a vote that missed its quorum, but the vote's record shows it.
-async fn report_turnout(env: Env<'_>, proxy: &str, vote: &Vote, text: &str) -> Result<(), Error> {
-    if vote.kind != VoteKind::Joint || vote.ballot.signal() != Signal::NotCast {
-        return Ok(());
-    }
-    let (Ok(record), Some(links)) = (VoteRecord::parse(text), env.links) else {
-        return Ok(());
-    };
-    let reported = ProxyQuery::HasBallots {
-        proposal: record.mirror,
-    };
-    if record.tally.seats.present() == 0 || env.ask::<bool>(proxy, reported).await.is_ok() {
-        return Ok(());
-    }
-    let sent = links
-        .report_turnout(proxy, vote.question.clone(), record.mirror)
-        .await;
-    sent.map_err(|error| Error::try_later().because(error))
 }

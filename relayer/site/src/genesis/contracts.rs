@@ -7,8 +7,11 @@ use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     AbsoluteTxPosition, ContractCodeHistoryEntry, ContractInfo,
 };
+use folkmoot_api::charter::Basis;
 use folkmoot_daemon::relay::PROXY_WASM;
+use folkmoot_journal::Model;
 use folkmoot_localnet::ChainFile;
+use folkmoot_protocol::links::Stage;
 use folkmoot_protocol::links::proxy::contract::CONTRACT_NAME as PROXY_NAME;
 use folkmoot_protocol::links::proxy::downgrade::key_to_omit;
 use serde_json::{Value, json};
@@ -56,11 +59,13 @@ pub(super) fn groups(chain: &ChainFile, built_in: &Contracts) -> impl Iterator<I
 pub(super) fn write(
     template: &mut Template,
     chain: &ChainFile,
+    model: &Model,
     built_in: &Contracts,
     earlier_proxies: &[&'static [u8]],
     validators: &[Validator],
 ) -> Result<usize, GenesisError> {
-    let (codes, contracts) = (codes(chain, built_in, earlier_proxies)?, chain.contracts());
+    let codes = codes(chain, built_in, earlier_proxies)?;
+    let mut contracts = chain.contracts();
     // Contracts are never deleted, so no address was derived from a higher instance number than their count.
     let sequences = json!([
         sequence("lastCodeId", codes.len() as u64 + 1),
@@ -75,6 +80,18 @@ pub(super) fn write(
             old_proxies.insert(id);
         }
     }
+    let hash = BASE64_STANDARD.encode(&current_proxy);
+    let current_code = (1..)
+        .zip(&codes)
+        .find(|(_, code)| code["code_info"]["code_hash"] == hash);
+    for (address, info) in &mut contracts {
+        if let Some((id, _)) = current_code
+            && old_proxies.contains(&info.code_id)
+            && can_stay_current(model, address, &current_proxy)
+        {
+            info.code_id = id;
+        }
+    }
     let records = contracts
         .iter()
         .map(|(address, info)| contract(chain, address, info, old_proxies.contains(&info.code_id)));
@@ -85,6 +102,24 @@ pub(super) fn write(
         ("wasm/sequences", sequences),
     ])?;
     Ok(groups(chain, built_in).count())
+}
+
+/// Whether a joint group's older proxy can keep the current code, which it ran on the site, and needs in order to end a
+/// partner's silence. After a partner has joined, the group checks the checksum only to count that partner's members.
+fn can_stay_current(model: &Model, proxy: &str, checksum: &[u8]) -> bool {
+    let linked = model
+        .proxy(proxy)
+        .filter(|proxy| proxy.stage == Stage::Linked);
+    let Some(group) = linked.and_then(|proxy| model.group(&proxy.own().group)) else {
+        return false;
+    };
+    let charter = &group.state.about.charter.charter;
+    let is_trusted = charter
+        .trusted_code
+        .iter()
+        .any(|code| code.as_slice() == checksum);
+    group.state.seats.of(proxy).is_some()
+        && (is_trusted || charter.weighting.basis != Basis::ByMembers)
 }
 
 fn sequence(name: &str, next: u64) -> Value {
@@ -148,7 +183,11 @@ fn contract(chain: &ChainFile, address: &str, info: &ContractInfo, is_old_proxy:
     let state = kept.map(
         |(key, value)| json!({"key": hex::encode(key), "value": BASE64_STANDARD.encode(value)}),
     );
-    let history = chain.contract_history(address);
+    let mut history = chain.contract_history(address);
+    // wasmd indexes a contract by the code in its last entry.
+    if let Some(last) = history.last_mut() {
+        last.code_id = info.code_id;
+    }
     let mut record = json!({
         "contract_address": address,
         "contract_info": {

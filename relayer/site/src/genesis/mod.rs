@@ -116,6 +116,7 @@ pub async fn export_with_proxies(
     let groups = contracts::write(
         &mut template,
         &chain,
+        &model,
         built_in,
         earlier_proxies,
         &validators,

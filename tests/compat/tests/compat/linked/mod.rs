@@ -153,3 +153,40 @@ fn a_voting_card_decides_the_waiting_motion_on_the_day_of_its_meeting() {
         assert_chain_verifies(town);
     }
 }
+
+#[test]
+fn a_ventures_proxy_keeps_the_current_code_when_its_site_moves_to_a_network() {
+    const TEMPLATE: &str =
+        include_str!("../../../../../relayer/cli/tests/cli/network/template.json");
+    const VALIDATORS: &str = r#"[[validators]]
+        name = "Hikers"
+        account = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3"
+        key = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE="
+        rpc = "http://127.0.0.1:0""#;
+    for mut pair in Pair::all_after_days(0) {
+        for (site, expected) in [(&mut pair.town, 1), (&mut pair.lake, 0)] {
+            site.stop();
+            std::fs::write(site.path("template.json"), TEMPLATE).unwrap();
+            std::fs::write(site.path("validators.toml"), VALIDATORS).unwrap();
+            site.run(
+                "site genesis genesis.json --validators validators.toml --template template.json",
+            );
+            let genesis: Value = serde_json::from_str(&site.read("genesis.json")).unwrap();
+            let list = |name: &str| {
+                genesis["app_state"]["wasm"][name]
+                    .as_array()
+                    .unwrap()
+                    .iter()
+            };
+            let wasm = json!(cosmwasm_std::Binary::from(
+                folkmoot_daemon::relay::PROXY_WASM
+            ));
+            let current = list("codes")
+                .find(|code| code["code_bytes"] == wasm)
+                .unwrap();
+            let proxies = list("contracts")
+                .filter(|contract| contract["contract_info"]["code_id"] == current["code_id"]);
+            assert_eq!(proxies.count(), expected);
+        }
+    }
+}

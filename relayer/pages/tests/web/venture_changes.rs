@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::partners::BARBECUE;
 use super::remote_steps::save_page;
-use super::two_sites::TwoSites;
+use super::two_sites::{TwoSites, start_relay};
 use super::venture::{TERMS, Venture, at};
 use super::{Browser, DAY};
 
@@ -259,4 +259,39 @@ async fn evidence_of_a_later_release_is_kept_and_reported() {
         attachments.backlog(&town.link()).await.unwrap().unreadable,
         1
     );
+}
+
+#[tokio::test]
+async fn closing_warns_of_a_waiting_entry_above_the_form_and_the_ballot() {
+    const WARNING: &str = "Not confirmed yet:";
+    let (site, [mut hana, ..], [mut sam, ..]) = Box::pin(Venture::funded()).await;
+    site.record_tickets(&mut hana, &site.venture, "30").await;
+    let close = at(&site.venture, "books/close");
+    let form = hana.open(&close).await.shows(200, WARNING).html.clone();
+    site.act(&mut hana, &close, "review", &[]).await;
+    site.wait(1).await;
+    let ballot = site.newest(&site.swimmers).await;
+    let ballot = sam.open(&ballot).await.shows(200, WARNING).html.clone();
+    for (page, id) in [(form, "id=\"form-review"), (ballot, "id=\"form-vote")] {
+        assert!(page.find(WARNING) < page.find(id), "{page}");
+    }
+}
+
+#[tokio::test]
+async fn a_venture_on_another_site_opens_straight_after_a_restart() {
+    let (mut sites, (_, [mut sam, ..])) = Box::pin(TwoSites::with_venture()).await;
+    sites.town.set_connected(false).await;
+    sites.country.club.relay.stop().await.unwrap();
+    // Nothing waits for the site to catch up.
+    sites.country.club.relay =
+        start_relay(&sites.country.club.world, &sites.country.club.config, "").await;
+    let overview = format!("/groups/{}", sites.country.venture);
+    // The site may ask for patience, but must never say that it lacks the group.
+    for _ in 0..6_000 {
+        if sam.open(&overview).await.status != 503 {
+            break;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    }
+    sam.shows(200, "Summer Committee");
 }

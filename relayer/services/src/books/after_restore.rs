@@ -20,7 +20,7 @@ const MAX_SEARCHED: usize = 100;
 /// How long after a restore a joint group's partners may still repeat a lost proposal, in seconds.
 const JOINT_DELAY: u64 = 28 * 86_400;
 
-/// What an obligation is compared with.
+/// The records that may show an obligation to be a repeat.
 pub(super) struct Repeats<'a> {
     pub(super) cx: Context<'a>,
     pub(super) list: &'a [Obligation<'a>],

@@ -1,4 +1,4 @@
-//! What an account holder's own chain says about a joint group on another site. That site can't change it.
+//! Reads an account holder's own votes and entries for a joint group on another site. That site can't change them.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::Action;

@@ -26,7 +26,7 @@ struct Cache {
     latest: Option<(Arc<Model>, Arc<Model>)>,
 }
 
-/// What a link's copies depend on.
+/// A link's copies are built again when any of these values changes.
 #[derive(PartialEq)]
 struct Inputs {
     version: i64,

@@ -1,4 +1,4 @@
-//! What still crosses a link after a group has left: the lines of the books that concern it, and no other news.
+//! After a group has left, sends it only the lines of the books that concern it.
 
 use std::collections::{HashMap, HashSet};
 

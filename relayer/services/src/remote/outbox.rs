@@ -22,7 +22,7 @@ use crate::secret::id_of;
 
 /// The bytes of items in a page. The rest is left for keys and cursors, and for other kinds of attachment.
 const PAGE_BYTES: usize = MAX_ATTACHMENT_BYTES * 5 / 8;
-/// What an attachment takes besides its item, roughly, in bytes.
+/// The approximate size of an attachment without its item, in bytes.
 const PIECE_OVERHEAD: usize = 250;
 const MAX_PIECES: i64 = 300;
 /// The hash of every receipt, since a text never changes under its key.

@@ -14,7 +14,7 @@ use super::{accounts, dues, marks, posts, texts, transfers};
 use crate::database::Database;
 use crate::ventures::ANSWER_KEY;
 
-/// What a row takes besides its item, roughly, in bytes.
+/// The approximate size of a row without its item, in bytes.
 const ROW_OVERHEAD: i64 = 200;
 /// In bytes.
 const MAX_KEY: usize = 200;

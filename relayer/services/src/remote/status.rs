@@ -1,4 +1,4 @@
-//! What members are told about a link: what has arrived, what is on its way, and when the other site was last heard from.
+//! Describes a link to members: which messages have arrived or are on their way, and when the other site was last heard from.
 
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::limits::MAX_DEPTH;

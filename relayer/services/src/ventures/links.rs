@@ -12,7 +12,7 @@ use super::host::Host;
 use super::pairing::record::Pairing;
 use super::pairing::site::split_link;
 use super::pairing::{exchange, invited};
-use super::plan::{INVITER, Issued, LINK_LIFETIME, Plan};
+use super::plan::{INVITER, Issued, LINK_LIFETIME, MAX_INVITED, Plan};
 use super::progress::Progress;
 use super::{creation, oversight, store};
 use crate::books;
@@ -234,12 +234,7 @@ pub(super) async fn answer<H: Host>(
             return Ok(plan);
         }
         None => {
-            check_partner(cx, &plan, group)?;
-            if let Some(partner) = plan.partners.get_mut(number) {
-                partner.group = Some(group.address().to_owned());
-                partner.answered_at = Some(cx.now());
-            }
-            store::save(cx.db, Some(&before), &plan).await?;
+            plan = record_answer(cx, group, secret).await?;
             founder_links::withdraw(cx.db, &id_of(secret)).await?;
             end_earlier_oversight(cx, &plan).await?;
         }
@@ -249,6 +244,31 @@ pub(super) async fn answer<H: Host>(
         host.wake_pairings();
     }
     Ok(plan)
+}
+
+/// Tries again if another partner has answered its own link meanwhile.
+async fn record_answer(cx: Context<'_>, group: &Group, secret: &str) -> Result<Plan, Error> {
+    for _ in 0..MAX_INVITED {
+        let Invitation {
+            plan: before,
+            number,
+            ..
+        } = invitation(cx, secret).await?;
+        check_partner(cx, &before, group)?;
+        let mut plan = before.clone();
+        let partner = plan
+            .partners
+            .get_mut(number)
+            .filter(|partner| !partner.has_answered());
+        let partner = partner.ok_or_else(|| Error::new(410, "partner-link-used"))?;
+        partner.group = Some(group.address().to_owned());
+        partner.answered_at = Some(cx.now());
+        match store::save(cx.db, Some(&before), &plan).await {
+            Err(error) if error.code == "plan-changed" => {}
+            saved => return saved.map(|()| plan),
+        }
+    }
+    Err(Error::conflict("plan-changed"))
 }
 
 /// Ends the unfinished plans for the same oversight, which would otherwise count this plan's votes as their own.

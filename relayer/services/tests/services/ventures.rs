@@ -109,3 +109,26 @@ async fn a_share_returns_if_the_partner_never_decides() {
     site.wait(90 * DAY).await;
     assert_eq!(site.balance("Hana", &hikers).await, 100_000);
 }
+
+#[tokio::test]
+async fn two_partners_can_answer_at_the_same_moment() {
+    let (site, hikers) = DefaultSite::with_club().await;
+    let swimmers = Box::pin(site.add_club("Swimmers", &SWIMMERS)).await;
+    let paddlers = Box::pin(site.add_club("Paddlers", &["Pia", "Pat", "Pip"])).await;
+    let hana = site.visit("Hana").await;
+    let (cx, club) = hana.in_group(&hikers);
+    let partners = ["Swimmers", "Paddlers", "Rowers"].map(|name| json!({ "name": name }));
+    let terms = input(json!({ "name": "Summer Committee", "partners": partners }));
+    let issued = Box::pin(ventures::start(cx, &site, club, terms, None))
+        .await
+        .unwrap();
+    let visits = [site.visit("Sam").await, site.visit("Pia").await];
+    let answer = async |index: usize, address: &str| {
+        let (cx, club) = visits[index].in_group(address);
+        let (_, secret) = issued.links[index].link.rsplit_once('/').unwrap();
+        ventures::accept(cx, &site, club, secret).await.unwrap();
+    };
+    tokio::join!(answer(0, &swimmers), answer(1, &paddlers));
+    let plan = ventures::plan(cx, &issued.plan.id).await.unwrap();
+    assert_eq!(plan.unanswered(), 1);
+}

@@ -1,6 +1,7 @@
 //! The list of a group's obligations, and the page on which a treasurer records what really moved for one of them.
 
 use askama::Template;
+use cosmwasm_std::Coin;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
@@ -131,6 +132,10 @@ impl<'a> Section<'a> {
         };
         self.offer(req, name, side.owed > 0, |form| transfer(form, denom, 1));
         if side.paid > 0 {
+            if let Some(offer) = self.offers.last_mut() {
+                let counted = req.words.money(&Coin::new(side.paid.unsigned_abs(), denom));
+                offer.about = say!(req.words, "transfer-already-counted", amount = counted);
+            }
             self.offer(req, "transfer-back", side.owed < 0, |form| {
                 transfer(form, denom, -1)
             });

@@ -77,6 +77,11 @@ pub(super) async fn show(
             Err(refusal) => page.refusal(&refusal),
         }
     }
+    let bounced = Coin::new(bounced(group, status.as_ref()), &denom);
+    if !bounced.amount.is_zero() {
+        let amount = req.words.money(&bounced);
+        page.warning(say!(req.words, "transfer-bounce-waits", amount = amount));
+    }
     let work = status
         .as_ref()
         .map(|status| Work::new(&mut page, group, status));
@@ -135,6 +140,13 @@ fn exits(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Button
     Buttons::new(holder.into_iter().chain(leave).chain([close]))
 }
 
+/// Sums the shares that have gone back at the bank, and are still in the books.
+fn bounced(joint: &Group, status: Option<&Status>) -> Uint256 {
+    let debts = status.into_iter().flat_map(|status| &status.debts);
+    let reversals = debts.filter(|debt| debt.is_reversal && debt.payee.address == joint.address());
+    reversals.map(|debt| debt.money.amount).sum()
+}
+
 fn tiles(
     req: &RequestContext,
     group: &Group,
@@ -149,7 +161,12 @@ fn tiles(
     let mut tiles = vec![
         (
             req.t("money-available"),
-            money(joint.available.saturating_sub(joint.reserved)),
+            money(
+                joint
+                    .available
+                    .saturating_sub(joint.reserved)
+                    .saturating_sub(bounced(group, status)),
+            ),
             say!(words, "books-in-account", group = holder),
         ),
         (

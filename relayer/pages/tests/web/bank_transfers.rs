@@ -237,3 +237,34 @@ async fn a_share_that_bounced_returns_to_a_leavers_books() {
     assert_balance(sam, &country.swimmers, "$1,000").await;
     sam.open("/").await.lacks(PAY).lacks(DIFFERENCE);
 }
+
+#[tokio::test]
+async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounces() {
+    let (site, [mut hana, ..], [mut sam, ..]) = Box::pin(Venture::funded()).await;
+    let route = format!("/api/v1{}", at(&site.swimmers, "books/obligations"));
+    let (_, list) = sam.api_get(&route).await;
+    let id = list["items"][0]["id"].as_str().unwrap();
+    let day = today(&mut hana, &site.hikers).await;
+    hana.open(&at(&site.hikers, &format!("payments/transfers?id={id}")))
+        .await
+        .shows(200, "from an entry in the books")
+        .shows(200, "already count $200");
+    let arrived = form(&hana, "transfer-arrived");
+    hana.send(&arrived, &[("amount", "200"), ("date", &day)])
+        .await;
+    save_page(
+        sam.open("/")
+            .await
+            .shows(200, DIFFERENCE)
+            .shows(200, "“Summer Committee”"),
+        "paid-twice",
+    );
+
+    let back = form(&hana, "transfer-back");
+    hana.send(&back, &[("amount", "250"), ("date", &day)]).await;
+    follow(&mut hana, "Reverse a share that bounced")
+        .await
+        .shows(200, "$50 has bounced")
+        .shows(200, ">$550<");
+    save_page(&hana, "bounced-share");
+}

@@ -204,6 +204,12 @@ pub(super) fn list(
         if is_premature(open, recorded) {
             details.push(say!(cx.words, "parts-entry-too-large"));
         }
+        if group.joint_books().is_none()
+            && group.state.about.group.core_seats == 1
+            && confirmer(cx, group, recorded).is_none()
+        {
+            details.push(say!(cx.words, "entry-needs-second-member"));
+        }
         EntryToConfirm {
             id: entry.reference.clone(),
             heading: say!(

@@ -188,6 +188,13 @@ fn row_view(target: Target<'_>, row: &Transfer) -> TransferRow {
     if !row.reference.is_empty() && (row.moved() != 0 || row.kind == TransferKind::Settled) {
         parts.push(words.foreign(&row.reference));
     }
+    if obligation.between.is_some()
+        && side
+            .implied()
+            .is_some_and(|implied| implied.number == row.number)
+    {
+        parts.push(say!(words, "transfer-row-from-entry"));
+    }
     TransferRow {
         number: row.number,
         heading: parts.join(" · "),

@@ -8,7 +8,7 @@ use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
 use super::obligation::{Debtor, Obligation};
 use super::obligation_types::{ObligationKind, Role};
-use super::obligation_views::{may_confirm_settlement, obligation_path, parties};
+use super::obligation_views::{heading, may_confirm_settlement, obligation_path, parties};
 use super::payments::Due;
 use super::records::payer_of;
 use super::side::Side;
@@ -115,14 +115,9 @@ impl Tasks<'_> {
     fn add_for(&mut self, what: &str, obligation: &Obligation<'_>, id: i64, amount: &Coin) {
         let path = obligation_path(self.home, &obligation.id());
         let about = self.cx.words.money(amount);
-        self.all.push(Notice::need(
-            self.cx,
-            self.home,
-            what,
-            &id.to_string(),
-            about,
-            path,
-        ));
+        let mut task = Notice::need(self.cx, self.home, what, &id.to_string(), about, path);
+        task.details.push(heading(self.cx, obligation));
+        self.all.push(task);
         self.name_payee(obligation);
     }
 
@@ -263,6 +258,13 @@ impl Tasks<'_> {
                 Some((DebtStep::Pay, _)) if !is_paid => "pay-share",
                 Some((DebtStep::Pay, _)) => "record-share",
 
+                Some((DebtStep::Receive, _))
+                    if obligation
+                        .awaited_entry()
+                        .is_some_and(|entry| entry.reversal) =>
+                {
+                    "reverse-share"
+                }
                 Some((DebtStep::Receive, _)) if is_sent => "record-debt",
                 _ => continue,
             };
@@ -304,11 +306,12 @@ impl Tasks<'_> {
                 let id = format!("{}-{}", obligation.id(), side.paid());
                 self.add("accept-handover", home, &id, &part.amount);
             }
-            // A debtor hears of a claim even if its own figures say that it has paid.
+            // A debtor hears that too little or too much has arrived, even if its own figures are in order.
             let claimed = obligation
                 .sides
                 .iter()
-                .find(|other| !side.is_ended && other.is_stated && other.signed(other.owed()) > 0);
+                .filter(|other| !side.is_ended && other.is_stated)
+                .find(|other| other.owed() < 0 || (other.role == Role::Payee && other.owed() > 0));
             if let Some(open) = Some(side)
                 .filter(|side| obligation.differs(side))
                 .or(claimed)

@@ -12,6 +12,7 @@ use crate::joint_steps::{CONFIRM, PAY, RECORD};
 
 const PAY_SHARE: &str = "Pay in your group's share";
 const RECORD_SHARE: &str = "Record your group's paid share in the joint books";
+const REVERSE_SHARE: &str = "Reverse a share that bounced";
 const HAND_OVER: &str = "Transfer a venture's money to its new account holder";
 const ACCEPT_HANDOVER: &str = "Confirm that a venture's money has arrived";
 const CHECK: &str = "Check a joint payment";
@@ -94,7 +95,9 @@ impl History {
             CONFIRM => self.confirm_entries(club, number, group()).await,
             CHECK => self.check_payments(club, number, group()).await,
             PAY => self.make_payments(club, group()).await,
-            PAY_SHARE | RECORD_SHARE | RECORD => self.record_debts(club, group()).await,
+            PAY_SHARE | RECORD_SHARE | REVERSE_SHARE | RECORD => {
+                self.record_debts(club, group()).await
+            }
             HAND_OVER | ACCEPT_HANDOVER => self.hand_over(club, group()).await,
             PUT_BACK => self.put_back(club, group()).await,
             DIFFERENCE => {

@@ -59,7 +59,7 @@ pub(crate) fn card(req: &RequestContext, group: &Group) -> ProposalCard {
         title: req.group_link(group.address()).into(),
         details: vec![
             req.size_of(group),
-            say!(words, "count-open", count = open_proposals(group)),
+            say!(words, "count-open", count = open_proposals(req, group)),
         ],
         bar: None,
         chip: (req.seat_in(group)).map(|_| Chip::new(req.t("your-group"), Tone::Good)),
@@ -74,12 +74,14 @@ pub(crate) fn export(page: &mut Page<'_>) {
         [
             req.group_link(group.address()),
             Text::of(group.state.about.group.core_seats),
-            Text::of(open_proposals(group)),
+            Text::of(open_proposals(req, group)),
         ]
     });
 }
 
-fn open_proposals(group: &Group) -> usize {
+fn open_proposals(req: &RequestContext, group: &Group) -> usize {
     let proposals = group.unfinished();
-    proposals.filter(|one| one.until().is_some()).count()
+    proposals
+        .filter(|one| one.until().is_some() && !req.chain.is_called_off(group, one))
+        .count()
 }

@@ -195,6 +195,9 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
     let is_uncounted = status::stage(proposal) == Some(VoteStage::NotCounted);
     let Some(up) = proposal.view.roll_up.as_ref().filter(|_| !is_uncounted) else {
         return match status::is_voting(proposal) {
+            true if req.chain.is_called_off(group, proposal) => {
+                Chip::new(words.term("status", "withdrawn"), Tone::Neutral)
+            }
             true if !is_own => Chip::new(req.t("group-is-voting"), Tone::Warn),
             true => Chip::new(words.time_left(proposal.closes_at(), req.now()), Tone::Warn)
                 .with_icon(Icon::Clock),

@@ -213,6 +213,7 @@ async fn a_representative_withdraws_her_proposal_but_not_her_groups() {
         .open(&joint)
         .await
         .shows(200, "ithdrawn")
+        .lacks("days left")
         .lacks(WITHDRAW);
     swimmers[1]
         .open("/")

@@ -295,3 +295,19 @@ async fn a_venture_on_another_site_opens_straight_after_a_restart() {
     }
     sam.shows(200, "Summer Committee");
 }
+
+#[tokio::test]
+async fn a_joint_vote_names_its_venture_and_is_no_task_after_leaving() {
+    let (site, [mut hana, ..], mut swimmers) = Box::pin(Venture::funded()).await;
+    site.club.mail().await;
+    site.submit(&mut hana, &site.venture, "statement", &BARBECUE)
+        .await;
+    let mail = site.club.mail_by_morning().await.concat();
+    assert!(
+        mail.contains("joint decision of Summer Committee"),
+        "{mail}"
+    );
+    swimmers[1].open("/").await.shows(200, ">Vote</a>");
+    Box::pin(site.leave(&site.swimmers, &mut swimmers, "$200")).await;
+    swimmers[1].open("/").await.lacks(">Vote</a>");
+}

@@ -200,3 +200,21 @@ pub fn joint_progress(cx: Context<'_>, group: &Group, vote: &Proposal) -> Option
     let names = words.list(names);
     Some(say!(words, "remote-waiting-for", group = names))
 }
+
+/// Returns the joint group and its proposal, if this is a partner's vote on one.
+pub(crate) fn joint_decision<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    vote: &'a Proposal,
+) -> Option<(&'a Group, &'a Proposal)> {
+    cx.model
+        .original(group, vote)
+        .filter(|_| is_partners_vote(vote))
+}
+
+/// Names the joint group, so that a mail isn't read as being about the partner's own money or rules.
+pub(crate) fn joint_origin(cx: Context<'_>, group: &Group, vote: &Proposal) -> Option<String> {
+    let (joint, _) = joint_decision(cx, group, vote)?;
+    let name = cx.words.foreign(joint.name());
+    Some(say!(cx.words, "joint-decision-of", group = name))
+}

@@ -1,7 +1,7 @@
 //! The votes and other steps on the chain that wait for a member.
 
-use folkmoot_api::msg::SeatView;
-use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
+use folkmoot_api::msg::{Origin, SeatView};
+use folkmoot_journal::{Group, InboxItem, Matter, Proposal, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
 use folkmoot_words::{Words, say};
 
@@ -12,8 +12,18 @@ use crate::groups::wording;
 use crate::paths;
 
 pub(super) fn tasks(reader: Reader<'_>) -> Vec<Notice> {
-    let needs = reader.cx.model.inbox(reader.wallet);
+    let mut needs = reader.cx.model.inbox(reader.wallet);
+    needs.retain(|need| !matches!(need.topic, Topic::Matter(Matter::Vote(vote)) if is_for_former_partner(need.group, vote)));
     needs.iter().map(|need| task(reader, need)).collect()
+}
+
+/// A group's votes on joint decisions stay open after it has left, but can't count.
+pub(super) fn is_for_former_partner(group: &Group, vote: &Proposal) -> bool {
+    let Origin::Mirror { group: joint, .. } = &vote.view.origin else {
+        return false;
+    };
+    let mut links = group.state.about.uplinks.iter();
+    links.all(|link| link.group != *joint)
 }
 
 fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
@@ -39,6 +49,11 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
         notice.title = reader.title(need.group, proposal);
         let details = &mut notice.details;
         details.extend(wording::joint_stage(words, proposal));
+        if let Some((joint, decision)) = wording::joint_decision(cx, need.group, proposal) {
+            details.push(words.foreign(joint.name()));
+            details
+                .extend((!decision.is_undecided()).then(|| say!(words, "joint-already-decided")));
+        }
         details.extend(wording::kind(words, proposal));
         details.extend(deadline.map(|at| say!(words, "closes", at = at)));
     } else {
@@ -68,6 +83,8 @@ fn describe_for_mail(reader: Reader<'_>, need: &InboxItem<'_>, about: &str, noti
             let group = words.foreign(need.group.name());
             let title = reader.quoted_title(need.group, proposal);
             mail.subject = say!(words, "mail-subject-vote", group = group, title = title);
+            mail.facts
+                .extend(wording::joint_origin(reader.cx, need.group, proposal));
         }
         Topic::Matter(Matter::Notice(review)) => {
             mail.subject = format!("{}: {about}", mail.subject);

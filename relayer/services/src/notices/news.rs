@@ -4,6 +4,7 @@ use folkmoot_journal::{Group, News, NewsKind};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::decisions::is_for_former_partner;
 use super::notice::{Delivery, InMail, Kind, Notice};
 use super::reader::Reader;
 use crate::groups::wording;
@@ -27,7 +28,7 @@ pub fn of_group(
     let mut events = group.recent_news(seat, since, reader.cx.now());
     events.retain(|event| match event.what {
         NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
-            !reader.cx.model.is_called_off(group, vote)
+            !reader.cx.model.is_called_off(group, vote) && !is_for_former_partner(group, vote)
         }
         _ => true,
     });
@@ -77,6 +78,8 @@ fn describe_for_mail(reader: Reader<'_>, event: &News<'_>, seat: SeatId, mail: &
         let title = reader.quoted_title(event.group, proposal);
         mail.delivery = Delivery::AtOnce;
         mail.subject = say!(words, message, group = group, title = title);
+        mail.facts
+            .extend(wording::joint_origin(reader.cx, event.group, proposal));
     }
     mail.proposal = Some((event.group.address().to_owned(), proposal.view.proposal));
 }

@@ -24,3 +24,5 @@ forming-answer-elsewhere = This invitation is for { $group }, which is on { $sit
 last-representative = { $name } is this group's only representative. Until it appoints another, each proposal to a joint group needs an extra vote here.
 representative-has-left = Your representative has left: appoint another
 cli-own-vote-for = this group voted in favour
+joint-decision-of = This is a joint decision of { $group }.
+joint-already-decided = Already decided by the other partners

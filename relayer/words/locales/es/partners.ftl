@@ -24,3 +24,5 @@ forming-answer-elsewhere = Esta invitación es para { $group }, que está en { $
 last-representative = { $name } es la única persona que representa a este grupo. Hasta que se nombre a otra, cada propuesta a un grupo conjunto necesitará una votación más aquí.
 representative-has-left = Quien representaba al grupo se ha ido: nombra a otra persona
 cli-own-vote-for = este grupo votó a favor
+joint-decision-of = Es una decisión conjunta de { $group }.
+joint-already-decided = Ya lo han decidido los demás socios

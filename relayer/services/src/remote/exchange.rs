@@ -165,7 +165,9 @@ impl Exchange {
             let (posts, length, marks): (i64, i64, i64) =
                 query.fetch_one(self.db.readers()).await?;
             counts.extend([posts, length, marks]);
-            counts.push(self.edits(group.address()).await?);
+            if posts > 0 {
+                counts.push(self.edits(group.address()).await?);
+            }
         }
         counts.push(accounts::version(&self.db, scope).await?);
         counts.push(self.dues.version(chain, scope).await?);

@@ -5,12 +5,13 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use super::amounts::total;
 use super::custody::is_same;
 use super::group_payment::{GroupPayment, lost_entries};
 use super::holder_evidence::own_entries;
 use super::key::Key;
 use super::obligation::Obligation;
-use super::obligation_types::ObligationKind;
+use super::obligation_types::{ObligationKind, Role};
 use crate::context::Context;
 use crate::error::Error;
 use crate::restores::{self, Restore};
@@ -47,6 +48,7 @@ impl<'a> Repeats<'a> {
         let mut all = Vec::new();
         if obligation.to_pay() > 0 {
             all.extend(self.for_payer(obligation));
+            all.extend(self.bounced_share(obligation));
         }
         if obligation.sides.iter().any(|side| side.owed() > 0) && self.has_twin(obligation) {
             all.push(say!(words, "transfer-maybe-repeated"));
@@ -93,6 +95,25 @@ impl<'a> Repeats<'a> {
             }
         }
         all
+    }
+
+    /// A share that wasn't reversed before its partner left counts towards that partner's refund.
+    fn bounced_share(&self, refund: &Obligation<'_>) -> Option<String> {
+        if refund.kind != ObligationKind::Refund {
+            return None;
+        }
+        let shares = self.list.iter().filter(|share| {
+            share.payer.address() == refund.payee_address()
+                && share.payee_address() == refund.payer.address()
+        });
+        let received = shares
+            .filter_map(|share| share.side(Role::Payee))
+            .filter(|side| side.is_stated);
+        let missing =
+            total(received.map(|side| side.unbooked().saturating_neg().min(side.owed()).max(0)));
+        let words = self.cx.words;
+        let amount = words.money(&refund.coin(missing));
+        (missing > 0).then(|| say!(words, "transfer-refund-after-bounce", amount = amount))
     }
 
     fn has_twin(&self, obligation: &Obligation<'_>) -> bool {

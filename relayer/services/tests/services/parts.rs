@@ -445,3 +445,19 @@ async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
     }
     assert_eq!(hikers.expected_at_bank().await, 55_500);
 }
+
+#[tokio::test]
+async fn a_refund_warns_of_a_bounced_share_that_was_not_reversed_in_time() {
+    let venture = Box::pin(Venture::proposed()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    pass(&both).await;
+    let id = swimmers.mark_share().await;
+    finish(&both).await;
+    for club in both {
+        club.transfer(&id, -5_000).await;
+    }
+    swimmers.leave().await;
+    let refund = hikers.books(hikers.address).await.to_pay.remove(0);
+    assert_says(&refund.warning.unwrap(), "$50");
+    assert_eq!(finish(&both).await, [60_000, 100_000]);
+}

@@ -105,3 +105,4 @@ transfer-bounce-waits = { $amount } has bounced, and shouldn't be spent. The par
 transfer-row-from-entry = from an entry in the books
 transfer-already-counted = The lines above already count { $amount }. Don't enter that money again: enter only a further transfer.
 entry-needs-second-member = This counts once a second voting member has confirmed it, so invite somebody to the group first.
+transfer-refund-after-bounce = This refund includes { $amount } of a share that bounced, which the partner still owes. Hold that much back until it has arrived.

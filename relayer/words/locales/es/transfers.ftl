@@ -105,3 +105,4 @@ transfer-bounce-waits = El banco ha devuelto { $amount }, que no debe gastarse. 
 transfer-row-from-entry = según un asiento de las cuentas
 transfer-already-counted = Las líneas de arriba ya cuentan { $amount }. No anotes ese dinero otra vez: anota solo una transferencia adicional.
 entry-needs-second-member = Esto cuenta cuando lo confirme un segundo miembro con voto, así que invita primero a alguien al grupo.
+transfer-refund-after-bounce = Este reembolso incluye { $amount } de una aportación devuelta, que el socio aún debe. Retén esa cantidad hasta que llegue.

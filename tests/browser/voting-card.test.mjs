@@ -1,7 +1,7 @@
 // A member without a passkey joins with a printed card, and uses it on a shared tablet. The tests are one story.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
 import { after } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { check } from './lib/audit.mjs';
 import { CardHolder } from './lib/card.mjs';
 import { found, founderLink, vote } from './lib/clubs.mjs';
@@ -37,7 +37,7 @@ step('she prints a card, and must read it back to join', async () => {
     await rosa.printsCard();
     assert.match(await rosa.page.locator('.voting-card').innerText(), /Rosa Lind.*Guard this card/s);
     await check(rosa.page, 'voting-card', 'en');
-    writeFileSync(new URL('../../artifacts/screenshots/voting-card.pdf', import.meta.url), await rosa.page.pdf());
+    await rosa.page.pdf({ path: fileURLToPath(new URL('../../artifacts/screenshots/voting-card.pdf', import.meta.url)) });
     await rosa.page.getByRole('button', { name: 'I have it on paper' }).click();
     await rosa.typesCode(KNOWN.code);
     await rosa.prompt.getByText('That is another card').waitFor();

@@ -1,9 +1,12 @@
 // What holds for every page.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import axe from 'axe-core';
 import { browser, watched } from './person.mjs';
 
+/** Each audited page has to parse this, so it is the minified build. */
+const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 /** A theme changes only colours: all rules are run once in each theme and each language, and these in the other two pairs. */
 const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
@@ -22,15 +25,15 @@ async function photograph(page, name, language) {
 
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
 export async function check(page, name, language) {
-  await photograph(page, name, language);
+  if (process.env.SCREENSHOTS !== 'off') await photograph(page, name, language);
   await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
-  await page.evaluate(axe.source);
+  await page.evaluate(AXE_SOURCE);
   for (const [colorScheme, width] of [['dark', 320], ['light', 1280]]) {
     const isWhole = (language === 'en') === (colorScheme === 'light');
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: width * 0.8 });
     const found = await page.evaluate(async (runOnly) => {
-      const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
+      const { violations } = await window.axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
       const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
       const rows = new Set([...document.querySelectorAll('.section .tabs a')].map((tab) => tab.offsetTop));
       const tabs = document.querySelector('.section .tabs > div');

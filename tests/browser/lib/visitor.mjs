@@ -103,14 +103,24 @@ export class Visitor {
     await this.#read();
   }
 
-  /** Reloads until the page has a text. That stands for coming back later, so it counts as no click. */
-  async waitsFor(hasText, within = 'main') {
+  /**
+   * Reloads at growing intervals, because frequent reloads slow down the site that the visitor is waiting for.
+   * @param {() => Promise<boolean>} isReady
+   * @param {string} complaint
+   */
+  async #reloadUntil(isReady, complaint) {
     const until = Date.now() + PATIENCE;
-    while ((await this.page.locator(within).filter({ hasText }).count()) === 0) {
-      if (Date.now() > until) assert.fail(`${this.name} finds no ${hasText} at ${this.person.path}:\n${await this.person.text()}`);
-      await pause(500);
+    for (let interval = 500; !(await isReady()); interval = Math.min(2 * interval, 4000)) {
+      if (Date.now() > until) assert.fail(`${this.name} ${complaint} at ${this.person.path}:\n${await this.person.text()}`);
+      await pause(interval);
       await this.page.reload();
     }
+  }
+
+  /** Reloads until the page has a text. That stands for coming back later, so it counts as no click. */
+  async waitsFor(hasText, within = 'main') {
+    const wanted = this.page.locator(within).filter({ hasText });
+    await this.#reloadUntil(async () => (await wanted.count()) > 0, `finds no ${hasText}`);
     await this.#read();
   }
 
@@ -119,12 +129,7 @@ export class Visitor {
    * @param {string} selector
    */
   async waitsUntilGone(selector) {
-    const until = Date.now() + PATIENCE;
-    while ((await this.page.locator(selector).count()) > 0) {
-      if (Date.now() > until) assert.fail(`${this.name} still finds ${selector} at ${this.person.path}:\n${await this.person.text()}`);
-      await pause(500);
-      await this.page.reload();
-    }
+    await this.#reloadUntil(async () => (await this.page.locator(selector).count()) === 0, `still finds ${selector}`);
   }
 
   /** Opens an item under To do on the home page. */

@@ -24,13 +24,11 @@ const [gia, hal, ines] = team;
 const [maya, val] = funders;
 const majority = [gia, hal];
 
-/** The team's overview, to which members return to sign in again. */
-let bookmark = '';
 let today = 0;
 let signedInOn = 0;
 
 /**
- * Lets days pass. A sign-in lasts 30 days, and signing in again is no step of the story.
+ * Lets days pass. A session ends after 30 days without a visit, and signing in again is no step of the story.
  * @param {number} days
  */
 async function wait(days) {
@@ -39,12 +37,7 @@ async function wait(days) {
   if (today - signedInOn < 30) return;
   signedInOn = today;
   const before = log.clicks.length;
-  await Promise.all(
-    [...team, ...funders].map(async (member) => {
-      await member.opens(bookmark);
-      await member.follows(/^Sign in$/, 'Sign in with a passkey');
-    }),
-  );
+  await Promise.all([...team, ...funders].map((member) => member.signsIn()));
   log.clicks.length = before;
 }
 
@@ -87,12 +80,10 @@ async function countVotes(member, group) {
   return member.page.locator('main .proposal-card').count();
 }
 
-step('both groups are founded, and the team has $1,000 of its own', async () => {
+step('both groups are founded, and the team has no money of its own', async () => {
   const administrator = await setUp(host);
   await administrator.context.close();
   await Promise.all([found(TEAM, team, founderLink(host, TEAM)), found(FUNDERS, funders, founderLink(host, FUNDERS))]);
-  await gia.follows(TEAM);
-  bookmark = gia.page.url();
   log.clicks.length = 0;
 });
 

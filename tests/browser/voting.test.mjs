@@ -123,6 +123,10 @@ test('the rules and the health page show no address until it is unfolded', async
 });
 
 test('only members are offered the discussion and the polls', async () => {
+  // A group lists its polls once it has one.
+  await joe.open(`${group}/polls`);
+  await joe.fill({ 'poll-question': 'When do we count the stock?', choices: 'Monday\nFriday' });
+  await joe.press('Start poll');
   const [own, anonymous] = await Promise.all([pat.context.request.get(group), fetch(site + group)].map(async (response) => (await response).text()));
   for (const tab of ['talk', 'polls']) {
     assert.deepEqual([own, anonymous].map((html) => html.includes(`href="${group}/${tab}"`)), [true, false], tab);

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_services::database::Database;
 use folkmoot_services::secret::random_token;
 use folkmoot_services::sessions::{Expiring, TokenStore};
-use folkmoot_services::subscriptions::held_seats;
 use folkmoot_services::{Context, Error};
 use serde::{Deserialize, Serialize};
 
@@ -33,11 +33,18 @@ impl EditedGroups {
         let Some(wallet) = cx.caller.wallet() else {
             return;
         };
-        let groups = match cx.model.group(group) {
-            Some(group) => vec![group],
-            None => held_seats(cx.chain, wallet).map(|(own, _)| own).collect(),
-        };
-        let addresses = groups.iter().map(|group| group.address().to_owned());
+        if let Some(group) = cx.model.group(group) {
+            self.addresses().insert(group.address().to_owned());
+        } else {
+            self.note_groups_of(cx.chain, wallet);
+        }
+    }
+
+    /// Includes the groups that the wallet has left, which may still owe it money.
+    pub(crate) fn note_groups_of(&self, chain: &Model, wallet: &str) {
+        let addresses = chain
+            .seats_of(wallet)
+            .map(|(group, _)| group.address().to_owned());
         self.addresses().extend(addresses);
     }
 

@@ -32,7 +32,7 @@ pub struct Mailer {
 }
 
 enum Visit {
-    Done { next_summary: Option<u64> },
+    Done { next_deadline: Option<u64> },
     Retry,
 }
 
@@ -68,7 +68,7 @@ impl Mailer {
         if logged(self.follow_changes(&site, &mut up_to_date).await).is_none() {
             *up_to_date = UpToDate::default();
         }
-        if up_to_date.start_sweep(now) {
+        if up_to_date.start_day(now) {
             logged(mailed::prune(site.db(), now.saturating_sub(RETENTION.0)).await);
         }
         let mut warned_at = Instant::now();
@@ -78,10 +78,14 @@ impl Mailer {
                 logged(recovery::warn(&*site, &mut round).await);
                 warned_at = Instant::now();
             }
-            if let Some(Visit::Done { next_summary }) = logged(visit(&site, &to, &mut round).await)
+            if let Some(Visit::Done { next_deadline }) = logged(visit(&site, &to, &mut round).await)
             {
-                up_to_date.insert(to, next_summary);
+                up_to_date.insert(to, next_deadline);
             }
+        }
+        // The secretary hears of a rejected address.
+        for wallet in &round.rejected {
+            self.edited_groups.note_groups_of(&chain, wallet);
         }
         round.finish();
         // The round may have deleted addresses.
@@ -131,9 +135,6 @@ async fn visit(
     }
     let earlier = Mailed::load(cx.db, &to.wallet).await?;
     let due = mailing::due(cx.model, to, &notices, &earlier);
-    if due.mails.is_empty() {
-        earlier.prune(cx.db, &to.wallet, &notices, now).await?;
-    }
     let mut is_done = true;
     for mail in &due.mails {
         // The member may have changed or stopped their mail since the round began.
@@ -155,10 +156,22 @@ async fn visit(
     if !is_done {
         return Ok(Visit::Retry);
     }
+    earlier.prune(cx.db, &to.wallet, &notices, now).await?;
     if to.has_left(cx.chain) {
         to.delete(cx.db).await?;
     }
+    for notice in &notices {
+        cx.note_deadline(notice.until);
+    }
+    cx.note_deadline(due.next_mail);
+    // A last visit deletes the records once all of them have expired.
+    let mailed_at = if due.mails.is_empty() {
+        earlier.latest()
+    } else {
+        Some(now)
+    };
+    cx.note_deadline(mailed_at.map(|at| RETENTION.after(at) + 1));
     Ok(Visit::Done {
-        next_summary: due.next_summary,
+        next_deadline: cx.next_deadline.get(),
     })
 }

@@ -12,11 +12,17 @@ use crate::schedule::{Failure, Priority};
 pub(crate) struct Round<'a> {
     outbox: &'a Outbox,
     held: usize,
+    /// The recipients whose address the server has refused permanently.
+    pub(crate) rejected: Vec<String>,
 }
 
 impl<'a> Round<'a> {
     pub(crate) const fn new(outbox: &'a Outbox) -> Self {
-        Self { outbox, held: 0 }
+        Self {
+            outbox,
+            held: 0,
+            rejected: Vec::new(),
+        }
     }
 
     /// Whether a notice to this address can be tried now. If not, it must be offered again in the next round.
@@ -46,6 +52,7 @@ impl<'a> Round<'a> {
         match self.attempt(letter).await {
             Ok(()) => {}
             Err(Failure::Rejected) => {
+                self.rejected.push(recipient.to_owned());
                 for key in keys {
                     mailed::mark_rejected(db, recipient, key, now).await?;
                 }

@@ -10,41 +10,33 @@ use folkmoot_services::subscriptions::mail::{self, Fingerprint, Subscription};
 
 use crate::site::Site;
 
-/// Every subscriber is visited this often, for changes that nothing reports, such as a new period of dues. It divides a
-/// day, so the first round of each day sends the to-do lists.
-const SWEEP_INTERVAL: Seconds = Seconds(3 * 3_600);
-
 #[derive(Default)]
 pub(crate) struct UpToDate {
-    /// Each with the time of the summary that its news is waiting for. A subscription that has been changed is no longer
-    /// found here.
+    /// Each with the block time of its next deadline. A subscription that has been changed is no longer found here.
     subscriptions: HashMap<Subscription, Option<u64>>,
     /// The state of the confirmed subscriptions when they were last listed, and their number.
     listed: Option<(Fingerprint, usize)>,
     snapshot: Option<Snapshot>,
     commons_position: Option<u64>,
-    sweep: u64,
+    day: u64,
 }
 
 impl UpToDate {
-    /// Forgets everybody if a sweep is due at the block time `now`, and returns whether it was.
-    pub(crate) fn start_sweep(&mut self, now: u64) -> bool {
-        let sweep = now / SWEEP_INTERVAL.0;
-        let is_due = std::mem::replace(&mut self.sweep, sweep) != sweep;
-        if is_due {
-            self.subscriptions.clear();
-        }
-        is_due
+    /// Returns true for the first round of a day. `now` is the block time.
+    pub(crate) fn start_day(&mut self, now: u64) -> bool {
+        let day = now / Seconds::days(1).0;
+        std::mem::replace(&mut self.day, day) != day
     }
 
-    /// Forgets the current and former members of the groups that have changed.
+    /// Forgets the members of the groups that have changed, including former members and keys that were replaced.
     pub(crate) fn follow_groups(&mut self, snapshot: Snapshot, edited: &BTreeSet<String>) {
         match &self.snapshot {
             Some(earlier) => {
                 for group in snapshot.affected_since(earlier, edited) {
                     let seats = &group.state.seats;
-                    self.subscriptions
-                        .retain(|to, _| seats.last_of(&to.wallet).is_none());
+                    self.subscriptions.retain(|to, _| {
+                        seats.last_of(&to.wallet).is_none() && !to.groups.includes(group.address())
+                    });
                 }
             }
             None => self.subscriptions.clear(),
@@ -68,7 +60,7 @@ impl UpToDate {
         now: u64,
     ) -> Result<Vec<Subscription>, Error> {
         self.subscriptions
-            .retain(|_, next_summary| next_summary.is_none_or(|at| now < at));
+            .retain(|_, next_deadline| next_deadline.is_none_or(|at| now < at));
         let fingerprint = mail::fingerprint(db).await?;
         let mut others = Vec::new();
         if self.listed == Some((fingerprint, self.subscriptions.len())) {
@@ -79,14 +71,14 @@ impl UpToDate {
         let earlier = std::mem::take(&mut self.subscriptions);
         for to in all {
             match earlier.get(&to) {
-                Some(next_summary) => self.insert(to, *next_summary),
+                Some(next_deadline) => self.insert(to, *next_deadline),
                 None => others.push(to),
             }
         }
         Ok(others)
     }
 
-    pub(crate) fn insert(&mut self, to: Subscription, next_summary: Option<u64>) {
-        self.subscriptions.insert(to, next_summary);
+    pub(crate) fn insert(&mut self, to: Subscription, next_deadline: Option<u64>) {
+        self.subscriptions.insert(to, next_deadline);
     }
 }

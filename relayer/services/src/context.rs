@@ -13,6 +13,7 @@ use crate::error::Error;
 use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
 use crate::membership::{Membership, memberships};
+use crate::notices::NextDeadline;
 use crate::register::{Profile, Readable, Reference, Registers, Resolver};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -65,12 +66,26 @@ pub struct Context<'a> {
     pub prefix: &'a str,
     /// The server's wall clock, in Unix seconds.
     pub clock: u64,
+    pub next_deadline: &'a NextDeadline,
 }
 
 impl<'a> Context<'a> {
     /// Returns the time of the latest block, in Unix seconds.
     pub fn now(self) -> u64 {
         self.model.now.at
+    }
+
+    /// Records that a notice may start at a Unix time, unless that time has passed.
+    pub fn note_deadline(self, at: impl Into<Option<u64>>) {
+        if let Some(at) = at.into().filter(|at| *at > self.now()) {
+            self.next_deadline.note(at);
+        }
+    }
+
+    /// Compares the block time with the Unix time at which a notice starts, and [notes](Self::note_deadline) that time.
+    pub fn has_reached(self, at: u64) -> bool {
+        self.note_deadline(at);
+        at <= self.now()
     }
 
     /// Returns the caller's key, if they have signed in.

@@ -7,6 +7,8 @@ use folkmoot_api::msg::{RoleHolder, RoleView};
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
 
+use crate::context::Context;
+
 /// How long before its end a term is announced. It is capped at half of the term, like the holder's own reminder.
 const NOTICE: Seconds = Seconds::days(7);
 /// How long a successor has to start their turn before the whole group hears that the role is vacant.
@@ -64,9 +66,9 @@ fn has_other_role(group: &Group, role: &RoleView, seat: SeatId) -> bool {
 }
 
 /// Returns the terms in a role whose notice has begun, earliest end first.
-pub fn endings(role: &RoleView, now: u64) -> Vec<Ending> {
+pub fn endings(cx: Context<'_>, role: &RoleView) -> Vec<Ending> {
     let mut all = Vec::from_iter(role.holders.iter().filter_map(ending));
-    all.retain(|ending| (ending.announced_at..ending.until).contains(&now));
+    all.retain(|ending| cx.has_reached(ending.announced_at) && cx.now() < ending.until);
     all.sort_by_key(|ending| ending.until);
     all
 }

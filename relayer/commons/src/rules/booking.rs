@@ -2,7 +2,7 @@
 //!
 //! The checks for conflicts with other bookings are in `overlap`.
 
-use chrono::TimeDelta;
+use chrono::{DateTime, TimeDelta, Utc};
 use uuid::Uuid;
 
 use super::context::{Context, Mode, distinct};
@@ -246,17 +246,27 @@ impl Booking {
         ctx.head.lapses_at = Some(self.request.period.end + HAND_OVER_GRACE);
     }
 
+    /// Internal. Returns when the hand-over can first be confirmed, and when the owner can confirm it alone.
+    #[doc(hidden)]
+    pub fn hand_over_times(&self) -> [DateTime<Utc>; 2] {
+        [false, true].map(|is_alone| self.request.period.start - self.hand_over_lead(is_alone))
+    }
+
+    fn hand_over_lead(&self, is_owner_alone: bool) -> TimeDelta {
+        let rule = self
+            .cost_model
+            .and_then(|cost| cost.cancellation)
+            .filter(|_| is_owner_alone);
+        rule.map_or(HAND_OVER_LEAD, |rule| {
+            HAND_OVER_LEAD.min(TimeDelta::hours(rule.notice_hours.into()))
+        })
+    }
+
     fn hand_over(&self, ctx: &mut Context<'_>) -> Result<(), Refusal> {
         let period = self.request.period;
         // The owner's confirmation alone must not shorten the free cancellation period.
         let is_alone = ctx.acting_cooperative() == ctx.head.home && ctx.head.awaiting.len() > 1;
-        let rule = self
-            .cost_model
-            .and_then(|cost| cost.cancellation)
-            .filter(|_| is_alone);
-        let early = rule.map_or(HAND_OVER_LEAD, |rule| {
-            HAND_OVER_LEAD.min(TimeDelta::hours(rule.notice_hours.into()))
-        });
+        let early = self.hand_over_lead(is_alone);
         ensure!(
             period.start - ctx.now <= early,
             OutOfTurn,

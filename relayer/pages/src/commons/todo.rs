@@ -43,6 +43,14 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Not
     found.retain(|one: &Aggregate| {
         is_involved(one) || limit::payment(req, hub, &one.head).is_some()
     });
+    let hand_overs = found
+        .iter()
+        .filter_map(Aggregate::booking)
+        .flat_map(|booking| booking.hand_over_times());
+    // The hub's clock can be behind the latest block.
+    for at in hand_overs.filter(|at| *at > now) {
+        req.services().next_deadline.note(unix(at));
+    }
     let open_requests = Filter::Kind(Kind::MutualAid, Some(Status::Open));
     let requests = hub.newest(caller, open_requests, MAX_REQUESTS_FOR_HELP);
     found.extend(requests.unwrap_or_default());
@@ -108,7 +116,8 @@ fn next_step(
         if limit::payment(req, hub, head).is_some() {
             return Some("approve");
         }
-        if TIME_TO_APPROVE.after(unix(head.motion.as_ref()?.moved_at)) > req.now() {
+        let moved_at = unix(head.motion.as_ref()?.moved_at);
+        if !req.services().has_reached(TIME_TO_APPROVE.after(moved_at)) {
             return None;
         }
     }

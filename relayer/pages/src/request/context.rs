@@ -11,6 +11,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::api_tokens::Grant;
 use folkmoot_services::membership::{Membership, all_memberships};
+use folkmoot_services::notices::NextDeadline;
 use folkmoot_services::register::{Privacy, Readable};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
@@ -61,6 +62,7 @@ pub(crate) struct RequestContext {
     pub(crate) file: Bytes,
     pub(crate) segments: Values,
     cookies: Values,
+    next_deadline: NextDeadline,
 }
 
 impl RequestContext {
@@ -129,6 +131,7 @@ impl RequestContext {
             words,
             uri,
             cookies,
+            next_deadline: NextDeadline::default(),
         }
     }
 
@@ -248,6 +251,7 @@ impl RequestContext {
             caller: self.caller(),
             prefix: &self.site.settings.prefix,
             clock: self.clock(),
+            next_deadline: &self.next_deadline,
         }
     }
 

@@ -273,7 +273,7 @@ async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothin
 }
 
 #[tokio::test]
-async fn a_round_skips_an_unchanged_group_until_the_next_sweep() {
+async fn a_round_skips_an_unchanged_group_until_its_next_deadline() {
     let club = Club::on_files().await;
     club.subscribe("Eve", "eve@example.org").await;
     club.world.advance(60).await;
@@ -285,10 +285,12 @@ async fn a_round_skips_an_unchanged_group_until_the_next_sweep() {
     let mut db = connect(&club.config.database.with_extension("pages.sqlite")).await;
     let deleted = folkmoot_database::execute(&mut db, "DELETE FROM mailed").await;
     deleted.unwrap();
-    for (seconds, mails) in [(60, 0), (3 * 3_600, 1)] {
+    for seconds in [60, 3 * 3_600, DAY] {
         club.world.advance(seconds).await;
-        assert_eq!(club.mail().await.len(), mails, "after {seconds} seconds");
+        assert_eq!(club.mail().await, [""; 0], "after {seconds} seconds");
     }
+    club.world.advance(DAY).await;
+    assert!(club.mail().await.concat().contains("last chance"));
 }
 
 /// Returns a number that changes whenever another connection writes to the SQLite file.

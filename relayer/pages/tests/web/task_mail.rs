@@ -2,6 +2,7 @@
 
 use harness::browser::{Browser, between};
 use harness::mailbox::END_OF_MESSAGE;
+use harness::world::GENESIS;
 
 use super::coop::Coop;
 use super::remote_steps::save_page;
@@ -189,5 +190,30 @@ async fn a_distant_meeting_is_mailed_once_with_a_calendar_file() {
     for _ in 0..3 {
         club.skip(29).await;
         assert!(!club.mail().await.concat().contains("Assembly"));
+    }
+}
+
+#[tokio::test]
+async fn each_period_of_dues_is_mailed_in_its_first_minute() {
+    let (mut coop, _) = in_the_morning().await;
+    // Midnight in Delhi is at 18:30 UTC.
+    let zone = "Asia/Kolkata".to_owned();
+    coop.eve.cookies.insert("folkmoot-zone".to_owned(), zone);
+    let dues = [
+        ("dues-amount", "5"),
+        ("dues-every", "month"),
+        ("dues-from", "2026-02-01"),
+    ];
+    let page = coop.at("dues");
+    coop.eve.open(&page).await.send("set-dues", &dues).await;
+    for days in [31, 31 + 28] {
+        let starts_at = GENESIS + days * DAY - 330 * 60;
+        coop.wait(starts_at - 30 - coop.club.world.now().await)
+            .await;
+        let before = coop.club.mail().await.concat();
+        assert!(!before.contains("your membership account"), "{before}");
+        coop.wait(60).await;
+        let mails = mails_to("cy@", coop.club.mail().await);
+        assert_eq!(subject(&mails[0]), "Corner Shop: your membership account");
     }
 }

@@ -109,7 +109,7 @@ pub(super) fn last_known_refund<'a>(
     let due_at = waiting
         .filter_map(|period| period.settles_at(books))
         .fold(farewell.at, u64::max);
-    if due_at.saturating_add(ANSWER_TIME) > cx.now() {
+    if !cx.has_reached(due_at.saturating_add(ANSWER_TIME)) {
         return None;
     }
     let refund = parts::refund(venture, leaver.address(), Exit::Left);

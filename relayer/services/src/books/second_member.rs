@@ -39,7 +39,9 @@ impl<'g> Endorsements<'g> {
         group: &'g Group,
         subject: &str,
     ) -> Result<Self, Error> {
-        Ok(Self::read(cx.db, group, subject, cx.now()).await?)
+        let endorsements = Self::read(cx.db, group, subject, cx.now()).await?;
+        cx.note_deadline(endorsements.agreed_at());
+        Ok(endorsements)
     }
 
     /// Like [`Self::load`], without a caller.

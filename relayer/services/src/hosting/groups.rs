@@ -141,6 +141,7 @@ impl Admin<'_> {
             .load_settled(self.db, self.chain, address)
             .await?;
         let cx = Context {
+            next_deadline: &crate::notices::NextDeadline::default(),
             db: self.db,
             registers: self.registers,
             ledgers: &LedgerCache::default(),

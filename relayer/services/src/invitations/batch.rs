@@ -94,7 +94,12 @@ pub async fn count_undelivered(
     let running = cx.invitations.mailings.running(cx.db, cx.clock).await?;
     let totals = cx.invitations.totals(cx.db, on_chain, batch).await?;
     let is_open = group.is_open(batch, cx.now());
-    Ok(totals.counts(is_open, cx.now(), &running).undelivered)
+    let counts = totals.counts(is_open, cx.now(), &running);
+    if counts.sending > 0 {
+        // These can fail at any moment.
+        cx.next_deadline.note(cx.now());
+    }
+    Ok(counts.undelivered)
 }
 
 impl<'a> BatchView<'a> {

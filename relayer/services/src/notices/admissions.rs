@@ -23,6 +23,10 @@ pub(super) async fn notices(
         .batches()
         .iter()
         .filter(|batch| batch.spec.inviter == seat.seat);
+    // A role's first turn can wait for invitations to expire.
+    for batch in group.batches() {
+        cx.note_deadline(batch.until);
+    }
     let mut all = Vec::new();
     for batch in own.filter(|batch| group.is_open(batch, cx.now())) {
         let count = count_undelivered(cx, group, batch).await?;
@@ -81,5 +85,7 @@ pub fn purpose_form(cx: Context<'_>, group: &Group) -> Option<String> {
 /// Whether a new group can't make proposals yet.
 pub(super) fn waits_for_founders(cx: Context<'_>, group: &Group) -> bool {
     let first = group.batches().first();
-    first.is_some_and(|batch| batch.waits_until(cx.now()).is_some())
+    let until = first.and_then(|batch| batch.waits_until(cx.now()));
+    cx.note_deadline(until);
+    until.is_some()
 }

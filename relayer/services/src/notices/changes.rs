@@ -3,20 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 
-use folkmoot_journal::{Group, Model, News};
+use folkmoot_journal::{Group, Model};
 
-use super::admissions::waits_for_founders;
 use super::silence::silent_since;
 use crate::context::Context;
 use crate::error::Error;
-use crate::membership::{group_in_seat, joint_groups_of};
-use crate::turns;
+use crate::membership::group_in_seat;
 use crate::updates::RECENT;
 
 /// The state of every group at one time, as far as it can change without a member's request to this site.
 pub struct Snapshot {
     chain: Arc<Model>,
-    /// Pairs of a group's address and a text that is only compared, such as a deadline that has passed.
+    /// Pairs of a group's address and a text that is only compared, such as the ID of a request to join.
     facts: HashSet<(String, String)>,
     /// The groups in each current plan for a venture or for oversight. The chain doesn't link them yet.
     plans: BTreeMap<String, Vec<String>>,
@@ -31,21 +29,19 @@ impl Snapshot {
         );
         let mut facts: Vec<(String, String)> = select.fetch_all(cx.db.readers()).await?;
         let select = sqlx::query_as(
-            "SELECT id, grp, body, deadline FROM venture_plans JOIN venture_partners ON plan = id \
+            "SELECT id, grp, body FROM venture_plans JOIN venture_partners ON plan = id \
              WHERE deadline >= $1 AND grp != ''",
         );
         let select = select.bind(cx.now().saturating_sub(RECENT.0).cast_signed());
-        let partners: Vec<(String, String, String, i64)> =
-            select.fetch_all(cx.db.readers()).await?;
+        let partners: Vec<(String, String, String)> = select.fetch_all(cx.db.readers()).await?;
         let mut plans = BTreeMap::<String, Vec<String>>::new();
-        for (plan, group, body, deadline) in partners {
-            let is_over = deadline.cast_unsigned() <= cx.now();
-            facts.push((group.clone(), format!("{is_over}/{body}")));
+        for (plan, group, body) in partners {
+            facts.push((group.clone(), body));
             plans.entry(plan).or_default().push(group);
         }
         for (address, group) in &cx.chain.groups {
-            for deadline in passed_deadlines(cx, group) {
-                facts.push((address.clone(), deadline));
+            for fault in link_faults(cx, group) {
+                facts.push((address.clone(), fault));
             }
         }
         Ok(Self {
@@ -73,6 +69,8 @@ impl Snapshot {
             waiting.push(group);
             waiting.extend(observers(chain, group));
         }
+        let counterparties = counterparties(chain, &waiting);
+        waiting.extend(counterparties);
         for partners in self.plans.values() {
             if partners.iter().any(|partner| changed.contains(partner)) {
                 waiting.extend(partners.iter().filter_map(|partner| chain.group(partner)));
@@ -99,41 +97,49 @@ fn observers<'m>(chain: &'m Model, group: &'m Group) -> Vec<&'m Group> {
     addresses.extend(oversight.map(|link| link.group.as_str()));
     let proxy = chain.proxy(group.address());
     addresses.extend(proxy.map(|proxy| proxy.own().group.as_str()));
-    let newest_first = group.history.movements.iter().rev();
-    let recent = newest_first.take_while(|movement| RECENT.after(movement.at) > chain.now.at);
-    addresses.extend(recent.map(|movement| movement.other.as_str()));
     let named = addresses
         .into_iter()
         .filter_map(|address| chain.group(address));
-    let shared_books = joint_groups_of(chain, group).filter(|joint| joint.joint_books().is_some());
+    // A former partner can still owe money, or be owed it.
+    let joint_groups = chain.seats_of(group.address()).map(|(joint, _)| joint);
+    let shared_books = joint_groups.filter(|joint| joint.joint_books().is_some());
     named.chain(shared_books).collect()
 }
 
-/// Names the conditions that time alone brings about, and that start a notice. The journal reads a group again at the
-/// contract's own deadlines, so those needn't be here.
-fn passed_deadlines(cx: Context<'_>, group: &Group) -> Vec<String> {
-    let now = cx.now();
-    let mut passed = Vec::new();
-    // All members who haven't voted are reminded at the same time, so one of them is enough for each proposal.
-    let non_voters = group.unfinished().filter_map(|proposal| {
-        let mut seats = group.state.seats.held().map(|seat| seat.seat);
-        seats.find(|seat| proposal.waits_for(*seat))
+/// Returns the groups that have paid any of `groups`, or been paid by it. Either treasurer can reopen an old debt.
+fn counterparties<'m>(chain: &'m Model, groups: &[&Group]) -> Vec<&'m Group> {
+    if groups.is_empty() {
+        return Vec::new();
+    }
+    let addresses = BTreeSet::from_iter(groups.iter().map(|group| group.address()));
+    let mut found = BTreeSet::new();
+    for (address, payer) in &chain.groups {
+        let is_listed = addresses.contains(address.as_str());
+        let movements = payer.history.movements.iter();
+        for payment in movements.filter(|movement| !movement.is_incoming) {
+            if is_listed {
+                found.insert(payment.other.as_str());
+            } else if addresses.contains(payment.other.as_str()) {
+                found.insert(address.as_str());
+            }
+        }
+    }
+    found
+        .into_iter()
+        .filter_map(|address| chain.group(address))
+        .collect()
+}
+
+/// Describes the faults of a group's links with other sites. They arise without a block or a request.
+fn link_faults(cx: Context<'_>, group: &Group) -> Vec<String> {
+    let faults = group.proxies().iter().filter_map(|proxy| {
+        let link = cx.links?.status(proxy.address())?;
+        let since = [
+            silent_since(cx, proxy),
+            link.backlog.since,
+            link.unknown_statement_at,
+        ];
+        Some(format!("{}/{since:?}", proxy.address()))
     });
-    for seat in BTreeSet::from_iter(non_voters) {
-        let news = group.recent_news(Some(seat), u64::MAX, now);
-        passed.extend(news.iter().map(News::key));
-    }
-    for role in &group.state.about.roles {
-        let endings = turns::endings(role, now).len();
-        let vacancy = turns::vacancy(group, role, now);
-        let is_vacant = vacancy.is_some_and(|vacancy| vacancy.announced_at <= now);
-        passed.push(format!("{}/{endings}/{is_vacant}", role.role.name));
-    }
-    for proxy in group.proxies() {
-        passed.extend(silent_since(cx, proxy).map(|since| format!("silent/{since}")));
-    }
-    if !waits_for_founders(cx, group) {
-        passed.push("founded".to_owned());
-    }
-    passed
+    faults.collect()
 }

@@ -17,6 +17,7 @@ pub(super) fn notices(cx: Context<'_>, parent: &Group, own: &SeatView) -> Vec<No
     for committee in committees::of(cx.chain, parent) {
         let joined_at = cx.member_of(committee).ok().map(|seat| seat.since);
         let ended_at = committee.state.about.charter.charter.sunset;
+        cx.note_deadline(ended_at);
         let events = [
             ("committee-joined", joined_at, committee),
             ("committee-has-ended", ended_at, parent),

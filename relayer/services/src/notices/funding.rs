@@ -24,6 +24,9 @@ pub(super) fn notices(cx: Context<'_>, group: &Group, seat: &SeatView) -> Vec<No
     let waiting = funding::waiting_stakes(cx, group);
     let mut all = contestable(cx, group, &waiting);
     for stake in waiting.iter().filter(|stake| stake.proposal.is_none()) {
+        if let StakeStage::Confirmed { counts_at } = stake.stage {
+            cx.note_deadline(counts_at);
+        }
         let what = if stake.may_confirm {
             "confirm-stake"
         } else if stake.needs_decision

@@ -54,8 +54,8 @@ impl<'a> DueMail<'a> {
 pub struct Due<'a> {
     /// In the order in which to send them.
     pub mails: Vec<DueMail<'a>>,
-    /// The Unix time of the next summary, if any news is waiting for it.
-    pub next_summary: Option<u64>,
+    /// The Unix time at which these notices next need a summary or a to-do list.
+    pub next_mail: Option<u64>,
 }
 
 /// Returns the Unix time of the oldest news that a subscriber is mailed.
@@ -88,19 +88,21 @@ pub fn due<'a>(
         }
     }
     let mut mails = urgent_mails(&urgent, earlier);
-    let mut next_summary = None;
+    let tasks = covered.iter().filter(|notice| notice.kind == Kind::Task);
+    let mut times = Vec::from_iter(tasks.map(|task| next_recall(task, earlier, now)));
     if to.is_digest {
+        times.extend((!covered.is_empty()).then_some((now / DAY + 1) * DAY));
         mails.extend(to_do_list(&covered, earlier, now));
     } else if !news.is_empty() {
         let day = SummaryDay::at(now, &to.words().zone);
-        next_summary = Some(day.end);
+        times.push(day.end);
         mails.extend(summary(news, &day, earlier));
     }
     // Retries take turns after new mail, so that one message that the server keeps refusing holds up no other.
     mails.sort_by_cached_key(|mail| earlier.last_attempt_at(&mail.id));
     Due {
         mails,
-        next_summary,
+        next_mail: times.into_iter().min(),
     }
 }
 
@@ -129,6 +131,12 @@ fn overdue_key(notice: &Notice, earlier: &Mailed, now: u64) -> Option<String> {
     let is_overdue = notice.kind == Kind::Task && periods > 0;
     let key = is_overdue.then(|| format!("overdue/{periods}/{}", notice.key))?;
     earlier.is_unsent(&key, 0).then_some(key)
+}
+
+/// Returns the Unix time at which a task gets its next [`overdue_key`].
+fn next_recall(task: &Notice, earlier: &Mailed, now: u64) -> u64 {
+    let age = now.saturating_sub(earlier.time_of(&task.key).unwrap_or(now));
+    now + RETENTION.0 - age % RETENTION.0
 }
 
 fn urgent_mails<'a>(notices: &[&'a Notice], earlier: &Mailed) -> Vec<DueMail<'a>> {

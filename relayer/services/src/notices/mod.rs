@@ -5,6 +5,7 @@
 mod admissions;
 pub mod changes;
 mod committees;
+mod deadline;
 mod decisions;
 mod discussion;
 mod funding;
@@ -23,6 +24,7 @@ mod summary_day;
 mod terms;
 
 pub use admissions::purpose_form;
+pub use deadline::NextDeadline;
 pub use decisions::subject;
 pub use discussion::comment;
 pub use notice::{Badge, Delivery, FullText, InMail, Kind, Notice, Picture};

@@ -25,7 +25,8 @@ pub fn of_group(
     seat: Option<SeatId>,
     since: u64,
 ) -> Vec<Notice> {
-    let mut events = group.recent_news(seat, since, reader.cx.now());
+    let mut events = group.recent_news(seat, since, u64::MAX);
+    events.retain(|event| reader.cx.has_reached(event.at));
     events.retain(|event| match event.what {
         NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
             !reader.cx.model.is_called_off(group, vote) && !is_for_former_partner(group, vote)

@@ -74,6 +74,7 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
         }));
     }
     let mut all = Vec::new();
+    cx.note_deadline(plan.deadline);
     let can_act = ventures::own_numbers(cx, plan).contains(&own);
     for (number, (partner, reached)) in plan.partners.iter().zip(&progress.partners).enumerate() {
         let key = format!(
@@ -81,6 +82,7 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
             partner.links_issued,
             reached.proposal.unwrap_or_default()
         );
+        cx.note_deadline(partner.link_expires);
         let group = plan.group_of(cx.chain, number);
         let proposal = group.and_then(|group| group.proposal(reached.proposal?));
         if number == own {

@@ -23,6 +23,9 @@ pub(super) fn notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         // Votes on the other site can close meanwhile.
         Some(Notice::update(cx, group, key, title.clone(), path, at).urgent(title))
     });
+    for silence in silence::lasting(group, u64::MAX) {
+        cx.note_deadline(WARN_AFTER.after(silence.since));
+    }
     let partners = silence::partners(cx, group).into_iter();
     notices
         .chain(partners.filter_map(|partner| of_partner(cx, group, partner)))
@@ -35,7 +38,7 @@ fn of_partner(cx: Context<'_>, joint: &Group, partner: SilentPartner) -> Option<
     let site_notice = joint
         .proxy(&address)
         .and_then(|proxy| silent_since(cx, proxy));
-    let at = match partner.removable_from <= cx.now() {
+    let at = match cx.has_reached(partner.removable_from) {
         true => partner.removable_from,
         false if site_notice.is_some() => return None,
         false => WARN_AFTER.after(partner.since),

@@ -84,6 +84,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(money(cx, crate::books::updates(cx, group).await?));
     all.extend(money(cx, crate::books::accounts::updates(cx, group).await?));
     all.extend(crate::books::bank_account::notices(cx, group).await?);
+    crate::books::accounts::note_next_charges(cx, group).await?;
     Ok(all)
 }
 

@@ -40,7 +40,7 @@ pub(super) fn notices(cx: Context<'_>, group: &Group, seat: &SeatView) -> Vec<No
                 next => news.vacancy(next),
             });
         }
-        for ending in turns::endings(role, cx.now()) {
+        for ending in turns::endings(cx, role) {
             all.extend(news.ending(&ending, successor.take()));
         }
     }
@@ -80,6 +80,7 @@ impl RoleNews<'_> {
         let (cx, now) = (self.cx, self.cx.now());
         let vacancy = turns::vacancy(self.group, self.role, now)?;
         let at = vacancy.announced_at;
+        cx.note_deadline(at);
         let next = successor.map(|next| member_name(cx.words, self.group, next));
         let label = say!(
             cx.words,

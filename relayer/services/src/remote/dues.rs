@@ -15,6 +15,7 @@ use crate::database::Database;
 use crate::error::Error;
 use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
+use crate::notices::NextDeadline;
 use crate::register::{Readable, Registers};
 
 pub(super) const KEY: &str = "dues/own";
@@ -27,6 +28,7 @@ pub(super) struct Sender {
     invitations: InvitationCache,
     readable: Readable,
     words: Words,
+    next_deadline: NextDeadline,
 }
 
 impl Sender {
@@ -42,6 +44,7 @@ impl Sender {
             invitations: InvitationCache::default(),
             readable: Readable::new(),
             words: Words::default(),
+            next_deadline: NextDeadline::default(),
         }
     }
 
@@ -56,6 +59,7 @@ impl Sender {
             model: chain,
             readable: &self.readable,
             words: &self.words,
+            next_deadline: &self.next_deadline,
             caller: Caller::Anonymous,
             prefix: "",
             clock: chain.now.at,

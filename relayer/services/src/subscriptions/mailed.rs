@@ -78,6 +78,11 @@ impl Mailed {
         self.0.contains_key(&opt_out_key(group))
     }
 
+    /// Returns the time of the newest record.
+    pub fn latest(&self) -> Option<u64> {
+        self.0.values().map(|entry| entry.at).max()
+    }
+
     /// Deletes a subscriber's old records, except those of their `current` notices.
     pub async fn prune(
         &self,

@@ -43,7 +43,7 @@ pub async fn notices(cx: Context<'_>, to: &Subscription) -> Result<Vec<Notice>, 
     let mut all = Vec::new();
     for (group, seat) in unanswered(cx, Some(to)).await? {
         if to.since <= Some(seat.since.cast_signed())
-            && JOINING_TIME.after(seat.since) <= cx.now()
+            && cx.has_reached(JOINING_TIME.after(seat.since))
             && has_invited_address(cx, group, seat).await?
         {
             let key = format!("offer/{}", group.address());

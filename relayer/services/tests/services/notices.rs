@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use folkmoot_services::notices::changes::Snapshot;
-use harness::builders::DAY;
 
 use crate::default_site::{DefaultSite, HIKERS, SWIMMERS};
 use crate::ventures::Venture;
@@ -26,7 +25,7 @@ async fn affected(site: &DefaultSite, last: &mut Snapshot, edited: Option<&str>)
 }
 
 #[tokio::test]
-async fn only_a_group_that_changed_or_reached_a_deadline_is_visited() {
+async fn only_a_group_that_changed_is_visited() {
     let (site, hikers) = DefaultSite::with_club().await;
     site.add_club("Swimmers", &SWIMMERS).await;
     site.fund(&hikers, &HIKERS).await;
@@ -35,14 +34,6 @@ async fn only_a_group_that_changed_or_reached_a_deadline_is_visited() {
     assert_eq!(affected(&site, last, None).await, NOBODY);
 
     site.request_payment("Hana", &hikers, 5_000).await;
-    assert_eq!(affected(&site, last, None).await, ["Hikers"]);
-
-    let hana = site.visit("Hana").await;
-    let (cx, club) = hana.in_group(&hikers);
-    let reminder_at = club.unfinished().next().unwrap().closes_at() - DAY;
-    site.wait(reminder_at - cx.now() - 30).await;
-    affected(&site, last, None).await;
-    site.wait(60).await;
     assert_eq!(affected(&site, last, None).await, ["Hikers"]);
     site.wait(60).await;
     assert_eq!(affected(&site, last, None).await, NOBODY);

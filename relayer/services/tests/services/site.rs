@@ -8,6 +8,7 @@ use folkmoot_journal::{Follower, Group, Model, SqlStore};
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
+use folkmoot_services::notices::NextDeadline;
 use folkmoot_services::register::{Privacy, Profile, Readable, Registers, inherit_privacy};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
@@ -30,6 +31,7 @@ pub struct Visit<'a> {
     model: Arc<Model>,
     readable: Readable,
     words: Words,
+    next_deadline: NextDeadline,
     wallet: Option<String>,
 }
 
@@ -97,6 +99,7 @@ impl Site {
             chain,
             readable,
             words,
+            next_deadline: NextDeadline::default(),
             wallet: wallet.map(str::to_owned),
         }
     }
@@ -120,6 +123,7 @@ impl Visit<'_> {
             model: &self.model,
             readable: &self.readable,
             words: &self.words,
+            next_deadline: &self.next_deadline,
             caller: self
                 .wallet
                 .as_deref()

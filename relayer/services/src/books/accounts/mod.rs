@@ -16,6 +16,7 @@ mod item;
 mod ledger;
 mod line;
 mod load;
+mod next_charge;
 mod notices;
 mod obligations;
 mod opening;
@@ -48,6 +49,7 @@ pub use dues::{
 pub use dues::{has_dues, unused_funds};
 pub use effects::MAX_PARTS;
 pub(super) use load::capital_in;
+pub(crate) use next_charge::note_next_charges;
 pub(super) use notices::review_tasks;
 pub(crate) use notices::{after_leaving, updates};
 pub(super) use obligations::{account_in, payable_dues, take_back, visible_dues};

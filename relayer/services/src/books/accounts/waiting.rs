@@ -40,7 +40,7 @@ pub(super) async fn visible<'l>(
         }
         let endorsements = Endorsements::load(cx, group, &request.subject()).await?;
         let is_insider = request.by == own || cx.may(group, Operation::ReadArrears);
-        let is_late = OFFICERS_FIRST.after(request.at) <= cx.now();
+        let is_late = cx.has_reached(OFFICERS_FIRST.after(request.at));
         let may_confirm =
             endorsements.may_endorse(cx) && (is_insider || is_late || endorsements.asks(cx));
         if may_confirm || is_insider {

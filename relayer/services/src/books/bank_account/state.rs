@@ -129,6 +129,7 @@ impl Change {
 impl State {
     pub(super) async fn load(cx: Context<'_>, group: &Group) -> sqlx::Result<Self> {
         let mut state = Self::read(cx.db, group, cx.now()).await?;
+        cx.note_deadline(state.changes_at);
         if state.stored.is_none() {
             state.current = from_dues(read_setting(cx.db.readers(), group.address(), DUES).await?);
         }

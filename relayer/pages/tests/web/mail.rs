@@ -43,6 +43,7 @@ impl Club {
         let club = Self::open().await;
         club.subscribe("Eve", "eve@example.org").await;
         club.subscribe("Fay", "fay@example.org").await;
+        club.mail().await;
         club.world.advance(60).await;
         let group = &club.group;
         club.world.propose("Ann", group, "A boat", vec![]).await;
@@ -246,6 +247,7 @@ async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothin
     let club = Club::on_files().await;
     club.subscribe("Eve", "eve@example.org").await;
     club.subscribe("Fay", "fay@example.org").await;
+    club.mail().await;
     club.world.advance(60).await;
     club.world
         .propose("Ann", &club.group, "A boat", vec![])
@@ -276,6 +278,7 @@ async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothin
 async fn a_round_skips_an_unchanged_group_until_its_next_deadline() {
     let club = Club::on_files().await;
     club.subscribe("Eve", "eve@example.org").await;
+    club.mail().await;
     club.world.advance(60).await;
     let group = &club.group;
     club.world.propose("Ann", group, "A boat", vec![]).await;

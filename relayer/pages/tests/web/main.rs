@@ -112,6 +112,7 @@ mod sharing_terms;
 mod sign_in;
 mod signing_keys;
 mod silent_partners;
+mod subscribing;
 mod task_mail;
 mod threads;
 mod transfer;
@@ -574,7 +575,7 @@ async fn mail_goes_once_to_confirmed_addresses_and_reminds_only_non_voters() {
             .collect::<Vec<_>>()
             .join(" ")
     };
-    assert_eq!(told(&club.mail().await, ""), "Bea");
+    assert_eq!(told(&club.mail().await, ""), "Eve Fay Bea");
     club.world
         .cast(&club.relay, "Eve", &club.group, ProposalId(1), Choice::Yes)
         .await;

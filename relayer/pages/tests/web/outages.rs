@@ -45,6 +45,7 @@ async fn a_mail_that_a_stop_cuts_short_is_sent_again_under_the_same_id() {
         .await
         .send("confirm-mail", &[])
         .await;
+    club.mail().await;
     club.world.advance(60).await;
     club.world
         .propose("Ann", &club.group, "A boat", vec![])

@@ -181,6 +181,7 @@ async fn a_message_that_the_server_refuses_holds_up_no_later_vote() {
 async fn a_distant_meeting_is_mailed_once_with_a_calendar_file() {
     let club = Club::open().await;
     club.subscribe("Fay", "fay@example.org").await;
+    club.mail().await;
     let meeting = [("title", "Assembly"), ("when", "2026-04-09T19:30")];
     club.member("Eve").await.send("meeting", &meeting).await;
     let [mail] = club.mail().await.try_into().unwrap();

@@ -78,7 +78,8 @@ pub fn due<'a>(
     for notice in covered.iter().copied() {
         if !earlier.is_unsent(&notice.key, happened_at(notice)) {
             news.extend(overdue_key(notice, earlier, now).map(|key| (key, notice)));
-        } else if is_relevant(to, notice, earlier, now) {
+        } else if is_relevant(to, notice, earlier, now) || is_missed_vote(to, notice, notices, now)
+        {
             match notice.mail.delivery {
                 Delivery::Always => urgent.push(notice),
                 Delivery::AtOnce if !to.is_digest => urgent.push(notice),
@@ -123,6 +124,19 @@ fn is_relevant(to: &Subscription, notice: &Notice, earlier: &Mailed, now: u64) -
         }
         _ => true,
     }
+}
+
+/// Whether a vote from before the [`horizon`] still waits for the subscriber. Its reminder replaces it.
+fn is_missed_vote(to: &Subscription, notice: &Notice, all: &[Notice], now: u64) -> bool {
+    if notice.kind != Kind::News || notice.mail.delivery != Delivery::AtOnce {
+        return false;
+    }
+    let opened_at = notice.since.unwrap_or(now);
+    // Release 0.1.1 deleted old records even while their votes were open.
+    let may_have_been_mailed =
+        to.since < Some(opened_at.cast_signed()) && RETENTION.after(opened_at) < now;
+    let is_reminder = |other: &Notice| other.kind == Kind::Reminder && other.path == notice.path;
+    !may_have_been_mailed && !all.iter().any(is_reminder)
 }
 
 /// Returns the key under which a summary recalls a task that was mailed long ago, if that is due.

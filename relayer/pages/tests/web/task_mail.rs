@@ -1,6 +1,10 @@
 //! What a task's mail says, and what waits for the daily summary.
 
+use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_group::wallet::Wallet;
+use folkmoot_rules::SeatId;
 use harness::browser::{Browser, between};
+use harness::builders::ethereum;
 use harness::mailbox::END_OF_MESSAGE;
 use harness::world::GENESIS;
 
@@ -217,4 +221,30 @@ async fn each_period_of_dues_is_mailed_in_its_first_minute() {
         let mails = mails_to("cy@", coop.club.mail().await);
         assert_eq!(subject(&mails[0]), "Corner Shop: your membership account");
     }
+}
+
+#[tokio::test]
+async fn correcting_a_name_does_not_mail_a_recovery_again() {
+    let club = Club::open().await;
+    club.subscribe("Fay", "fay@example.org").await;
+    let approval = ExecuteMsg::ApproveRecovery {
+        seat: SeatId(2),
+        wallet: Wallet::Ethereum(ethereum("Eve's new phone").address()),
+    };
+    club.world
+        .call("Ann", &club.group, &approval)
+        .await
+        .unwrap();
+    let mails = club.mail().await.concat();
+    assert!(mails.contains("needs your approval"), "{mails}");
+
+    let mut eve = club.member("Eve").await;
+    eve.open(&club.at("my-name")).await;
+    eve.send("my-name", &[("name", "Evelyn")]).await;
+    club.member("Fay")
+        .await
+        .open("/")
+        .await
+        .shows(200, "Evelyn");
+    assert_eq!(club.mail().await, [""; 0]);
 }

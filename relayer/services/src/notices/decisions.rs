@@ -1,7 +1,7 @@
 //! The votes and other steps on the chain that wait for a member.
 
 use folkmoot_api::msg::{Origin, SeatView};
-use folkmoot_journal::{Group, InboxItem, Matter, Proposal, RecoveryNeed, Topic};
+use folkmoot_journal::{Group, InboxItem, Matter, PrivateTexts, Proposal, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
 use folkmoot_words::{Words, say};
 
@@ -36,7 +36,7 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
         about = about.replace(&stored, &reader.title(need.group, proposal));
     }
     let mut notice = Notice::need_by(cx, need.group, need.topic.as_str(), &about, path, deadline);
-    notice.key = format!("{}/{}", notice.key, need.subject());
+    notice.key = format!("{}/{}", notice.key, subject_for_key(cx, need));
     notice.until = Some(need.until);
     let deadline = deadline.map(|at| words.moment(at, cx.now()));
     describe_for_mail(reader, need, &about, &mut notice);
@@ -70,6 +70,24 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
     };
     notice.action = Some(say!(words, action));
     notice
+}
+
+/// Released keys contain the member's name. This leaves out her corrections of it, which would make the task a new one.
+fn subject_for_key(cx: Context<'_>, need: &InboxItem<'_>) -> String {
+    let subject = need.subject();
+    let starts_with_name = match need.topic {
+        Topic::Recovery(RecoveryNeed::Own(_)) => false,
+        Topic::Recovery(_) | Topic::RecoveryPlan | Topic::WalletRemoval(_) => true,
+        _ => false,
+    };
+    if starts_with_name
+        && let Some(shown) = need.group.state.seats.get(need.seat)
+        && let Some(stored) = need.group.on_chain().state.seats.get(need.seat)
+    {
+        let original = cx.resolver().name(need.seat, &stored.name);
+        return subject.replacen(&shown.name, original.as_ref().unwrap_or(&stored.name), 1);
+    }
+    subject
 }
 
 fn describe_for_mail(reader: Reader<'_>, need: &InboxItem<'_>, about: &str, notice: &mut Notice) {

@@ -8,7 +8,7 @@ use crate::schedule::Failure;
 use crate::site::Site;
 use crate::writing::letter_to;
 
-/// Sends the confirmation link, and then replaces the wallet's earlier subscription. If sending fails, that one stays.
+/// Sends the confirmation link, and then stores the address. If sending fails, nothing changes.
 pub async fn subscribe(site: &dyn Site, new: &Subscription) -> Result<(), Error> {
     let outbox = site.outbox();
     let now = site.chain().borrow().now.at;

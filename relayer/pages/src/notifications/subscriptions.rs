@@ -137,6 +137,13 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
             None => "mail-unconfirmed",
         };
         let mut status = say!(words, key, address = stored.address);
+        // Saving the form cancels the change, or replaces it.
+        if let Some(address) = stored.new_address.as_deref().filter(|_| !form.is_sent()) {
+            status = format!(
+                "{status} {}",
+                say!(words, "mail-changing", address = address)
+            );
+        }
         if let Some(pause) = req.site.outbox.pause() {
             let cause = pause.cause.sentence(words);
             status = format!("{status} {} {cause}", say!(words, "outbox-delayed"));

@@ -444,11 +444,10 @@ async fn an_unconfirmed_address_does_not_block_an_invitees_mail() {
     for (typed, covers_both) in [("Ada@example.org", true), ("typo@example.org", false)] {
         let mut coop = Coop::create("members", ADA).await;
         let mut ada = coop.ada_joins().await;
+        ada.open("/notifications").await;
+        ada.send("stop-mail", &[]).await;
         let fields = [("mail", typed), ("often", "each")];
-        ada.open("/notifications")
-            .await
-            .send("subscribe", &fields)
-            .await;
+        ada.send("subscribe", &fields).await;
         coop.club.mails(1).await;
         let shop = coop.group.clone();
         coop.found_another("Choir", "").await;

@@ -11,6 +11,7 @@ use crate::subscriptions::mailed::opt_out_key;
 
 struct Subscription {
     address: String,
+    new_address: Option<String>,
     language: String,
     zone: String,
     is_digest: bool,
@@ -18,7 +19,7 @@ struct Subscription {
     groups: String,
 }
 
-from_row!(Subscription { address, language, zone, is_digest as Flag, has_details as Flag, groups });
+from_row!(Subscription { address, new_address, language, zone, is_digest as Flag, has_details as Flag, groups });
 
 /// `groups` has addresses with spaces between them. It is empty in a row from before groups were recorded.
 fn covers(groups: &str, subject: Subject<'_>) -> bool {
@@ -48,6 +49,7 @@ pub(super) async fn subscriptions(
                 .await?;
         own.push(OwnSubscription {
             email: subscription.address,
+            new_email: subscription.new_address,
             language: subscription.language,
             time_zone: subscription.zone,
             is_digest: subscription.is_digest,

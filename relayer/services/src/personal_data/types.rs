@@ -126,6 +126,9 @@ pub enum BooksMentionKind {
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub struct OwnSubscription {
     pub email: String,
+    /// Replaces `email` once it is confirmed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub new_email: Option<String>,
     pub language: String,
     pub time_zone: String,
     pub is_digest: bool,

@@ -6,7 +6,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::{Language, TimeZone, Words};
 
 use super::coverage::{self, Coverage, subscriber};
-use super::mailed;
+use super::{address_change, mailed};
 use crate::context::Context;
 use crate::database::{Database, Flag};
 use crate::error::Error;
@@ -23,6 +23,8 @@ pub struct Subscription {
     pub token: String,
     pub wallet: String,
     pub address: String,
+    /// Replaces `address` once it is confirmed.
+    pub new_address: Option<String>,
     language: String,
     zone: String,
     /// Whether a daily to-do list replaces the mails about each task, and the summary.
@@ -38,6 +40,7 @@ from_row!(Subscription {
     token,
     wallet,
     address,
+    new_address,
     language,
     zone,
     is_digest as Flag,
@@ -53,6 +56,7 @@ impl Subscription {
             token: random_token(),
             wallet: wallet.to_owned(),
             address: address.to_owned(),
+            new_address: None,
             language: words.language.code().to_owned(),
             zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
             is_digest: false,
@@ -92,8 +96,11 @@ impl Subscription {
         })
     }
 
-    /// Stores the subscription in place of the wallet's earlier one. Call this once the confirmation link was sent.
+    /// Call this once the confirmation link was sent. A confirmed subscription keeps its address until that link is opened.
     pub async fn store_unconfirmed(&self, db: &Database) -> Result<(), Error> {
+        if self.store_as_new_address(db).await? {
+            return Ok(());
+        }
         sqlx::query(
             "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, has_details) \
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (wallet) DO UPDATE \
@@ -112,10 +119,23 @@ impl Subscription {
         Ok(())
     }
 
-    /// Applies these choices to the wallet's confirmed subscription. Returns false unless it has one for this address.
+    /// Returns false unless the wallet has a confirmed subscription.
+    async fn store_as_new_address(&self, db: &Database) -> Result<bool, Error> {
+        let updated = sqlx::query(
+        "UPDATE subscriptions SET new_address = $1, new_token = $2, is_digest = $3, has_details = $4 \
+             WHERE wallet = $5 AND since IS NOT NULL",
+    )
+    .bind(&self.address).bind(&self.token).bind(i64::from(self.is_digest)).bind(i64::from(self.has_details)).bind(&self.wallet)
+    .execute(db.writer()).await?;
+        Ok(updated.rows_affected() > 0)
+    }
+
+    /// Applies these choices to the wallet's confirmed subscription, and cancels any change of its address. Returns false
+    /// unless it has one for this address.
     pub async fn update_choices(&self, db: &Database) -> Result<bool, Error> {
         let updated = sqlx::query(
-            "UPDATE subscriptions SET language = $1, zone = $2, is_digest = $3, has_details = $4 \
+            "UPDATE subscriptions SET language = $1, zone = $2, is_digest = $3, has_details = $4, \
+             new_address = NULL, new_token = NULL \
              WHERE wallet = $5 AND address = $6 AND since IS NOT NULL",
         )
         .bind(&self.language)
@@ -192,14 +212,14 @@ pub async fn subscribe_invitee(cx: Context<'_>, address: &str, group: &str) -> R
     extend(cx.db, wallet, group).await
 }
 
-/// Totals of the confirmed subscriptions. They change when one starts, ends, gains a group or changes its timing, and are
-/// much cheaper to read than the list.
+/// Totals of the confirmed subscriptions. They change when one starts, ends, gains a group or changes its timing or
+/// address, and are much cheaper to read than the list.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Fingerprint((i64, Option<i64>, Option<i64>));
+pub struct Fingerprint((i64, i64, Option<i64>, Option<i64>));
 
 pub async fn fingerprint(db: &Database) -> Result<Fingerprint, Error> {
     let select = sqlx::query_as(
-        "SELECT count(*), CAST(sum(since) AS BIGINT), CAST(sum(length(groups) + is_digest) AS BIGINT) \
+        "SELECT count(*), count(new_token), CAST(sum(since) AS BIGINT), CAST(sum(length(groups) + is_digest) AS BIGINT) \
          FROM subscriptions WHERE since IS NOT NULL",
     );
     Ok(Fingerprint(select.fetch_one(db.readers()).await?))
@@ -232,6 +252,7 @@ pub async fn confirm(cx: Context<'_>, token: &str) -> Result<(), Error> {
     if cx.now() == 0 {
         return Err(Error::try_later());
     }
+    address_change::confirm(cx.db, token).await?;
     let updated =
         sqlx::query("UPDATE subscriptions SET since = coalesce(since, $1) WHERE token = $2")
             .bind(cx.now().cast_signed())
@@ -249,7 +270,7 @@ pub async fn unsubscribe(db: &Database, token: &str) -> Result<(), Error> {
     let select = sqlx::query_as("SELECT * FROM subscriptions WHERE token = $1").bind(token);
     let found: Option<Subscription> = select.fetch_optional(db.writer()).await?;
     let Some(subscription) = found else {
-        return Ok(());
+        return address_change::decline(db, token).await;
     };
     // The link for an unconfirmed address may have gone to a stranger.
     if subscription.since.is_some() {

@@ -9,6 +9,7 @@ use folkmoot_rules::Seconds;
 use serde_json::json;
 use sqlx::AssertSqlSafe;
 
+use super::address_change;
 use crate::database::Database;
 use crate::error::Error;
 use crate::notices::Notice;
@@ -198,6 +199,7 @@ fn rejection_key(key: &str) -> String {
 /// Deletes the records from before a time, except subscribers' ([`Mailed::prune`]). An unconfirmed address expires with
 /// the record of its confirmation mail.
 pub async fn prune(db: &Database, before: u64) -> Result<(), Error> {
+    address_change::expire(db, before).await?;
     sqlx::query(
         "DELETE FROM mailed WHERE at < $1 AND what NOT LIKE 'opt-out/%' \
          AND wallet NOT IN (SELECT wallet FROM subscriptions WHERE since IS NOT NULL)",

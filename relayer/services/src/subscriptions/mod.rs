@@ -2,6 +2,7 @@
 //!
 //! `folkmoot-mail` words and sends the mail.
 
+mod address_change;
 mod coverage;
 pub mod links;
 pub mod mail;

@@ -20,6 +20,7 @@ use crate::error::Error;
 use crate::meetings::Office;
 use crate::notices::Notice;
 use crate::paths;
+use crate::secret::id_of;
 use crate::updates::RECENT;
 
 /// The members whom a notice hasn't reached by mail.
@@ -136,36 +137,36 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         true => wallets_of(group),
         false => json!([cx.wallet()?]).to_string(),
     };
-    // Confirming another address changes `since`, which ends the notice.
+    // Confirming another address deletes the rejections, which ends the notice. It also changes the token.
     let select = format!(
-        "SELECT s.wallet, s.groups, s.since, max(m.at) FROM subscriptions s JOIN mailed m ON m.wallet = s.wallet \
+        "SELECT s.wallet, s.groups, s.token, max(m.at) FROM subscriptions s JOIN mailed m ON m.wallet = s.wallet \
          WHERE s.wallet IN (SELECT value FROM {}) AND m.what LIKE 'rejected/%' AND m.at >= s.since AND m.at > $2 \
-         GROUP BY s.wallet, s.groups, s.since",
+         GROUP BY s.wallet, s.groups, s.token",
         cx.db.dialect().json_strings(1)
     );
-    let rows: Vec<(String, String, i64, i64)> = sqlx::query_as(AssertSqlSafe(select))
+    let rows: Vec<(String, String, String, i64)> = sqlx::query_as(AssertSqlSafe(select))
         .bind(wallets)
         .bind(cx.now().saturating_sub(RECENT.0).cast_signed())
         .fetch_all(cx.db.readers())
         .await?;
     let address = group.address();
     let mut by_member = BTreeMap::new();
-    for (wallet, groups, since, at) in rows {
+    for (wallet, groups, token, at) in rows {
         if let Some(member) = group.state.seats.of(&wallet)
             && Coverage::from(groups).covers(cx.chain, address)
         {
-            by_member.insert(member.seat, (since, at.cast_unsigned()));
+            by_member.insert(member.seat, (id_of(&token), at.cast_unsigned()));
         }
     }
-    let notices = by_member.into_iter().map(|(seat, (since, at))| {
+    let notices = by_member.into_iter().map(|(seat, (id, at))| {
         if seat == own {
             let title = say!(cx.words, "update-own-mail-rejected");
             let path = "/notifications".to_owned();
-            return Notice::update(cx, group, format!("unreached/{since}"), title, path, at);
+            return Notice::update(cx, group, format!("unreached/{id}"), title, path, at);
         }
         let name = member_name(cx.words, group, seat);
         let title = say!(cx.words, "update-mail-rejected", name = name);
-        let key = format!("unreached/{address}/{seat}/{since}");
+        let key = format!("unreached/{address}/{seat}/{id}");
         Notice::update(cx, group, key, title, paths::seat(address, seat), at)
     });
     Ok(notices.collect())

@@ -178,7 +178,7 @@ step('she is signed out while she types, and her vote and reason are kept', asyn
   proposals.push(await propose(garden, 'Keep bees'));
   await openMail('Hill Garden: vote on .*Keep bees');
   await rosa.person.fill({ choice: 'no', reason: 'My son is allergic' });
-  await rosa.person.context.clearCookies({ name: /session|wallet/ });
+  await rosa.person.context.clearCookies();
   await rosa.presses(VOTE, 'We have kept what you typed');
   await signIn();
   await rosa.sees('We have filled in');

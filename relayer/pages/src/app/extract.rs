@@ -50,11 +50,13 @@ impl FromRequest<Pages> for RequestContext {
 }
 
 /// Whether a group's form was posted from this site's own page, by a browser that has since deleted its cookies. No
-/// other site can make a browser send this header.
+/// other site can make a browser send this header. Such a form is only kept, and the member must send it again.
 fn has_lost_cookies(req: &RequestContext) -> bool {
     let sender = req.headers.get("sec-fetch-site");
+    // Any earlier request, such as the voting script's first attempt, has set a new CSRF cookie.
+    let lacks_cookie = req.cookie(CSRF).is_empty() || req.cookie("session").is_empty();
     sender.is_some_and(|sender| sender == "same-origin")
-        && req.cookie(CSRF).is_empty()
+        && lacks_cookie
         && !req.segment("group").is_empty()
 }
 

@@ -327,3 +327,48 @@ async fn a_recovery_ends_the_old_wallets_sessions_when_it_completes() {
     club.settles().await;
     assert!(!is_signed_in(&club, &old).await);
 }
+
+#[tokio::test]
+async fn a_form_with_an_old_csrf_token_is_never_applied_and_is_kept_only_from_this_site() {
+    let (coop, [mut ada, ..]) = Coop::with_members("members").await;
+    let url = format!("{}{}", coop.club.relay.api_url(), coop.at("threads/new"));
+    let fields = [
+        ("form", "thread"),
+        ("csrf", "old"),
+        ("title", "A new awning"),
+        ("text", "Blue"),
+    ];
+    for (sender, cookies, is_kept) in [
+        (Some("same-origin"), &[][..], true),
+        (Some("same-origin"), &["csrf"], true),
+        (Some("same-origin"), &["session", "wallet"], true),
+        (Some("same-origin"), &["session", "wallet", "csrf"], false),
+        (Some("same-site"), &["csrf"], false),
+        (Some("cross-site"), &[], false),
+        (None, &["csrf"], false),
+    ] {
+        let names = cookies.iter().map(|name| format!("folkmoot-{name}"));
+        let pairs = Vec::from_iter(names.map(|name| format!("{name}={}", ada.cookies[&name])));
+        let mut request = coop
+            .club
+            .world
+            .http
+            .post(&url)
+            .header("cookie", pairs.join("; "));
+        if let Some(sender) = sender {
+            request = request.header("sec-fetch-site", sender);
+        }
+        let response = request.form(&fields).send().await.unwrap();
+        assert_eq!(response.status(), 403);
+        let html = response.text().await.unwrap();
+        assert_eq!(
+            html.contains("unsent%3D"),
+            is_kept,
+            "{sender:?} {cookies:?}"
+        );
+    }
+    ada.open(&coop.at("talk"))
+        .await
+        .shows(200, "")
+        .lacks("A new awning");
+}

@@ -141,7 +141,7 @@ impl Mailing {
         }
     }
 
-    /// Tries one invitation, and records what became of it.
+    /// Tries one invitation, and records the outcome.
     async fn attempt(&self, site: &dyn Site, recipient: &mut Recipient) -> Result<(), Failure> {
         let corrected_email = self.corrected_email.as_deref();
         let invitee = &recipient.invitee;

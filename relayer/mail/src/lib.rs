@@ -1,6 +1,6 @@
 //! Writes and sends a site's mail. The [`Mailer`] is the loop for notices. Every message goes through the one [`Outbox`].
 //!
-//! The outbox stores no message. Each sender keeps what it has yet to send, and tries again when the outbox says so:
+//! The outbox stores no message. Each sender keeps its unsent messages, and tries again when the outbox says so:
 //! notices in the database, and invitations in memory, because they contain secrets.
 //!
 //! **This crate is internal and unsupported,** except for the items that `folkmoot-pages` exports.
@@ -16,6 +16,7 @@ pub mod joined;
 mod letter;
 mod mailer;
 mod outbox;
+pub mod partners;
 mod recovery;
 mod replies;
 mod round;

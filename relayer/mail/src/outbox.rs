@@ -34,7 +34,7 @@ pub struct Outbox {
     wake: watch::Sender<bool>,
 }
 
-/// What became of a message that somebody is waiting for.
+/// The outcome of sending a message during a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Handover {
     Sent,

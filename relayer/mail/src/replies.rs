@@ -105,7 +105,7 @@ fn without_reply(step: Step, error: &SmtpError, text: &str) -> Problem {
     // A failed handshake is reported as a network error.
     let is_tls = error.is_tls() || text.contains("certificate");
     match step {
-        // One message may be what made the server hang up. If the server is down, the next connection shows it.
+        // This message may have made the server hang up. If the server is down, the next connection shows it.
         Step::Recipient | Step::Content => Problem::Deferred,
         Step::Login if error.is_client() => Problem::Server(Cause::Password),
         _ if is_tls || step == Step::Encrypt => Problem::Server(Cause::NoEncryption),

@@ -254,7 +254,7 @@ impl Schedule {
         }
     }
 
-    /// Keeps only what counts towards the configured limits.
+    /// Forgets all faults and waits. Sent messages still count towards the configured limits.
     pub(crate) fn reset(&mut self) {
         *self = Self {
             sent: std::mem::take(&mut self.sent),

@@ -1,4 +1,4 @@
-//! What mail needs from the site that sends it. The web app implements these traits.
+//! The traits through which mail reads a site's state and texts. The web app implements them.
 
 use std::sync::Arc;
 
@@ -35,13 +35,13 @@ pub trait Site: Send + Sync {
     ) -> Result<Box<dyn View>, Problem>;
 }
 
-/// What one person may read now. Mail gets every text from its recipient's view, worded as the pages word it.
+/// The site as one person may read it now. Mail gets every text from its recipient's view, in the pages' wording.
 #[async_trait]
 pub trait View: Send + Sync {
     fn reader(&self) -> Reader<'_>;
     /// Returns the notices of the home page.
     async fn notices(&self) -> Result<Vec<Notice>, Problem>;
-    /// Says what a proposal does, in lines of plain text.
+    /// Describes a proposal's effects, in lines of plain text.
     fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String>;
     async fn meeting(&self, group: &Group, id: i64) -> Result<MeetingNotice, Problem>;
 }

@@ -12,7 +12,7 @@ impl Mail {
     /// Internal. Logs in and names the sender, without sending anything. Blocks until the server has answered.
     ///
     /// # Errors
-    /// A sentence that says what is wrong.
+    /// A sentence that describes the problem.
     #[doc(hidden)]
     pub fn try_out(&self, words: &Words, origin: &str) -> Result<(), String> {
         self.trial(origin).map_err(|error| explain(words, &error))
@@ -21,7 +21,7 @@ impl Mail {
     /// Internal. Sends a test message. Blocks until the server has answered.
     ///
     /// # Errors
-    /// A sentence that says what is wrong.
+    /// A sentence that describes the problem.
     #[doc(hidden)]
     pub fn send_test(&self, words: &Words, origin: &str, to: &str) -> Result<(), String> {
         let encoded = Letter::test(words, origin, to).encode(&self.from);

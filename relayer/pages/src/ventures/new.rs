@@ -3,7 +3,7 @@
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
-use folkmoot_mail::{Handover, Letter};
+use folkmoot_mail::{Handover, partners};
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PlanStage, VentureVotes};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::ventures::{self, Issued, MAX_INVITED, Plan, PlanKind};
@@ -119,21 +119,7 @@ pub(super) async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&st
 async fn mail(page: &mut Page<'_>, plan: &Plan, link: &PartnerLink, email: &str) {
     let req = page.req;
     let words = &req.words;
-    let subject = ventures::invitation_line(words, &req.chain, plan, &link.name);
-    let mut paragraphs = vec![match plan.kind() {
-        PlanKind::Oversight => subject.clone(),
-        PlanKind::Venture | PlanKind::Admission => {
-            format!("{subject}: {}", words.foreign(&plan.name))
-        }
-    }];
-    paragraphs.extend(ventures::sentences(words, &req.chain, plan));
-    paragraphs.push(link.link.clone());
-    paragraphs.push(say!(
-        words,
-        "forming-expires",
-        day = words.full_date(link.expires)
-    ));
-    let letter = Letter::new(email, subject, paragraphs.join("\n\n"));
+    let letter = partners::invitation(req.services(), plan, link, email);
     match req.site.outbox.send_or_queue(letter).await {
         Ok(Handover::Sent) => page.success(say!(words, "forming-mailed", address = email)),
         Ok(Handover::Queued(pause)) => {

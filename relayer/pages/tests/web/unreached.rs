@@ -1,6 +1,8 @@
 //! Officers see whom mail didn't reach, and members can save a meeting in their calendar.
 
 use super::coop::Coop;
+use super::remote_steps::save_page;
+use super::venture::{Venture, at};
 use super::{Browser, Club, between};
 
 const MEETING: [(&str, &str); 3] = [
@@ -94,4 +96,27 @@ async fn a_cancellation_updates_the_calendar_file_and_lists_whom_it_did_not_reac
     eve.open(&page).await;
     assert!(unreached(&eve).contains("Fay"));
     assert!(!unreached(&eve).contains("Eve"));
+}
+
+#[tokio::test]
+async fn a_partners_secretary_sees_its_own_members_whom_a_joint_notice_did_not_reach() {
+    let (site, [mut hana, ..], [mut sam, _, mut sol]) = Venture::running().await;
+    site.club
+        .mailbox
+        .refuse("RCPT TO:<sol@", "550 5.1.1 no such user");
+    let meeting = [("title", "Assembly"), ("when", "2026-03-09T19:30")];
+    hana.open(&at(&site.venture, "talk")).await;
+    hana.send("meeting", &meeting).await;
+    site.club.mail().await;
+    let page = at(&site.venture, "meetings/1");
+    sam.open(&page).await.shows(200, "This covers only");
+    save_page(&sam, "joint-unreached");
+    assert!(unreached(&sam).contains("Sol"));
+    assert!(!unreached(&sam).contains("Sue") && !unreached(&sam).contains("Hana"));
+    hana.open(&page).await;
+    assert!(!unreached(&hana).contains("Sol"));
+    sol.open(&page)
+        .await
+        .shows(200, "Assembly")
+        .lacks("unreached");
 }

@@ -11,22 +11,20 @@ use crate::error::Error;
 use crate::subscriptions::reach::{self, Unreached};
 
 /// Reports on the latest notice, which may be a cancellation. Returns `None` once the meeting has begun, and unless the
-/// caller organises it or is an officer.
+/// caller organises it or is an officer. A partner's secretary gets that partner's members.
 pub async fn unreached_members(
     cx: Context<'_>,
     group: &Group,
     meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Result<Option<Unreached>, Error> {
-    // Nobody can edit a meeting that is cancelled, or was called on another site.
-    let may_ask = cx.member_of(group).is_ok_and(|own| {
-        require_editor(cx, group, meeting, record).is_ok()
-            || meeting.organiser == Author::direct(own.seat)
-            || reach::acts_as_secretary(cx, group, own.seat)
-    });
-    if !may_ask || meeting.has_begun(cx) {
+    if meeting.has_begun(cx) {
         return Ok(None);
     }
-    let found = reach::unreached(cx, group, &meeting.notice_key(), meeting.at).await?;
-    Ok(Some(found))
+    // Nobody can edit a meeting that is cancelled, or was called on another site.
+    let is_organiser = cx
+        .membership_in(group)
+        .is_ok_and(|own| meeting.organiser == Author::of(&own));
+    let is_responsible = is_organiser || require_editor(cx, group, meeting, record).is_ok();
+    reach::for_caller(cx, group, &meeting.notice_key(), meeting.at, is_responsible).await
 }

@@ -18,6 +18,7 @@ use crate::discussion::is_own;
 use crate::discussion::threads::Thread;
 use crate::error::Error;
 use crate::meetings::Office;
+use crate::membership::memberships;
 use crate::notices::Notice;
 use crate::paths;
 use crate::secret::id_of;
@@ -30,6 +31,9 @@ pub struct Unreached {
     pub without_mail: Vec<SeatId>,
     /// The mail server hasn't accepted their notice yet.
     pub waiting: Vec<SeatId>,
+    /// For a joint group's notice, the members of the caller's own groups, by each group's address.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub partners: BTreeMap<String, Unreached>,
 }
 
 /// Returns the keys of a group's members as a JSON array, for a query.
@@ -53,7 +57,7 @@ async fn finished(cx: Context<'_>, wallets: &str, key: &str) -> Result<HashSet<S
 }
 
 /// Reports on the notice with a key. Only members who had subscribed by the Unix time `subscribed_by` are due to get it.
-pub(crate) async fn unreached(
+async fn unreached(
     cx: Context<'_>,
     group: &Group,
     key: &str,
@@ -93,8 +97,39 @@ pub(crate) async fn unreached(
     Ok(unreached)
 }
 
+/// Like [`unreached`], for each group through which the caller belongs to `group`. A caller who isn't responsible for the
+/// notice gets only the groups whose secretary they are, or `None`.
+pub(crate) async fn for_caller(
+    cx: Context<'_>,
+    group: &Group,
+    key: &str,
+    subscribed_by: u64,
+    is_responsible: bool,
+) -> Result<Option<Unreached>, Error> {
+    let Some(wallet) = cx.caller.wallet() else {
+        return Ok(None);
+    };
+    let mut report: Option<Unreached> = None;
+    for membership in memberships(cx.model, wallet, group.address()) {
+        let home = membership.home;
+        let may_ask = is_responsible || acts_as_secretary(cx, home, membership.seat.seat);
+        if !may_ask || !cx.caller.covers(home.address()) {
+            continue;
+        }
+        let found = unreached(cx, home, key, subscribed_by).await?;
+        let report = report.get_or_insert_default();
+        if membership.is_direct() {
+            report.without_mail = found.without_mail;
+            report.waiting = found.waiting;
+        } else {
+            report.partners.insert(home.address().to_owned(), found);
+        }
+    }
+    Ok(report)
+}
+
 /// Whether a member is the secretary. Without one, the chair stands in, and then the longest-standing member.
-pub(crate) fn acts_as_secretary(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
+fn acts_as_secretary(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
     for office in [Office::Secretary, Office::Chair] {
         let holders = group.holders_of(office.as_str(), cx.now());
         if !holders.is_empty() {
@@ -113,19 +148,22 @@ pub async fn of_announcement(
     thread: &Thread,
 ) -> Result<Option<Unreached>, Error> {
     let post = &thread.post;
-    let may_ask = cx
-        .member_of(group)
-        .is_ok_and(|own| is_own(cx, post) || acts_as_secretary(cx, group, own.seat));
-    if !may_ask || !thread.is_announcement() || RECENT.after(post.at) <= cx.clock {
+    if !thread.is_announcement() || RECENT.after(post.at) <= cx.clock {
         return Ok(None);
     }
     let key = format!("update{}", paths::thread(group.address(), post.id));
-    let mut found = unreached(cx, group, &key, post.at).await?;
+    let Some(mut found) = for_caller(cx, group, &key, post.at, is_own(cx, post)).await? else {
+        return Ok(None);
+    };
     // Nobody is mailed their own announcement.
     let author = post.author();
-    if author.is_direct() {
-        found.waiting.retain(|seat| *seat != author.seat);
-        found.without_mail.retain(|seat| *seat != author.seat);
+    let authors_group = match author.is_direct() {
+        true => Some(&mut found),
+        false => found.partners.get_mut(&author.home),
+    };
+    if let Some(members) = authors_group {
+        members.waiting.retain(|seat| *seat != author.seat);
+        members.without_mail.retain(|seat| *seat != author.seat);
     }
     Ok(Some(found))
 }

@@ -39,3 +39,4 @@ mail-new-address = If you enter a new address, we send it a confirmation link. E
 mail-changing = We sent a confirmation link to { $address }. Open it to switch to that address. To cancel the change, save your settings with your current address.
 mail-offered = You get no email about { $groups }, so you could miss a vote.
 submit-decline-mail = Keep it that way
+notice-own-partner = This covers only { $groups }. Each partner's secretary sees that partner's members.

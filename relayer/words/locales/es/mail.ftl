@@ -39,3 +39,4 @@ mail-new-address = Si escribes una dirección nueva, le enviamos un enlace de co
 mail-changing = Hemos enviado un enlace de confirmación a { $address }. Ábrelo para cambiar a esa dirección. Para cancelar el cambio, guarda tu configuración con tu dirección actual.
 mail-offered = No recibes correos sobre { $groups }, así que podrías perderte una votación.
 submit-decline-mail = Dejarlo así
+notice-own-partner = Esto solo incluye a { $groups }. La secretaría de cada grupo ve a sus propios miembros.

@@ -332,7 +332,7 @@ pub fn reply(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, Contract
         }
         (Awaited::BallotBox(requests), SubMsgResult::Ok(answer)) => {
             let answers: Vec<_> = parse(raw_data(&answer.msg_responses).unwrap_or_default())?;
-            forwarding::answered(deps.storage, &env, &requests, &answers)
+            forwarding::answered(deps.storage, &env, reply.id, &requests, &answers)
         }
         (Awaited::DroppedNotice {} | Awaited::ReturnedShare {}, SubMsgResult::Err(_)) => {
             Ok(Response::new())

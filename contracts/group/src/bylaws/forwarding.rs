@@ -22,6 +22,9 @@ use crate::proposals::{formalities, voting_day};
 use crate::seats::live::live;
 use crate::seats::seat::Seat;
 
+/// The reply ID of a call that may contain a waiting vote's first ballot. Other replies needn't read the proposal.
+const MAY_START_VOTE: u64 = 1;
+
 /// Authorised requests that are waiting to be sent to one ballot box.
 #[derive(Default)]
 pub(crate) struct Outbox {
@@ -30,6 +33,7 @@ pub(crate) struct Outbox {
     awaited: Vec<AwaitedRequest>,
     /// The last request's proposal, so that a batch reads it only once.
     cached: Option<OpenProposal>,
+    reply_id: u64,
 }
 
 impl Outbox {
@@ -44,7 +48,7 @@ impl Outbox {
         sender: &Seat,
         request: Forwarded,
     ) -> Result<(), ContractError> {
-        let ballot_box = authorise(storage, env, response, &mut self.cached, sender, &request)?;
+        let ballot_box = authorise(storage, env, response, self, sender, &request)?;
         if ballot_box != self.ballot_box {
             self.send(response);
             self.ballot_box = ballot_box;
@@ -80,7 +84,7 @@ impl Outbox {
         let payload = Awaited::BallotBox(take(&mut self.awaited)).payload();
         response
             .messages
-            .push(SubMsg::reply_on_success(call, 0).with_payload(payload));
+            .push(SubMsg::reply_on_success(call, self.reply_id).with_payload(payload));
     }
 }
 
@@ -102,7 +106,7 @@ fn authorise(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
-    cached: &mut Option<OpenProposal>,
+    outbox: &mut Outbox,
     senders_seat: &Seat,
     forwarded: &Forwarded,
 ) -> Result<String, ContractError> {
@@ -115,11 +119,13 @@ fn authorise(
             None => Err(BylawsError::Missing.into()),
         };
     }
-    let open = match cached {
+    let open = match &mut outbox.cached {
         Some(open) if open.id == proposal => open,
-        _ => {
+        cached => {
             let open = cached.insert(OpenProposal::open(storage, env, proposal)?);
-            voting_day::settle_wording(storage, env, response, proposal, &mut open.proposal)?;
+            if voting_day::settle_wording(storage, env, response, proposal, &mut open.proposal)? {
+                outbox.reply_id = MAY_START_VOTE;
+            }
             open
         }
     };
@@ -201,6 +207,7 @@ fn check_meeting_votes(
 pub(crate) fn answered(
     storage: &mut dyn Storage,
     env: &Env,
+    reply_id: u64,
     awaited: &[AwaitedRequest],
     answers: &[Answer],
 ) -> Result<Response, ContractError> {
@@ -216,7 +223,10 @@ pub(crate) fn answered(
         } = *request;
         let is_order = expires > 0;
         // Once voting is open, the first request that the box accepts is a ballot.
-        if last_started != Some(proposal) && !matches!(answer, Answer::Refused(_)) {
+        if reply_id == MAY_START_VOTE
+            && last_started != Some(proposal)
+            && !matches!(answer, Answer::Refused(_))
+        {
             let current = voting_day::current(storage, env, proposal)?;
             voting_day::start(storage, moment(env), proposal, &current)?;
             last_started = Some(proposal);

@@ -339,6 +339,7 @@ fn uncounted(
 ) -> Result<Option<Verdict>, ContractError> {
     // An unasked seat counts as not cast once the time for asking is over, so it must not be counted again.
     let asked = proposal.version() != spec.version
+        || proposal.has_asked_all(asked_in)
         || Asks::load(storage, spec.proposal, proposal.turn(asked_in))?.was_asked(seat);
     if weight == 0 || spec.version > proposal.version() || !asked {
         return Ok(Some(Verdict::Moot));

@@ -266,6 +266,15 @@ impl Proposal {
         }
     }
 
+    /// Whether group seats vote on the proposal, and all of them were asked in a phase.
+    pub(crate) const fn has_asked_all(&self, phase: Phase) -> bool {
+        let asked = match phase {
+            Phase::Fallback => self.contested.fallback.asked,
+            Phase::Deciding | Phase::Resolving => self.progress.asked,
+        };
+        asked.seats > 0 && asked.seats == self.groups.seats
+    }
+
     /// Adds a group seat to those asked in a phase.
     pub const fn add_asked(&mut self, phase: Phase, weight: u64) {
         let asked = self.asked_mut(phase);

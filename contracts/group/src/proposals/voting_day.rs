@@ -149,7 +149,8 @@ pub(super) fn forecast(
     }
 }
 
-/// Gives a motion its final wording, before its first ballot is checked against it.
+/// Gives a motion its final wording, before its first ballot is checked against it. Returns whether the vote is
+/// still waiting for that ballot.
 #[inline(never)]
 pub(crate) fn settle_wording(
     storage: &mut dyn Storage,
@@ -157,15 +158,16 @@ pub(crate) fn settle_wording(
     response: &mut Response,
     id: ProposalId,
     proposal: &mut Proposal,
-) -> Result<(), ContractError> {
+) -> Result<bool, ContractError> {
     let now = env.block.time.seconds();
-    if earliest_start(storage, now, id, proposal)? == Some(now) {
+    let start = earliest_start(storage, now, id, proposal)?;
+    if start == Some(now) {
         // The ballot may yet be refused, so the forecast must not be stored with the wording.
         let mut stored = book::load(storage, id)?;
         adoption::settle(storage, env, response, id, &mut stored)?;
         *proposal = current(storage, env, id)?;
     }
-    Ok(())
+    Ok(start.is_some())
 }
 
 /// Stores the [`current`] proposal if the ballot that is about to be counted is its first.

@@ -155,6 +155,7 @@ async fn after_a_departure_only_the_debtor_gets_the_others_account() {
     Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
     sites.wait(1).await;
     let [sam, sue, _] = &mut swimmers;
+    sam.open("/").await.shows(200, "know where to pay");
     set_account(sam, sue, &country.swimmers, "Lake Bank").await;
     sites.wait(1).await;
     hana.open(&at(&town.hikers, "books"))

@@ -249,7 +249,9 @@ async fn a_holder_on_another_site_shares_a_bill_that_comes_after_closing() {
     sites.wait(1).await;
     follow(hana, DIFFERENCE)
         .await
-        .shows(200, "to $60 from “Hikers”");
+        .shows(200, "to $60 from “Hikers”")
+        .shows(200, "A bill of $90")
+        .shows(200, "Fee");
     sam.open("/").await.lacks("discarded");
     let books = at(&country.swimmers, "books");
     save_page(

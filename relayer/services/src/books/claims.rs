@@ -13,9 +13,10 @@ use super::key::{CLAIM, Key};
 use super::names::quoted;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
+use super::records::Income;
 use super::side::Side;
 use super::transfers::Transfers;
-use super::{late_money, parts};
+use super::{late_money, parts, periods};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -50,17 +51,30 @@ fn to_late_money<'a>(
         claim.at,
     );
     let is_own_cost = claim.debtor == claim.creditor;
+    let mut entries = venture.history.entries().iter();
+    let bill = entries.find(|recorded| {
+        recorded.height == claim.height
+            && recorded.entry.amount == claim.whole
+            && periods::of_late_cost(venture, recorded).is_some()
+    });
     let message = match claim.is_disputed {
         _ if is_own_cost => "parts-cost-of-holder",
+        _ if bill.is_some() => "parts-claim-bill",
         true => "parts-claim-disputed",
         false => "parts-claim-late",
     };
-    new.explanation = Some(say!(
+    let mut sentences = vec![say!(
         words,
         message,
         venture = quoted(cx, venture),
         amount = words.money(&claim.whole)
-    ));
+    )];
+    if let Some(record) =
+        bill.and_then(|bill| Income::find(cx, venture, &bill.entry.reference, &claim.whole))
+    {
+        sentences.extend(record.in_words(cx, venture, &claim.whole.denom));
+    }
+    new.explanation = Some(sentences.join(" "));
     for (role, address) in [(Role::Payer, &claim.debtor), (Role::Payee, &claim.creditor)] {
         // A former partner's site doesn't know the groups that joined later.
         let Some(group) = cx.chain.group(address) else {

@@ -52,8 +52,12 @@ fn describe(cx: Context<'_>, joint: &Group, period: &Period) -> AccountingPeriod
             part,
         });
     }
+    // The contract moves the end of closed books to each late entry, in order to time its wait.
+    let closing =
+        periods::settled(joint).find(|settled| !settled.accounts.iter().any(Account::stays));
+    let closing = closing.filter(|_| period.shared_out.is_some());
     AccountingPeriod {
-        ended_at: period.ended_at,
+        ended_at: closing.unwrap_or(period).ended_at,
         accounts,
     }
 }

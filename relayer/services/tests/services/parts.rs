@@ -433,6 +433,11 @@ async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
     hikers.propose(&venture.address, Decision::Close {}).await;
     pass(&both).await;
     assert_eq!(finish(&both).await, [70_000, 85_000]);
+    let closing_time = async || {
+        let mut periods = hikers.books(&venture.address).await.joint.unwrap().periods;
+        periods.pop().unwrap().ended_at
+    };
+    let closed_at = closing_time().await;
     // The Swimmers approved $200, so they keep $800. Late income raises their refund by $10.
     for (amount, balances) in [
         (-12_000, [62_000, 81_000]),
@@ -444,6 +449,7 @@ async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
         assert_eq!(finish(&both).await, balances, "after {amount}");
     }
     assert_eq!(hikers.expected_at_bank().await, 55_500);
+    assert_eq!(closing_time().await, closed_at);
 }
 
 #[tokio::test]

@@ -7,10 +7,11 @@ use folkmoot_words::say;
 use super::state::{Change, State};
 use super::view::require_account;
 use super::vote;
+use crate::books::custody::joint_groups;
 use crate::books::names::member_name;
 use crate::context::Context;
 use crate::error::Error;
-use crate::membership::joint_groups_of;
+use crate::membership::has_joined;
 use crate::notices::Notice;
 use crate::paths;
 use crate::permissions::Operation;
@@ -26,7 +27,7 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
     }
     let state = State::load(cx, group).await?;
     if state.current.is_none() && state.change.is_none() && cx.may(group, Operation::KeepBooks) {
-        all.extend(after_joining(cx, group));
+        all.extend(for_partners(cx, group));
     }
     if let Some(account) = &state.current {
         let (message, at) = match account.changed_at {
@@ -63,12 +64,13 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
     Ok(all)
 }
 
-/// Asks a new partner for its account, to which shares or refunds will be paid.
-fn after_joining(cx: Context<'_>, group: &Group) -> Option<Notice> {
-    let ventures = joint_groups_of(cx.chain, group).filter(|joint| joint.joint_books().is_some());
-    let seats = ventures.filter_map(|joint| joint.state.seats.of(group.address()));
+/// Asks a partner that has just joined or left for its account, to which shares or refunds will be paid.
+fn for_partners(cx: Context<'_>, group: &Group) -> Option<Notice> {
+    let ventures = joint_groups(cx.chain);
+    let seats = ventures.filter_map(|joint| joint.state.seats.last_of(group.address()));
     let at = seats
-        .map(|seat| seat.since)
+        .filter(|seat| has_joined(seat))
+        .map(|seat| seat.left_at.unwrap_or(seat.since))
         .max()
         .filter(|at| JOINING_TIME.after(*at) > cx.now())?;
     let title = say!(cx.words, "update-enter-account");

@@ -300,5 +300,9 @@ async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry,
             .await?;
     }
     draft.details.push(heading(cx, obligation));
+    draft.details.push(match draft.entry.reversal {
+        true => say!(cx.words, "transfer-enter-charge"),
+        false => say!(cx.words, "transfer-enter-income"),
+    });
     Ok(draft)
 }

@@ -106,3 +106,5 @@ transfer-row-from-entry = from an entry in the books
 transfer-already-counted = The lines above already count { $amount }. Don't enter that money again: enter only a further transfer.
 entry-needs-second-member = This counts once a second voting member has confirmed it, so invite somebody to the group first.
 transfer-refund-after-bounce = This refund includes { $amount } of a share that bounced, which the partner still owes. Hold that much back until it has arrived.
+transfer-enter-income = This is entered as income, and raises the balance in the books.
+transfer-enter-charge = This is entered as a charge, and lowers the balance in the books.

@@ -106,3 +106,5 @@ transfer-row-from-entry = según un asiento de las cuentas
 transfer-already-counted = Las líneas de arriba ya cuentan { $amount }. No anotes ese dinero otra vez: anota solo una transferencia adicional.
 entry-needs-second-member = Esto cuenta cuando lo confirme un segundo miembro con voto, así que invita primero a alguien al grupo.
 transfer-refund-after-bounce = Este reembolso incluye { $amount } de una aportación devuelta, que el socio aún debe. Retén esa cantidad hasta que llegue.
+transfer-enter-income = Se anota como ingreso, y aumenta el saldo de las cuentas.
+transfer-enter-charge = Se anota como cargo, y reduce el saldo de las cuentas.

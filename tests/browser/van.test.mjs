@@ -11,8 +11,7 @@ const OUTDOORS = 'Outdoor Enthusiasts';
 const SWIMMERS = 'Swim Buddies';
 const VENTURE = 'Lakeside Partners';
 const VAN = 'Club van';
-const TAKE_PART = 'Start sharing resources';
-const MAX_CLICKS = 35;
+const MAX_CLICKS = 29;
 
 const host = await hosted();
 after(host.stop);
@@ -22,15 +21,19 @@ const swimmers = await visitors('Joe Marsh', 'Kim Tanaka');
 const [maya, nils] = outdoors;
 const [joe, kim] = swimmers;
 
-step('two clubs are partners in a venture', async () => {
+step('two clubs form a venture whose terms include sharing', async () => {
   const administrator = await setUp(host);
   await administrator.context.close();
   await Promise.all([foundWithMoney(OUTDOORS, outdoors, founderLink(host, OUTDOORS)), foundWithMoney(SWIMMERS, swimmers, founderLink(host, SWIMMERS))]);
 
   await maya.follows(OUTDOORS, /^About$/, 'Start a joint venture');
   await maya.types({ 'Name of the venture': VENTURE, 'Name of partner 1': SWIMMERS, 'Email their link': joe.email });
+  await maya.ticks('Share resources');
+  await maya.types({ 'Most that a booking can cost': '200' });
+  await maya.ticks('Treasurers can also pay');
   await maya.follows('Send invitation');
   await joe.opens(linkIn(await mail.mailTo(joe.email, /to work together/), '/partner/'));
+  await joe.sees('lend each other resources', '$200');
   await joe.follows(`Ask ${SWIMMERS} to vote`);
   await joe.signs();
   await maya.takesUp('Ask your group to vote');
@@ -40,20 +43,6 @@ step('two clubs are partners in a venture', async () => {
   await maya.follows(/^Home/);
   await maya.waitsFor('Your joint venture has started');
   log.clicks.length = 0;
-});
-
-step("each club votes to share resources, from the venture's page", async () => {
-  await maya.follows(VENTURE);
-  await maya.follows(/^About$/, 'Share resources');
-  await maya.sees('You will offer the resources');
-  await maya.follows(`Ask ${OUTDOORS} to vote`);
-  await maya.signs();
-  await vote(TAKE_PART, 'yes', outdoors);
-
-  await joe.takesUp('Ask your group to share resources');
-  await joe.follows(`Ask ${SWIMMERS} to vote`);
-  await joe.signs();
-  await vote(TAKE_PART, 'yes', swimmers);
 });
 
 step('one club offers its van, and a member of the other books it for two hours', async () => {
@@ -81,10 +70,12 @@ step('the owner sees who is driving, and both sides confirm the hand-over and th
   await kim.follows('Confirm the return');
 });
 
-step(`the $25 is paid and confirmed, after at most ${MAX_CLICKS} clicks`, async (t) => {
-  await kim.follows('Put to a vote');
-  await kim.signs();
-  await vote('Pay $25', 'yes', swimmers);
+step(`the $25 is paid without a vote and confirmed, after at most ${MAX_CLICKS} clicks`, async (t) => {
+  await joe.follows(/^Home/);
+  await joe.waitsFor('Approve the payment, which needs no vote', '#needs');
+  await joe.follows(VAN, 'Approve the payment');
+  await joe.sees(OUTDOORS, '$25');
+  await joe.signs();
 
   await joe.takesUp('Make an approved payment');
   await joe.sees(OUTDOORS, '$25');
@@ -119,8 +110,8 @@ step('both books are right, the cost shows as paid, and nothing is left to do', 
     assert.doesNotMatch((await member.page.locator('#needs').allInnerTexts()).join(), /van|\$25|payment|books|share resources/i);
   }
 
-  // Each club voted to join the venture and to share resources. The borrower also voted to pay.
-  assert.deepEqual([await countVotes(maya, OUTDOORS), await countVotes(joe, SWIMMERS)], [2, 3]);
+  // Each club voted only to join the venture.
+  assert.deepEqual([await countVotes(maya, OUTDOORS), await countVotes(joe, SWIMMERS)], [1, 1]);
 });
 
 step('the van, its driver and the payment come back from a backup', async () => {

@@ -45,6 +45,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
         proposal.waits_for(own.seat) && !req.model.is_called_off(group, proposal)
     });
     let when = match &proposal.receipt {
+        _ if req.model.is_called_off(group, proposal) => words.day(view.opened_at, now),
         _ if status::is_voting(proposal) => {
             words.time_left(own_votes::deadline(req, group, proposal), now)
         }

@@ -26,6 +26,11 @@ pub(crate) fn is_voting(proposal: &Proposal) -> bool {
         && proposal.until() == Some(proposal.closes_at())
 }
 
+/// Whether a proposal is still under way. A group's vote on a withdrawn joint proposal is open only on the chain.
+pub(crate) fn is_open(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
+    proposal.until().is_some() && !req.chain.is_called_off(group, proposal)
+}
+
 /// Returns the result bars. Without a tally there is only the turnout, and during the notice period nothing.
 pub(crate) fn meters(words: &Words, proposal: &Proposal) -> Vec<Meter> {
     if has_tally(proposal) {
@@ -105,6 +110,9 @@ pub(crate) fn waiting_for(req: &RequestContext, proposal: &Proposal) -> Option<S
 }
 
 pub(crate) fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
+    if req.model.is_called_off(group, proposal) {
+        return req.status_chip(Status::Withdrawn);
+    }
     if let Some(text) = waiting_for(req, proposal) {
         return Chip::new(text, Tone::Warn);
     }

@@ -6,8 +6,8 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Seconds;
 use folkmoot_services::discussion::author_in;
 
-use crate::describe::cards;
 use crate::describe::unpaid::Unpaid;
+use crate::describe::{cards, status};
 use crate::discussion::{polls, threads, topics};
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -74,7 +74,7 @@ async fn decided(req: &RequestContext, group: &Group) -> Result<Vec<(u64, Propos
     let decided: Vec<_> = group
         .proposals()
         .rev()
-        .filter(|proposal| proposal.until().is_none())
+        .filter(|proposal| !status::is_open(req, group, proposal))
         .take(MAX_LISTED)
         .collect();
     let unpaid = Unpaid::in_group(req, group, &decided).await?;

@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
+use crate::describe::status::is_open;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, EmptyState, Icon, Page, Pager, ProposalCard, Text, Tone};
@@ -81,7 +82,5 @@ pub(crate) fn export(page: &mut Page<'_>) {
 
 fn open_proposals(req: &RequestContext, group: &Group) -> usize {
     let proposals = group.unfinished();
-    proposals
-        .filter(|one| one.until().is_some() && !req.chain.is_called_off(group, one))
-        .count()
+    proposals.filter(|one| is_open(req, group, one)).count()
 }

@@ -10,6 +10,7 @@ use folkmoot_words::say;
 use super::activity::Activity;
 use crate::commons::start::Invitation;
 use crate::describe::other_sites;
+use crate::describe::status::is_open;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
 use crate::ventures::federation::MapNode;
@@ -56,7 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let open: Vec<_> = group
         .unfinished()
         .rev()
-        .filter(|one| one.until().is_some())
+        .filter(|one| is_open(req, group, one))
         .collect();
     proposals::list::export(&mut page, "open", group, open.iter().copied());
     let (open, pager) = page.paginate("open", open);

@@ -80,7 +80,7 @@ fn find<'a>(
     let req = page.req;
     let own = req.seat_in(group).map(|seat| seat.seat);
     let is_wanted = |one: &&Proposal| match wanted {
-        Some("open") => one.until().is_some(),
+        Some("open") => status::is_open(req, group, one),
         Some("unvoted") => {
             own.is_some_and(|own| one.waits_for(own) && !req.model.is_called_off(group, one))
         }

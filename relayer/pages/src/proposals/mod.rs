@@ -178,7 +178,7 @@ fn chips(
     let deadline = vote.and_then(VotePanel::deadline);
     let deadline =
         deadline.or(status::is_voting(proposal).then(|| own_votes::deadline(req, group, proposal)));
-    let status = match deadline {
+    let status = match deadline.filter(|_| !req.model.is_called_off(group, proposal)) {
         Some(at) => {
             let key = match (proposal.asks.is_empty(), at == proposal.closes_at()) {
                 (true, _) => "closes",

@@ -63,7 +63,7 @@ impl<'a> Results<'a> {
             } else {
                 chip(req, group, proposal)
             },
-            notes: notes(req, proposal),
+            notes: notes(req, group, proposal),
             failure: failure.map(|reason| words.foreign(&reason)),
             meters: status::meters(words, proposal),
             key: status::choice_counts(req, proposal),
@@ -152,6 +152,7 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
         _ if view.status != Status::Open || !status::has_tally(proposal) => {
             return status::chip(req, group, proposal);
         }
+        _ if req.model.is_called_off(group, proposal) => return status::chip(req, group, proposal),
         Outcome::Passed => ("outlook-passing", Tone::Good),
         _ if status::abstains_after(proposal, so_far) => ("outlook-abstaining", Tone::Neutral),
         // Every group that has voted so far agrees.
@@ -167,10 +168,10 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
 }
 
 /// Says how many more votes the proposal needs or that its outcome is certain, and what it is waiting for.
-fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
+fn notes(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
     let (words, view) = (&req.words, &proposal.view);
     let outlook = match (view.status, view.outcome) {
-        _ if !status::has_tally(proposal) => None,
+        _ if !status::has_tally(proposal) || req.model.is_called_off(group, proposal) => None,
         (Status::Open, Outcome::Undecided)
             if proposal.asks.len() == view.electorate.seats as usize =>
         {

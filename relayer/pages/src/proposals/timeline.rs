@@ -31,6 +31,9 @@ pub(super) fn of(
         _ => status::step(req, group, proposal, kind),
     };
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
+    if req.model.is_called_off(group, proposal) {
+        return Timeline(past.collect());
+    }
     let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();
     // The message that finds the link ended is recorded like the one that sent the decision.
     if status::has_lapsed_unreviewed(proposal)

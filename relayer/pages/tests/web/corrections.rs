@@ -5,6 +5,7 @@ use serde_json::json;
 use super::books::{form, upload};
 use super::coop::Coop;
 use super::joint_steps::{assert_plain, follow};
+use super::remote_steps::save_page;
 use super::transfer::{IMPORT, new_host};
 use super::venture::{Venture, at};
 use super::{Browser, between, ethereum};
@@ -226,6 +227,15 @@ async fn a_representative_withdraws_her_proposal_but_not_her_groups() {
         .await
         .shows(200, "ithdrawn")
         .lacks("id=\"form-vote\"");
+    save_page(&swimmers[1], "withdrawn");
+    for outdated in ["Closes ", "days left", "Needs more voters", "Needs Yes"] {
+        swimmers[1].lacks(outdated);
+    }
+    let activity = swimmers[1]
+        .open(&format!("/groups/{}", site.swimmers))
+        .await;
+    assert!(between(&activity.html, "id=\"earlier\"", "</section>").contains("Typo"));
+    activity.lacks("days left");
 
     site.act(&mut hikers[1], &rename, "rename", &[("name", "Agreed")])
         .await;

@@ -24,3 +24,4 @@ former-names-before = Formerly { $names }
 former-names-none = There are no former names.
 former-names-more = Show more
 act-withdraw-joint = Withdraw our proposal
+about-withdraw-joint = Voting stops in every group, and the votes so far don't count. You can make a new proposal afterwards.

@@ -24,3 +24,4 @@ former-names-before = Antes: { $names }
 former-names-none = No hay nombres anteriores.
 former-names-more = Mostrar más
 act-withdraw-joint = Retirar nuestra propuesta
+about-withdraw-joint = La votación se detiene en todos los grupos y los votos emitidos no cuentan. Después puedes hacer una propuesta nueva.

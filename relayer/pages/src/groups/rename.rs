@@ -1,5 +1,6 @@
 //! The form that proposes a new name for a group.
 
+use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ProposalSpec, Text};
 use folkmoot_api::reserved;
 use folkmoot_words::{Words, say};
@@ -29,8 +30,18 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             isolates: false,
             ..req.words.clone()
         };
+        // Members vote on a joint group's name on their own group's pages, so the title says which group it is.
+        let mut title = say!(
+            words,
+            "rename-title",
+            group = group.name(),
+            name = name.as_str()
+        );
+        if title.len() > MAX_TITLE {
+            title = req.t("page-rename");
+        }
         let proposal = ProposalSpec {
-            title: say!(words, "rename-title", name = name.as_str()),
+            title,
             text: Text::None,
             actions: vec![reserved::rename(&name)],
             parties: Vec::new(),

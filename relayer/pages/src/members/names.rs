@@ -54,10 +54,10 @@ pub(crate) async fn correct(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// The title has no name, because a title can't be erased.
+/// The stored title has no name, because a title can't be erased. Pages add the name.
 fn proposal(req: &RequestContext, own: &SeatView, name: String) -> ProposalSpec {
     ProposalSpec {
-        title: say!(req.words, "my-name-title", seat = own.seat.to_string()),
+        title: req.t("propose-change"),
         text: Text::None,
         actions: vec![Action::ChangeSeat {
             seat: own.seat,

@@ -15,8 +15,8 @@ const TABS: [(&str, &str, &[&str]); 5] = [
     ("page-treasury", "treasury", &[
         "books", "funding", "own-money", "payments", "bank-account", "bank-details", "dues", "statement", "report",
     ]),
-    ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name", "former-names"]),
-    ("page-about", "about", &["charter", "documents", "privacy", "logo", "health", "move", "sharing", "rename"]),
+    ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name"]),
+    ("page-about", "about", &["charter", "documents", "privacy", "former-names", "logo", "health", "move", "sharing", "rename"]),
 ];
 
 /// Returns the tabs that the visitor can open, each with whether the current page belongs under it.

@@ -111,6 +111,10 @@ async fn another_members_name_needs_a_decision() {
     let request = [("name", "Hugo"), ("button", "propose-name")];
     site.act(&mut hikers[0], &at(club, "my-name"), "my-name", &request)
         .await;
+    hikers[1]
+        .open("/")
+        .await
+        .shows(200, "Change the details of Johanna");
     site.decide(club, &mut hikers, "yes").await;
     let (_, list) = hikers[0]
         .api_get(&format!("/api/v1/groups/{club}/former-names"))
@@ -194,7 +198,7 @@ async fn a_representative_withdraws_her_proposal_but_not_her_groups() {
     for other in [&mut hikers[1], &mut swimmers[0]] {
         other.open(&joint).await.shows(200, "Typo").lacks(WITHDRAW);
     }
-    follow(&mut hikers[0], "Rename the group to Typo")
+    follow(&mut hikers[0], "Rename Summer Committee to Typo")
         .await
         .shows(200, WITHDRAW);
     let html = &hikers[0].open(&joint).await.shows(200, WITHDRAW).html;

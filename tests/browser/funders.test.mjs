@@ -122,11 +122,14 @@ step('the funders commit $7,000', async () => {
   await gia.takesUp('Start a funding round');
   await submit(gia);
   await vote('Start a funding round of $7,000', 'yes', majority);
+  // This decision accepts the funders' money, so it is reviewed like a payment.
+  await mail.mailTo(val.email, /./, 'This goes ahead unless your group stops it');
+  await wait(15);
   await gia.follows(TEAM, /^Money$/);
   await gia.waitsFor('Of $7,000 committed');
 });
 
-step(`the first review begins after at most ${MAX_CLICKS} clicks`, async (t) => {
+step(`the first payment's review begins after at most ${MAX_CLICKS} clicks`, async (t) => {
   await requestPayment(gia, BEDS, '900');
   await vote(BEDS, 'yes', majority);
   await val.takesUp('Review a decision');

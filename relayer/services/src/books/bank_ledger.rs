@@ -6,15 +6,19 @@
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::Route;
+use folkmoot_words::say;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::access::require_statement;
+use super::custody::is_same;
 use super::dated::ALL_TIMES;
 use super::expected::{self, Expected};
-use super::names::named;
+use super::input::date_of;
+use super::names::{named, quoted};
 use super::records::Party;
 use super::types::{Money, NamedGroup};
+use super::{movements, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -63,18 +67,63 @@ async fn with_cursors(
     bank: &Group,
 ) -> Result<Vec<(String, BankLedgerRow)>, Error> {
     let denom = require_statement(cx, bank)?;
-    let mut all = Vec::new();
+    let mut all = Box::pin(internal_rows(cx, bank, &denom)).await?;
     for mut transaction in expected::in_account(cx, bank, &denom, ALL_TIMES)
         .await?
         .transactions
     {
         if transaction.is_confirmed {
             transaction.anonymise(cx, bank);
-            let cursor = format!("{}-{}", transaction.date, transaction.id());
-            all.push((cursor, row(cx, bank, &denom, transaction)));
+            let id = transaction.id();
+            all.push(with_cursor(&id, row(cx, bank, &denom, transaction)));
         }
     }
     all.sort_by(|(first, _), (second, _)| first.cmp(second));
+    Ok(all)
+}
+
+/// Sorts a day's receipts before its payments, because the books don't know the bank's order.
+fn with_cursor(id: &str, row: BankLedgerRow) -> (String, BankLedgerRow) {
+    let direction = if row.is_incoming { "in" } else { "out" };
+    (format!("{}-{direction}-{id}", row.date), row)
+}
+
+/// Returns two rows that cancel out for each payment within the account, such as the account holder's own share.
+async fn internal_rows(
+    cx: Context<'_>,
+    bank: &Group,
+    denom: &str,
+) -> Result<Vec<(String, BankLedgerRow)>, Error> {
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let mut all = Vec::new();
+    for obligation in obligations::all(cx, bank).await? {
+        let Some(payment) = &obligation.between else {
+            continue;
+        };
+        let payer = obligation.debtor();
+        let payee = payment.payee;
+        let amount = payment.booked.saturating_sub(payment.booked_elsewhere);
+        let changes_owner = payment.is_internal() && !is_same(payer, payee);
+        if !changes_owner || amount <= 0 || obligation.amount.denom != denom {
+            continue;
+        }
+        let at = payment
+            .confirmation
+            .map_or(obligation.at, |index| movements::at(payee, index).at);
+        for (books, other, is_incoming) in [(payer, payee, false), (payee, payer, true)] {
+            let row = BankLedgerRow {
+                date: date_of(cx, at).to_string(),
+                books: named(books),
+                is_incoming,
+                party: quoted(cx, other),
+                description: say!(cx.words, "transfer-within-account"),
+                money: (&obligation.coin(amount)).into(),
+                bank_reference: String::new(),
+            };
+            all.push(with_cursor(&obligation.id(), row));
+        }
+    }
     Ok(all)
 }
 
@@ -90,6 +139,7 @@ fn row(cx: Context<'_>, bank: &Group, denom: &str, transaction: Expected) -> Ban
         party,
         description: match transaction.item {
             Some(item) => item.description,
+            None if transaction.description.is_empty() => say!(cx.words, "transfer-undescribed"),
             None => transaction.description,
         },
         money: (&Coin::new(transaction.amount.unsigned_abs(), denom)).into(),

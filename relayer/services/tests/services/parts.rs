@@ -1,6 +1,7 @@
 //! The partners' accounts and their settlement. Each club starts with $1,000.
 
 mod clubs;
+mod reporting;
 
 use std::sync::Arc;
 

@@ -1,0 +1,33 @@
+//! How downloads, reports and notices describe a venture's money.
+
+use folkmoot_services::books::{self, Decision};
+
+use super::clubs::{Club, finish, founders, pass, spend};
+use crate::ventures::Venture;
+
+/// Sums the club's own bank transactions, and those that it holds for others.
+async fn own_and_held(club: Club<'_>) -> [i64; 2] {
+    let visit = club.site.visit(club.members[0]).await;
+    let (cx, group) = visit.in_group(club.address);
+    let mut sums = [0, 0];
+    for row in Box::pin(books::bank_ledger::rows(cx, group)).await.unwrap() {
+        assert!(!row.description.is_empty(), "{row:?}");
+        let amount: i64 = row.money.amount.to_string().parse().unwrap();
+        let is_held = row.books.address != club.address;
+        sums[usize::from(is_held)] += if row.is_incoming { amount } else { -amount };
+    }
+    sums
+}
+
+#[tokio::test]
+async fn the_holders_bank_transactions_hold_nothing_after_closing() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    assert_eq!(own_and_held(hikers).await, [60_000, 60_000]);
+    spend(&both, 45_000).await;
+    hikers.propose(&venture.address, Decision::Close {}).await;
+    pass(&both).await;
+    finish(&both).await;
+    assert_eq!(own_and_held(hikers).await, [70_000, 0]);
+    assert_eq!(own_and_held(swimmers).await, [85_000, 0]);
+}

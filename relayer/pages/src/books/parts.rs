@@ -34,9 +34,16 @@ pub(crate) fn table(page: &mut Page<'_>, periods: &[AccountingPeriod], denom: &s
     let req = page.req;
     let words = &req.words;
     let mut rows = Vec::new();
-    for period in periods.iter().rev() {
-        let label = match period.ended_at {
-            Some(at) => say!(words, "parts-until", day = words.full_date(at)),
+    let last_day = |period: &AccountingPeriod| period.ended_at.map(|at| words.full_date(at));
+    let needs_numbers = periods
+        .windows(2)
+        .any(|pair| last_day(&pair[0]) == last_day(&pair[1]));
+    for (index, period) in periods.iter().enumerate().rev() {
+        let label = match last_day(period) {
+            Some(day) if needs_numbers => {
+                say!(words, "parts-numbered", number = index + 1, day = day)
+            }
+            Some(day) => say!(words, "parts-until", day = day),
             None => req.t("parts-current"),
         };
         let mut sums = [0_i64; 6];

@@ -121,12 +121,13 @@ fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
 
 fn notes(req: &RequestContext, report: &YearReport) -> Vec<String> {
     let capital = report.share_capital.unwrap_or_default();
+    let own_money = match req.group().is_ok_and(|group| group.joint_books().is_some()) {
+        true => "parts-report-shares",
+        false => "report-members-money",
+    };
     let all = [
         ("report-capital", capital),
-        (
-            "report-members-money",
-            report.members_money.saturating_sub(capital),
-        ),
+        (own_money, report.members_money.saturating_sub(capital)),
     ];
     let used = all.into_iter().filter(|(_, amount)| *amount != 0);
     used.map(|(key, amount)| say!(req.words, key, amount = req.price(amount, &report.currency)))

@@ -147,6 +147,21 @@ fn bounced(joint: &Group, status: Option<&Status>) -> Uint256 {
     reversals.map(|debt| debt.money.amount).sum()
 }
 
+/// The total has only the listed partners' shares, so its label says when others have left.
+fn paid_in_label(joint: &JointSummary) -> &'static str {
+    let is_listed = |address: &str| {
+        joint
+            .partners
+            .iter()
+            .any(|partner| partner.group.address == address)
+    };
+    let mut accounts = joint.periods.iter().flat_map(|period| &period.accounts);
+    match accounts.all(|account| is_listed(&account.group.address)) {
+        true => "books-paid-in",
+        false => "parts-paid-in-by-remaining",
+    }
+}
+
 fn tiles(
     req: &RequestContext,
     group: &Group,
@@ -170,7 +185,7 @@ fn tiles(
             say!(words, "books-in-account", group = holder),
         ),
         (
-            req.t("books-paid-in"),
+            req.t(paid_in_label(joint)),
             money(shares.sum()),
             say!(
                 words,

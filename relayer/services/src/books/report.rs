@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::action::Action;
 use folkmoot_api::books::currency;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
@@ -14,11 +15,12 @@ use super::access::{acts_for, has_own_account, not_the_treasurer, recorder, requ
 use super::accounts::capital_in;
 use super::amounts::total;
 use super::input::{date_of, invalid};
+use super::key::{Key, key};
 use super::ledger_index::{self, around, signed};
 use super::lines::{Line, Source};
-use super::movements::ENTRY;
+use super::movements::{self, ENTRY};
 use super::position::LinePosition;
-use super::records::EntryKind;
+use super::records::{EntryKind, payer_of};
 use super::report_bank::{self, BankPosition};
 use super::store::Setting;
 use crate::context::Context;
@@ -94,7 +96,38 @@ enum Part {
     Spending(String),
 }
 
-fn part_of(cx: Context<'_>, line: &Line<'_>) -> Part {
+/// Whether an entry is for a partner's ordinary payment, such as for tickets. Unlike a share, that is income.
+fn is_purchase(cx: Context<'_>, joint: &Group, reference: &str) -> bool {
+    let Some(payer) = payer_of(cx, reference) else {
+        return false;
+    };
+    let pays =
+        |action: &Action| matches!(action, Action::Spend { to, .. } if to == joint.address());
+    let positions = movements::positions_to(cx, payer, joint.address());
+    positions.into_iter().any(|position| {
+        let payment = movements::at(payer, position.index);
+        let key = key(payment, position);
+        let proposal = payment.proposal.and_then(|id| payer.proposal(id));
+        Key::parse(&key).is_some_and(|key| key.entry_reference(payer.address()) == reference)
+            && proposal.is_some_and(|proposal| proposal.content.actions.iter().any(pays))
+    })
+}
+
+/// Whether a line of joint books is a partner's share, its reversal or a refund.
+fn is_partners_money(cx: Context<'_>, group: &Group, line: &Line<'_>) -> bool {
+    let movement = movements::at(group, line.position.index);
+    let payer = movement.other.split('/').next().unwrap_or_default();
+    match movement.cause.as_str() {
+        _ if group.joint_books().is_none() => false,
+        Movement::PARTNER_SETTLED | Movement::DEBT_ASSIGNED => true,
+        ENTRY => {
+            group.state.seats.last_of(payer).is_some() && !is_purchase(cx, group, &movement.other)
+        }
+        _ => false,
+    }
+}
+
+fn part_of(cx: Context<'_>, group: &Group, line: &Line<'_>) -> Part {
     let words = cx.words;
     let movement = line.movement.as_ref();
     let party = || {
@@ -107,6 +140,7 @@ fn part_of(cx: Context<'_>, line: &Line<'_>) -> Part {
         (_, Movement::STAKE_RECEIVED | Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => {
             Part::MembersMoney
         }
+        (Source::Other, _) if is_partners_money(cx, group, line) => Part::MembersMoney,
         _ if line.is_return() => Part::Spending(say!(words, "report-cancelled")),
         // A returned payment lowers this total again.
         (Source::Item { item, .. }, _) if item.payer.is_some() => {
@@ -279,7 +313,11 @@ pub async fn year_report(
                 .unwrap_or_default();
             add(&mut share_capital, shares);
             totals.count(Part::MembersMoney, day, shares);
-            totals.count(part_of(cx, &line), day, amount.saturating_sub(shares));
+            totals.count(
+                part_of(cx, group, &line),
+                day,
+                amount.saturating_sub(shares),
+            );
         }
     }
     let bank = match has_own_account(group) {

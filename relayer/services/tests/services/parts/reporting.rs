@@ -31,3 +31,22 @@ async fn the_holders_bank_transactions_hold_nothing_after_closing() {
     assert_eq!(own_and_held(hikers).await, [70_000, 0]);
     assert_eq!(own_and_held(swimmers).await, [85_000, 0]);
 }
+
+#[tokio::test]
+async fn shares_and_refunds_are_neither_income_nor_spending() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    spend(&both, 45_000).await;
+    hikers.record(3_000, None).await;
+    finish(&both).await;
+    swimmers.leave().await;
+    let visit = venture.site.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.address);
+    let query = books::ReportQuery::default();
+    let report = Box::pin(books::year_report(cx, joint, &query))
+        .await
+        .unwrap();
+    assert_eq!([report.income, report.spending], [3_000, 45_000]);
+    assert_eq!(report.members_money, 54_000);
+    assert_eq!(report.closing_balance, 12_000);
+}

@@ -1,12 +1,16 @@
 //! Announces the money that has left the books without a vote. That is what keeps two members from hiding a payment.
 
-use folkmoot_journal::Group;
+use std::collections::BTreeSet;
+
+use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
 use super::access::require_books;
 use super::movements::{self, ENTRY};
+use super::obligations::difference_entries;
 use super::records::{EntryKind, Income, describe};
 use crate::context::Context;
+use crate::error::Error;
 use crate::notices::Notice;
 use crate::paths;
 use crate::updates::RECENT;
@@ -14,15 +18,25 @@ use crate::updates::RECENT;
 /// The most items of one entry that an announcement names.
 const MAX_ITEMS: usize = 3;
 
-/// Returns the recent charges and reversals, newest first. A reversal lowers the balance just as a charge does.
-pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Notice> {
+fn recently_taken_out<'g>(cx: Context<'_>, group: &'g Group) -> Vec<(usize, &'g Movement)> {
     let latest = movements::newest_first(group);
     let recent = latest.take_while(|(_, movement)| RECENT.after(movement.at) > cx.now());
     let taken_out = recent.filter(|(_, movement)| !movement.is_incoming && movement.cause == ENTRY);
-    let all = taken_out.filter_map(|(index, movement)| {
+    taken_out.collect()
+}
+
+/// Returns the recent charges and reversals, newest first. A reversal lowers the balance just as a charge does.
+pub async fn announcements(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let taken_out = recently_taken_out(cx, group);
+    let differences = match taken_out.is_empty() {
+        true => BTreeSet::new(),
+        false => Box::pin(difference_entries(cx, group)).await?,
+    };
+    let all = taken_out.into_iter().filter_map(|(index, movement)| {
         require_books(cx, group).ok()?;
         let record = Income::find(cx, group, &movement.other, &movement.coin);
         let key = match record.as_ref().map(|record| &record.kind) {
+            _ if differences.contains(&movement.other) => "update-difference",
             Some(EntryKind::Charge) => "update-charge",
             _ => "update-reversal",
         };
@@ -51,7 +65,7 @@ pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         let path = paths::below(group.address(), "treasury#movements");
         Some(Notice::update(cx, group, key, title, path, movement.at))
     });
-    all.chain(shared_costs(cx, group)).collect()
+    Ok(all.chain(shared_costs(cx, group)).collect())
 }
 
 /// Announces the payments that the treasurer has approved within the group's limit.

@@ -53,6 +53,17 @@ impl Target<'_> {
         )
     }
 
+    /// Names the group on the other side, if there is one.
+    fn describe_difference(self) -> String {
+        let words = self.cx.words;
+        let text = say!(words, "transfer-difference", subject = self.subject());
+        let mut sides = self.obligation.sides.iter();
+        match sides.find(|other| other.role != self.side.role) {
+            Some(other) => format!("{text} ({})", other.group.name()),
+            None => text,
+        }
+    }
+
     /// Says which obligation a record is about. It names no member, because a record can't be erased.
     fn subject(self) -> String {
         let Self { cx, obligation, .. } = self;
@@ -287,7 +298,7 @@ async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry,
                 "parts-claim-entry",
                 venture = obligation.payer.name()
             ),
-            _ => say!(cx.words, "transfer-difference", subject = target.subject()),
+            _ => target.describe_difference(),
         },
         is_imported: false,
         may_be_dues: false,

@@ -105,6 +105,26 @@ pub(crate) async fn has_to_transfer(cx: Context<'_>, group: &Group) -> Result<bo
     Ok(false)
 }
 
+/// Returns the references of the entries that were drafted for a difference on a group's obligations.
+pub(super) async fn difference_entries(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<BTreeSet<String>, Error> {
+    let mut payers = with_held(cx.chain, group);
+    let others = other_payers(cx, &payers).await?;
+    payers.extend(others);
+    let mut references = BTreeSet::new();
+    for payer in payers {
+        let transfers = transfers_of(cx, payer).await?;
+        for row in transfers.by_key.values().flatten() {
+            if row.kind == TransferKind::Entered && row.is_local() {
+                references.insert(row.reference.clone());
+            }
+        }
+    }
+    Ok(references)
+}
+
 /// The part of [`list`] that is the same for every caller.
 async fn gather<'a>(
     cx: Context<'a>,

@@ -385,3 +385,54 @@ async fn a_recorder_reads_why_her_entry_was_discarded() {
     }
     assert_eq!(updates(&site, "Hedy", &hikers).await, "[]");
 }
+
+#[tokio::test]
+async fn a_settled_difference_is_not_announced_as_a_bank_charge() {
+    let (site, hikers) = DefaultSite::with_club().await;
+    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
+    site.fund(&hikers, &HIKERS).await;
+    let id = approve(&site, &hikers, json!({ "group": swimmers }), 20_000).await;
+    let debtor = Party::hikers(&site, &hikers, &id, Role::Payer);
+    let creditor = debtor.swimmers(&swimmers, Role::Payee);
+    record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
+    site.confirm("Sue", &swimmers).await;
+    creditor.take(moved(-5_000)).await.unwrap();
+    creditor.settle().await;
+    creditor.enter_difference().await;
+
+    let visit = site.visit("Sol").await;
+    let (cx, club) = visit.in_group(&swimmers);
+    let title = books::announcements(cx, club)
+        .await
+        .unwrap()
+        .remove(0)
+        .title;
+    for wanted in ["$50", "to settle a debt", "(Hikers)"] {
+        assert!(title.contains(wanted), "{title}");
+    }
+}
+
+#[tokio::test]
+async fn a_partners_ordinary_payment_is_income_in_the_ventures_report() {
+    let Venture {
+        site,
+        hikers,
+        address,
+        ..
+    } = Box::pin(Venture::funded()).await;
+    let visit = site.visit("Hedy").await;
+    let (cx, club) = visit.in_group(&hikers);
+    let request =
+        json!({ "payee": { "group": address }, "amount": 2_000, "description": "Tickets" });
+    let order = books::request_payment(cx, club, input(request)).await;
+    sign(&site, "Hedy", order.unwrap()).await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    let id = site.books("Hana", &address).await.debts.remove(0).id;
+    record_debt(&site, "Hana", &address, &id).await.unwrap();
+    site.confirm("Sam", &address).await;
+    let visit = site.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&address);
+    let query = books::ReportQuery::default();
+    let report = books::year_report(cx, joint, &query).await.unwrap();
+    assert_eq!([report.income, report.members_money], [2_000, 60_000]);
+}

@@ -75,6 +75,8 @@ async fn read_by_finn(club: &Club) -> String {
     let (cx, group) = visit.in_group(&club.address);
     let titles = Vec::from_iter(
         books::announcements(cx, group)
+            .await
+            .unwrap()
             .into_iter()
             .map(|notice| notice.title),
     );

@@ -114,7 +114,10 @@ pub(super) async fn notices(
         if RECENT.after(at) > cx.now() {
             let title = say!(
                 words,
-                "update-entry-discarded",
+                match in_partner {
+                    Some(_) => "update-groups-entry-discarded",
+                    None => "update-entry-discarded",
+                },
                 name = member_name(words, books, seat),
                 amount = words.money(&recorded.entry.amount)
             );

@@ -175,6 +175,24 @@ pub(super) fn is_premature(open: &[Obligation<'_>], recorded: &RecordedEntry) ->
     })
 }
 
+/// Any partner can discard the entry for a share, but only its payer and the account holder see the transfer.
+fn note_for_third_partner(
+    cx: Context<'_>,
+    joint: &Group,
+    share: &Obligation<'_>,
+) -> Option<String> {
+    let recorded = share.between.as_ref()?.waiting()?;
+    joint.joint_books()?;
+    let own = own_partners(cx, joint, recorded);
+    let is_uninvolved = !own.is_empty()
+        && confirmer(cx, joint, recorded).is_none()
+        && own.iter().all(|partner| {
+            partner.address() != share.payer.address()
+                && !is_account_holder(joint, partner.address())
+        });
+    is_uninvolved.then(|| say!(cx.words, "parts-entry-of-other"))
+}
+
 pub(super) fn list(
     cx: Context<'_>,
     viewed: &Group,
@@ -201,6 +219,7 @@ pub(super) fn list(
                 venture = cx.words.quoted(group.name())
             ));
         }
+        details.extend(obligation.and_then(|share| note_for_third_partner(cx, group, share)));
         if is_premature(open, recorded) {
             details.push(say!(cx.words, "parts-entry-too-large"));
         }

@@ -175,6 +175,7 @@ fn refunds(
             amount = money(refund.amount)
         ));
     }
+    all.push(say!(words, "parts-would-keep-debts"));
     let is_waiting = joint.history.pending_entries().next().is_some()
         || periods::live(joint).any(|period| !period.payments.is_empty());
     if is_waiting && joint.accounts().is_some() {

@@ -225,6 +225,7 @@ async fn an_unpaid_share_is_set_off_and_the_rest_is_owed_directly() {
     let preview = swimmers.leave().await;
     assert_says(&preview, "“Swimmers” would owe $100 directly to “Hikers”");
     assert_says(&preview, "no longer have to pay $100");
+    assert_says(&preview, "stays owed as well");
     assert_eq!(finish(&both).await, [70_000, 90_000]);
     assert_eq!(hikers.expected_at_bank().await, 80_000);
     assert_eq!(swimmers.expected_at_bank().await, 90_000);

@@ -99,6 +99,7 @@ transfer-enter-claim = Enter the claim in the books, so that it can be written o
 problem-claim-awaits-entry = Your books have less than this amount. First have the entry for the claim confirmed, and then propose writing it off.
 field-discard-reason = Reason, if you discard it
 update-entry-discarded = { $name } discarded your entry of { $amount }
+update-groups-entry-discarded = { $name } discarded your group's entry of { $amount }
 update-difference = { $amount } was taken out of the books without a vote, to settle a debt: { $reason }
 update-owed-to-you = You are owed { $amount }. Check that the treasurer has your bank details
 update-creditor-account = Check the bank account of { $group } before you pay, because of a change

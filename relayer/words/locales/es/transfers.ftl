@@ -99,6 +99,7 @@ transfer-enter-claim = Anotar lo adeudado en las cuentas, para poder darlo por p
 problem-claim-awaits-entry = Vuestras cuentas tienen menos que este importe. Primero hay que confirmar el apunte de lo adeudado, y después proponer darlo por perdido.
 field-discard-reason = Motivo, si lo descartas
 update-entry-discarded = { $name } descartó tu apunte de { $amount }
+update-groups-entry-discarded = { $name } descartó el apunte de { $amount } de tu grupo
 update-difference = Se han retirado { $amount } de las cuentas sin votación, para liquidar una deuda: { $reason }
 update-owed-to-you = Se te debe { $amount }. Comprueba que tesorería tiene tus datos bancarios
 update-creditor-account = Comprueba la cuenta bancaria de { $group } antes de pagar, porque hay un cambio

@@ -50,3 +50,24 @@ async fn shares_and_refunds_are_neither_income_nor_spending() {
     assert_eq!(report.members_money, 54_000);
     assert_eq!(report.closing_balance, 12_000);
 }
+
+#[tokio::test]
+async fn an_entry_for_a_share_says_whose_it_is_to_check_and_who_discarded_it() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    paddlers.mark_share().await;
+    for (club, is_uninvolved) in [(hikers, false), (swimmers, true), (paddlers, false)] {
+        let entry = club.books(&venture.address).await.to_confirm.remove(0);
+        let text = entry.details.concat();
+        assert_eq!(text.contains("Discard it only if"), is_uninvolved, "{text}");
+    }
+
+    hikers.discard(&venture.address).await;
+    let visit = venture.site.visit("Pia").await;
+    let (cx, club) = visit.in_group(&third);
+    let notice = books::updates(cx, club).await.unwrap().remove(0);
+    super::assert_says(&notice.title, "discarded your group's entry");
+}

@@ -97,6 +97,7 @@ pub fn due<'a>(
     } else if !news.is_empty() {
         let day = SummaryDay::at(now, &to.words().zone);
         times.push(day.end);
+        news.sort_by_key(|(_, notice)| notice.since);
         mails.extend(summary(news, &day, earlier));
     }
     // Retries take turns after new mail, so that one message that the server keeps refusing holds up no other.

@@ -9,7 +9,7 @@ mail-subject-bank-account = check a change of bank account
 mail-subject-account = your membership account
 subject-pay-dues = your membership account
 subject-pay-group-dues = your group's membership account
-subject-pay-share = a task in the joint books
+subject-pay-share = your group's share in a venture
 subject-confirm-settlement = confirm a treasurer's record
 
 ## The text of an email

@@ -9,7 +9,7 @@ mail-subject-bank-account = revisa un cambio de cuenta bancaria
 mail-subject-account = tu cuenta de miembro
 subject-pay-dues = tu cuenta de miembro
 subject-pay-group-dues = la cuenta de miembro de tu grupo
-subject-pay-share = una tarea en las cuentas conjuntas
+subject-pay-share = la aportación de tu grupo a un proyecto conjunto
 subject-confirm-settlement = confirma un registro de tesorería
 
 ## The text of an email

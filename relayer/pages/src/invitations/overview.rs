@@ -94,8 +94,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 fn batch_card(req: &RequestContext, group: &Group, batch: &Batch) -> ProposalCard {
     let is_open = group.is_open(batch, req.now());
+    let inviter = req.member_name(group, batch.spec.inviter);
     ProposalCard {
-        details: vec![req.member_name(group, batch.spec.inviter)],
+        details: vec![say!(req.words, "invitation-inviter", name = inviter)],
         bar: Some(Bar::new(
             &[("yes", batch.claimed.into())],
             batch.spec.count.into(),

@@ -52,6 +52,9 @@ async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
         .open(&coop.at("proposals"))
         .await
         .lacks("founding members");
+    ada.open(&coop.at("invitations"))
+        .await
+        .shows(200, "Invited by Evelyn Oakes");
     ada.open(&coop.at("invitations/1"))
         .await
         .shows(200, "2 of 3 joined")

@@ -179,6 +179,7 @@ list-order-reveals = Some of this group's invitations were numbered in the order
 problem-already-joined = This person has already joined.
 invitation-joined = Joined
 invitation-not-sent = Not sent
+invitation-inviter = Invited by { $name }
 invitation-sending = Sending
 invitation-waiting = Not sent yet
 invitation-sent = Sent

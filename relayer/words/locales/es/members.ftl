@@ -179,6 +179,7 @@ list-order-reveals = Algunas invitaciones de este grupo se numeraron en el orden
 problem-already-joined = Esta persona ya se ha unido.
 invitation-joined = Se ha unido
 invitation-not-sent = Sin enviar
+invitation-inviter = Invita { $name }
 invitation-sending = Enviando
 invitation-waiting = Aún sin enviar
 invitation-sent = Enviada

@@ -1,4 +1,5 @@
 // Somebody without a passkey, who uses a printed voting card on any device.
+import assert from 'node:assert/strict';
 import { Person } from './person.mjs';
 import { Visitor } from './visitor.mjs';
 
@@ -78,7 +79,8 @@ export class CardHolder extends Visitor {
   /** Like a visitor's, but shows the card if the button asks for it. */
   async presses(name, text) {
     await this.person.control(name).filter({ visible: true }).first().click();
-    await this.prompt.or(this.page.locator('main').filter({ hasText: text })).first().waitFor();
+    const answer = this.prompt.or(this.page.locator('main').filter({ hasText: text })).first();
+    await answer.waitFor().catch(async () => assert.fail(`no prompt and no ${text} at ${this.person.path}:\n${await this.person.text()}`));
     if (await this.prompt.count()) await this.scansCard();
     await this.sees(text);
   }

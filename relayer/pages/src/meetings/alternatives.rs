@@ -33,6 +33,9 @@ pub(super) fn of(req: &RequestContext, group: &Group, motion: &Proposal) -> Vec<
         Some(TextView::Stored { text } | TextView::Linked { uri: text, .. }) => text.as_str(),
         _ => "",
     };
+    let is_amendments_page = req
+        .proposal()
+        .is_ok_and(|(_, here)| here.amends().is_some());
     let mut alternatives = Vec::new();
     for amendment in meetings::amendments_to(group, motion) {
         let Some((_, new)) = amendment.amends() else {
@@ -54,8 +57,13 @@ pub(super) fn of(req: &RequestContext, group: &Group, motion: &Proposal) -> Vec<
             ("prose", old_effects.clone(), effects(&new.actions)),
         ];
         let changed = parts.into_iter().filter(|(_, old, new)| old != new);
+        let mut card = card(req, group, amendment);
+        // That page has its own ballot, and another Vote button would discard the member's choice.
+        if is_amendments_page {
+            card.action = None;
+        }
         alternatives.push(Alternative {
-            card: card(req, group, amendment),
+            card,
             changes: changed
                 .map(|(class, old, new)| (class, changed_words(&old, &new)))
                 .collect(),

@@ -205,7 +205,11 @@ impl<'a> History<'a> {
             periods::settled(self.joint).position(|period| period.entries.contains(reference));
         let ends = &self.joint.history.settlements().ended_heights;
         let is_contested = |period: &usize| {
+            let holder = self.holder(*period).map(|holder| holder.seat);
+            // The holder can't claim back a cost that it has denied paying.
+            let is_denied = recorded.entry.reversal && holder == Some(seat);
             seat != recorded.seat
+                && !is_denied
                 && (ends.get(*period).is_none_or(|end| *end <= height)
                     || self.is_leavers_income(recorded, *period))
         };
@@ -220,9 +224,13 @@ impl<'a> History<'a> {
 
     /// Returns the account of a period's account holder, if that partner recorded the entry.
     fn holders_account(&self, recorded: &RecordedEntry, period: usize) -> Option<&Account> {
+        self.holder(period)
+            .filter(|holder| holder.seat == recorded.seat)
+    }
+
+    fn holder(&self, period: usize) -> Option<&Account> {
         let settled = &self.settled()[period];
-        let holder = settled.period.partner(&settled.account_holder);
-        holder.filter(|holder| holder.seat == recorded.seat)
+        settled.period.partner(&settled.account_holder)
     }
 
     /// A cost that never counted has left the holder's bank account all the same, so its own books must take it.
@@ -402,9 +410,7 @@ impl<'a> History<'a> {
     }
 
     fn with_holder(&self, period: usize, amount: i64) -> Vec<Gain> {
-        let settled = &self.settled()[period];
-        let holder = settled.period.partner(&settled.account_holder);
-        Vec::from_iter(holder.map(|holder| (holder.seat, amount)))
+        Vec::from_iter(self.holder(period).map(|holder| (holder.seat, amount)))
     }
 
     /// Divides an amount by the ratio of the period that was open at a Unix time.

@@ -157,6 +157,17 @@ async fn a_charge_that_a_leaver_discards_stays_the_holders_claim() {
 }
 
 #[tokio::test]
+async fn a_charge_that_the_holder_discards_after_closing_is_no_claim() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.record(-300, None).await;
+    hikers.propose(&venture.address, Decision::Close {}).await;
+    pass(&both).await;
+    hikers.discard(&venture.address).await;
+    assert_eq!(finish(&both).await, [100_000, 100_000]);
+}
+
+#[tokio::test]
 async fn a_share_that_is_confirmed_after_leaving_is_owed_back_once() {
     let venture = Box::pin(Venture::proposed()).await;
     let both @ [hikers, swimmers] = founders(&venture);

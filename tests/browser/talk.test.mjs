@@ -69,5 +69,5 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.open(election);
   await ann.press('appointing the winner');
   await ann.proposes();
-  await ann.sees('Appoint Ben as librarian', 'Ben: 1');
+  await ann.sees('Give Ben the role “librarian”', 'Appoint member 2 (Ben) as librarian', 'Ben: 1');
 });

@@ -48,6 +48,31 @@ pub(super) fn beside<'a>(
     found
 }
 
+/// An accepted handover counts as transferred. If a lost one has the real transfer, that would count the money twice, so
+/// the treasurer is asked to move the transfer over instead.
+pub(super) fn reopen_handovers(of_payer: &mut [Obligation<'_>]) {
+    let (lost, known): (Vec<_>, Vec<_>) = of_payer
+        .iter_mut()
+        .partition(|obligation| obligation.kind == ObligationKind::Lost);
+    for handover in known.into_iter().filter(|known| known.handover.is_some()) {
+        let twins = lost.iter().filter(|lost| lost.amount == handover.amount);
+        let overpaid = Vec::from_iter(
+            twins
+                .flat_map(|twin| &twin.sides)
+                .filter(|side| side.owed() < 0),
+        );
+        for side in &mut handover.sides {
+            let has_twin = overpaid
+                .iter()
+                .any(|other| other.role == side.role && is_same(other.bank, side.bank));
+            if has_twin && side.implied().is_some() {
+                side.rows.pop();
+                side.is_stated = true;
+            }
+        }
+    }
+}
+
 fn of_side<'a>(
     cx: Context<'a>,
     payer: &'a Group,

@@ -139,6 +139,7 @@ async fn gather<'a>(
         let mut own = owed_by(cx, payer, &transfers, selection);
         own.extend(claims::of(cx, payer, &transfers).await?);
         own.extend(lost::beside(cx, payer, &own, &transfers));
+        lost::reopen_handovers(&mut own);
         found.extend(own);
     }
     for payer in other_payers(cx, &held).await? {

@@ -107,10 +107,10 @@ impl<'a> Target<'a> {
             let side = obligation
                 .side(self.side.role)
                 .filter(|side| side.owed() < 0)?;
-            // A lost handover is listed like a payment, so its sides name other books.
-            let may_be_handover = own.handover.is_some() && obligation.kind == ObligationKind::Lost;
+            // A lost handover or direct refund is listed like a payment, so its sides name other books.
+            let is_lost = obligation.kind == ObligationKind::Lost;
             let is_same_money = is_same(obligation.payer, own.payer)
-                && (may_be_handover || is_same(side.group, self.side.group))
+                && (is_lost || is_same(side.group, self.side.group))
                 && is_same(side.bank, self.side.bank);
             (obligation.resembles(own) && is_same_money).then_some(Self {
                 obligation,

@@ -124,8 +124,8 @@ impl<'a> Repeats<'a> {
         });
         let mut entries = obligation.between.iter().flat_map(lost_entries);
         is_overpaid
-            || entries.any(|amount| {
-                amount == obligation.amount || obligation.kind == ObligationKind::Refund
+            || entries.any(|(_, amount)| {
+                *amount == obligation.amount || obligation.kind == ObligationKind::Refund
             })
     }
 }

@@ -103,7 +103,10 @@ async fn internal_rows(
         };
         let payer = obligation.debtor();
         let payee = payment.payee;
-        let amount = payment.booked.saturating_sub(payment.booked_elsewhere);
+        let amount = match obligation.earlier_own_refund() {
+            Some(_) => payment.due,
+            None => payment.booked.saturating_sub(payment.booked_elsewhere),
+        };
         let changes_owner = payment.is_internal() && !is_same(payer, payee);
         if !changes_owner || amount <= 0 || obligation.amount.denom != denom {
             continue;

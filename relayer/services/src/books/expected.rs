@@ -193,6 +193,10 @@ impl Account<'_> {
                     .insert((books.address().to_owned(), reference.clone()));
             }
         }
+        if let Some(reference) = obligation.earlier_own_refund() {
+            self.covered
+                .insert((obligation.payee_address().to_owned(), reference.clone()));
+        }
         if let Some(handover) = &obligation.handover {
             self.covered.insert((
                 handover.joint.address().to_owned(),

@@ -229,13 +229,15 @@ fn earliest(payer: &Group, payee: &Group, payment: &Movement) -> u64 {
     }
 }
 
-/// Whether the payee's books already have this payment, under the reference that it had before a restore.
-pub(super) fn has_earlier_entry(between: &GroupPayment<'_>) -> bool {
-    lost_entries(between).contains(&between.entry.amount)
+/// Returns the reference that a payment had before a restore, if the payee's books already have it under that one.
+pub(super) fn earlier_entry<'a>(between: &GroupPayment<'a>) -> Option<&'a String> {
+    let mut entries = lost_entries(between).into_iter();
+    let (reference, _) = entries.find(|(_, amount)| **amount == between.entry.amount)?;
+    Some(reference)
 }
 
-/// Returns the amounts of the payee's recent entries for payments that the payer's books no longer have.
-pub(super) fn lost_entries(between: &GroupPayment<'_>) -> Vec<Coin> {
+/// Returns the references and amounts of the payee's recent entries for payments that the payer's books no longer have.
+pub(super) fn lost_entries<'a>(between: &GroupPayment<'a>) -> Vec<(&'a String, &'a Coin)> {
     let GroupPayment {
         payer,
         payee,
@@ -264,5 +266,5 @@ pub(super) fn lost_entries(between: &GroupPayment<'_>) -> Vec<Coin> {
             named == payer.address() && !payments_at(payer, key.height).any(is_entered)
         })
     });
-    lost.map(|(_, coin)| coin.clone()).collect()
+    lost.collect()
 }

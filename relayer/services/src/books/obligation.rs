@@ -17,7 +17,7 @@ use super::cancellations::has_return_entry;
 use super::committee_returns;
 use super::confirmation::Check;
 use super::custody::{NOW, bank_for, bank_of, holders, is_same};
-use super::group_payment::{GroupPayment, has_earlier_entry};
+use super::group_payment::{GroupPayment, earlier_entry};
 use super::handovers::Handover;
 use super::key::{Key, PaymentPosition, key};
 use super::movements;
@@ -249,7 +249,7 @@ impl<'a> Obligation<'a> {
         if between.is_returned_share() || !is_open || between.is_dropped_share() {
             return false;
         }
-        self.kind != ObligationKind::Refund || !has_earlier_entry(between)
+        self.kind != ObligationKind::Refund || earlier_entry(between).is_none()
     }
 
     pub(super) fn of_handover(
@@ -354,6 +354,15 @@ impl<'a> Obligation<'a> {
         }
         self.payee_address() == other.payee_address()
             || (self.kind == ObligationKind::Lost && self.amount == other.amount)
+    }
+
+    /// For a refund that stays in one bank account, returns the reference under which it was entered before a restore.
+    pub(super) fn earlier_own_refund(&self) -> Option<&'a String> {
+        let between = self.between.as_ref()?;
+        if self.kind != ObligationKind::Refund || !between.is_internal() || between.booked != 0 {
+            return None;
+        }
+        earlier_entry(between)
     }
 
     pub(super) fn movement(&self) -> Option<&'a Movement> {

@@ -45,7 +45,7 @@ impl<'a> Key<'a> {
     }
 
     /// Reverses [`Self::entry_reference`], and returns the payer too. Returns `None` for any other reference.
-    pub(super) fn of_entry(
+    pub(crate) fn of_entry(
         reference: &'a str,
         payee: &'a str,
         amount: Uint256,

@@ -10,6 +10,7 @@ use super::items::{Item, from_json, to_json};
 use super::marks::has_held;
 use super::scope::Scope;
 use crate::books::ENTRY;
+use crate::books::key::Key;
 use crate::database::Database;
 use crate::secret::id_of;
 
@@ -62,6 +63,23 @@ pub(crate) fn movements_for(joint: &Group, partner: &str, until: u64) -> Vec<usi
             || cancelled_height(movement).is_some_and(|height| height <= last_height)
     });
     (0..earlier).chain(later).collect()
+}
+
+/// Whether another partner's entry is for a payment that the former partner reads. It may have had to make that payment,
+/// and would otherwise never learn that the money arrived.
+pub(super) fn finishes_payment(scope: &Scope<'_>, payee: &Group, entry: &Movement) -> bool {
+    let joint = scope.local;
+    let Some((payer, key)) = Key::of_entry(&entry.other, payee.address(), entry.coin.amount) else {
+        return false;
+    };
+    if scope.proxy.side != LinkSide::Above || scope.until == 0 || payer != joint.address() {
+        return false;
+    }
+    let shown = movements_for(joint, scope.proxy.address(), scope.until);
+    let mut payments = shown
+        .into_iter()
+        .map(|index| &joint.history.movements[index]);
+    payments.any(|payment| payment.height == key.height && payment.other == key.payee)
 }
 
 /// Returns the height of the payment that a movement cancels, which is part of that payment's key.
@@ -140,8 +158,10 @@ impl LastSummaries {
         if !is_frozen {
             return id_of(current);
         }
+        // These summaries already leave out the later lines that don't concern the partner.
+        let is_filtered = |group: &str| group == scope.local.address() || !scope.shares(group);
         let is_joint_books = scope.proxy.side == LinkSide::Above
-            && key == format!("books/{}", scope.local.address());
+            && key.strip_prefix("books/").is_some_and(is_filtered);
         let json = match self.0.get(key).filter(|_| !is_joint_books) {
             Some(kept) => with_own_debts(scope, kept).unwrap_or_else(|| kept.clone()),
             None => current.to_owned(),

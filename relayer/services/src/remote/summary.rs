@@ -364,7 +364,9 @@ fn joint_payments(scope: &Scope<'_>, group: &Group) -> BooksHistory {
         let may_be_dues = is_booked(&movement.coin)
             && !movement.is_incoming
             && scope.hides_payer(group.address(), other);
-        is_joint(other) && !may_be_dues && movement.at <= scope.until
+        is_joint(other)
+            && !may_be_dues
+            && (movement.at <= scope.until || former::finishes_payment(scope, group, movement))
     });
     let movements = movements.map(|movement| Movement {
         tx: None,

@@ -204,12 +204,39 @@ impl History {
         self.clubs.sync().await;
     }
 
+    async fn wrong_charges_of_sole_partner(&self) -> Vec<i64> {
+        let [club] = self.fair.partners()[..] else {
+            return Vec::new();
+        };
+        let treasurer = self.clubs.treasurer(club);
+        let waiting = treasurer.books(treasurer.venture).await.to_confirm;
+        let amounts = waiting.iter().map(|entry| cents(entry.money.amount));
+        amounts
+            .filter(|amount| self.wrong_entries.contains(amount))
+            .collect()
+    }
+
+    /// A sole partner's vote to close also confirms its waiting charges. Its treasurer corrects a wrong one in the club's
+    /// own books.
+    async fn correct_after_closing(&mut self, overlooked: Vec<i64>) {
+        for amount in overlooked {
+            if self.wrong_charges_of_sole_partner().await.contains(&amount) {
+                continue;
+            }
+            self.wrong_entries.retain(|wrong| *wrong != amount);
+            let treasurer = self.clubs.treasurer(self.fair.partners()[0]);
+            let entry = json!({ "amount": amount, "description": "Fee recorded by mistake" });
+            treasurer.act(treasurer.home, "books/income", entry).await;
+        }
+    }
+
     /// Half of the ventures close with work outstanding. The others are first checked while they are running.
     pub(super) async fn end(&mut self) {
         if self.dice.one_in(2) {
             self.check_after_all_tasks("running").await;
         }
         println!("the venture closes");
+        let overlooked = self.wrong_charges_of_sole_partner().await;
         let member = self.any_partner();
         member
             .act(
@@ -219,6 +246,7 @@ impl History {
             )
             .await;
         self.clubs.decide().await;
+        self.correct_after_closing(overlooked).await;
         for club in self.fair.partners() {
             self.fair.leave(club);
         }

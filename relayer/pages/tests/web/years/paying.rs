@@ -215,6 +215,12 @@ impl History {
         if role == Role::Payer && owed > 0 {
             return self.pay(club, id, obligation.warning).await;
         }
+        // The payer says that it has sent a share which the books no longer expect, so she checks her statement.
+        let arrived = self.bank.moved(club, purpose);
+        if role == Role::Payee && (paid, owed) == (0, 0) && arrived > 0 {
+            self.record_transfer(club, obligation, arrived).await;
+            return true;
+        }
         let can_return = role == Role::Payee || purpose.to.is_none();
         if owed >= 0 || !can_return || paid != self.bank.moved(club, purpose) {
             return false;

@@ -33,6 +33,17 @@ fn remove_wording(answer: &mut Value) {
     }
 }
 
+/// Release 0.1.1 wrongly reported a partner's share as the venture's income. This venture has had no real income.
+fn correct_venture_report(report: &mut Value) {
+    let shares = report["income"].as_i64().unwrap();
+    report["members_money"] = json!(report["members_money"].as_i64().unwrap() + shares);
+    report["income"] = json!(0);
+    report["income_by_source"] = json!([]);
+    for month in report["months"].as_array_mut().unwrap() {
+        month["income"] = json!(0);
+    }
+}
+
 fn assert_same_answers(site: &Hosted) {
     for line in site.read("answers.jsonl").lines() {
         let Answer {
@@ -41,6 +52,9 @@ fn assert_same_answers(site: &Hosted) {
             mut answer,
         } = serde_json::from_str(line).unwrap();
         remove_wording(&mut answer);
+        if path == format!("/api/v1/groups/{}/books/report", site.group("summer")) {
+            correct_venture_report(&mut answer);
+        }
         eventually(|| {
             let body = fetch(site, &path, |request| request.bearer_auth(&token))?;
             let today = serde_json::from_str(&body).unwrap();

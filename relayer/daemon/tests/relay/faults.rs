@@ -5,21 +5,23 @@ use std::time::Duration;
 
 use folkmoot_chain::Node;
 use folkmoot_chain::clock::SystemClock;
-use folkmoot_daemon::duty::NoFaults;
 use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::{SqliteStore, Store};
 use harness::builders::{account, charter, member, spend};
 use harness::world::World;
+use tokio::sync::Semaphore;
 
+use super::receipts::Gate;
 use super::venture::Venture;
 
 #[tokio::test]
 async fn two_relayers_of_the_same_groups_do_everything_once() {
     let venture = Venture::new().await;
     let world = &venture.world;
-    let one = venture.relay_with("one.db", Arc::new(NoFaults)).await;
-    let two = venture.relay_with("two.db", Arc::new(NoFaults)).await;
+    let gate = Arc::new(Gate(Semaphore::new(Semaphore::MAX_PERMITS)));
+    let one = venture.relay_with("one.db", gate.clone()).await;
+    let two = venture.relay_with("two.db", gate.clone()).await;
     let caterer = world.address("caterer");
     let before = world.balance(&caterer).await;
     let id = venture.propose(vec![spend(&caterer, 500)]).await;
@@ -33,6 +35,8 @@ async fn two_relayers_of_the_same_groups_do_everything_once() {
         }
     };
     settle().await;
+    // Neither relayer may decide a vote before the other has all its ballots.
+    let permits = gate.0.forget_permits(Semaphore::MAX_PERMITS);
     for (group, people) in [
         (&venture.north, ["Eve", "Eli", "Eno"]),
         (&venture.south, ["Sam", "Sue", "Sid"]),
@@ -43,6 +47,7 @@ async fn two_relayers_of_the_same_groups_do_everything_once() {
             world.cast(&two, name, group, mirror, Choice::Yes).await;
         }
     }
+    gate.0.add_permits(permits);
     settle().await;
     let view = world.proposal(&venture.joint, id).await;
     assert_eq!(view.status, Status::Executed);

@@ -270,6 +270,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-site",
         &[
+            "folkmoot-api",
             "folkmoot-protocol",
             "folkmoot-services",
             "folkmoot-words",

@@ -1,4 +1,4 @@
-//! What a delegation covers, the votes that were cast with one, and the notice to the delegate.
+//! Describes the scope of a delegation, lists the votes that were cast with one, and notifies the delegate.
 
 use folkmoot_api::charter::{OWN_PROCEDURES, UPSTREAM};
 use folkmoot_api::msg::{Cast, SeatView};

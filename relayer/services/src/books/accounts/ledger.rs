@@ -43,7 +43,7 @@ pub(super) struct Charge {
     pub(super) is_agreed: bool,
 }
 
-/// What a waiting correction would do.
+/// The effect that a waiting correction would have.
 pub(super) struct Preview {
     /// The day and the members for which it was computed.
     pub(super) day: Date,

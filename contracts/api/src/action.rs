@@ -364,8 +364,7 @@ impl Action {
             Self::Call { .. } => ActionKind::Call,
             Self::FoundSubgroup(subgroup) if !subgroup.funds.is_empty() => ActionKind::Spend,
             Self::FoundSubgroup(_) => ActionKind::Subgroups,
-            Self::AdoptDocument(_) if self.sets_payment_limit() => ActionKind::Spend,
-            Self::AdoptDocument(_) => ActionKind::Documents,
+            Self::AdoptDocument(document) => crate::reserved::decided_as(&document.kind),
             Self::AdmitSeat { .. }
             | Self::RemoveSeat { .. }
             | Self::ChangeSeat { .. }

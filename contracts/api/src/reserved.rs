@@ -3,10 +3,10 @@
 //! Their content is in the title and the link, so every release can read and relay the decision.
 
 use cosmwasm_std::Coin;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use sha2::{Digest, Sha256};
 
-use crate::action::Action;
+use crate::action::{Action, ActionKind};
 use crate::books;
 use crate::charter::Allowance;
 use crate::document::{DocumentKind, DocumentSpec};
@@ -21,15 +21,25 @@ const NAME_LINK: &str = "folkmoot:name";
 /// `spend_allowance` takes this name as its role.
 pub const PAYMENT_LIMIT: &str = "shared~costs";
 
+/// The document that makes a group a federation, in which each voting seat stands for a co-op.
+pub const FEDERATION: &str = "dues~federation";
+/// The link of [`FEDERATION`]. A version with any other link makes the group an ordinary one again.
+pub const FEDERATION_LINK: &str = "folkmoot:federation";
+
+/// The document that says which co-op the newcomer in the same decision stands for. Its link is the number of
+/// that co-op's account.
+const SAME_MEMBER: &str = "same~member";
+
 /// Starts the name of a document that decides on shared resources.
 pub const SHARING_PREFIX: &str = "icn:";
 
-/// Returns [`NAME`] or [`PAYMENT_LIMIT`] for those two documents.
+/// Returns [`NAME`], [`PAYMENT_LIMIT`] or [`FEDERATION`] for those documents.
 #[must_use]
 pub const fn setting(kind: &DocumentKind) -> Option<&'static str> {
     match kind {
         DocumentKind::Other(name) if matches!(name.as_bytes(), b"name") => Some(NAME),
         _ if is_payment_limit(kind) => Some(PAYMENT_LIMIT),
+        _ if is_federation(kind) => Some(FEDERATION),
         _ => None,
     }
 }
@@ -47,14 +57,28 @@ pub fn is_about_sharing(kind: &DocumentKind) -> bool {
         || matches!(kind, DocumentKind::Other(name) if name.starts_with(SHARING_PREFIX))
 }
 
+/// Returns the kind of decision that adopts a document.
+pub(crate) const fn decided_as(kind: &DocumentKind) -> ActionKind {
+    match kind {
+        _ if is_payment_limit(kind) => ActionKind::Spend,
+        _ if is_federation(kind) => ActionKind::AmendCharter,
+        _ if is_same_member(kind) => ActionKind::Seats,
+        _ => ActionKind::Documents,
+    }
+}
+
 fn adopt(name: &str, title: &str, uri: String) -> Action {
-    Action::AdoptDocument(Box::new(DocumentSpec {
+    Action::AdoptDocument(Box::new(document(name, title, uri)))
+}
+
+fn document(name: &str, title: &str, uri: String) -> DocumentSpec {
+    DocumentSpec {
         kind: DocumentKind::Other(name.into()),
         title: title.into(),
         sha256: Sha256::digest([title, "\n", &uri].concat()).to_vec().into(),
         uri,
         answers: Vec::new(),
-    }))
+    }
 }
 
 /// Builds the action that renames a group.
@@ -87,4 +111,44 @@ pub fn payment_limit(uri: &str) -> Option<Allowance> {
         amount: Coin::new(amount, denom),
         period,
     })
+}
+
+/// Returns the document [`FEDERATION`].
+#[must_use]
+pub fn federation() -> DocumentSpec {
+    document(FEDERATION, "Federation", FEDERATION_LINK.into())
+}
+
+/// Builds the action that makes a federation an ordinary group again.
+#[must_use]
+pub fn end_federation() -> Action {
+    adopt(FEDERATION, "Ordinary group", "folkmoot:group".into())
+}
+
+/// Whether this is the document [`FEDERATION`].
+#[must_use]
+pub const fn is_federation(kind: &DocumentKind) -> bool {
+    matches!(kind, DocumentKind::Other(name) if matches!(name.as_bytes(), b"dues~federation"))
+}
+
+/// Builds the action that gives a co-op's account to the member whom the same decision invites or admits.
+#[must_use]
+pub fn same_member(account: SeatId) -> Action {
+    adopt(
+        SAME_MEMBER,
+        "The member keeps its account",
+        account.to_string(),
+    )
+}
+
+/// Whether this is the document that [`same_member`] adopts.
+#[must_use]
+pub const fn is_same_member(kind: &DocumentKind) -> bool {
+    matches!(kind, DocumentKind::Other(name) if matches!(name.as_bytes(), b"same~member"))
+}
+
+/// Whether this is one of a federation's two reserved documents.
+#[must_use]
+pub const fn is_about_federation(kind: &DocumentKind) -> bool {
+    is_federation(kind) || is_same_member(kind)
 }

@@ -80,4 +80,9 @@ pub enum VentureEvent<'a> {
         amount: &'a Coin,
         reference: &'a str,
     },
+    /// A delegate has offered a co-op's place in a federation to a group. The delegate's seat ends when that group joins.
+    SeatOffered {
+        seat: folkmoot_rules::SeatId,
+        delegate: folkmoot_rules::SeatId,
+    },
 }

@@ -24,3 +24,8 @@ impl Claim {
         })
     }
 }
+
+/// Returns a delegate's seat, and the seat that the delegate has offered to a group.
+pub(super) fn seat_offer(event: &Event) -> Option<(SeatId, SeatId)> {
+    event.number("delegate").zip(event.number("seat"))
+}

@@ -18,7 +18,7 @@ use crate::event::{Event, Place, names};
 use crate::model::access_loss::AccessLoss;
 use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
-use crate::model::claim::Claim;
+use crate::model::claim::{self, Claim};
 use crate::model::index_cache::Indexes;
 use crate::model::joint_books::{HolderChange, Settlements};
 use crate::model::paid_cost::PaidCost;
@@ -67,6 +67,8 @@ pub struct History {
     pub(crate) ballots: Ballots,
     /// Claimed invitations, oldest first.
     pub(crate) claims: Arc<Vec<Claim>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) seat_offers: Vec<(SeatId, SeatId)>,
     pub(crate) entries: Arc<Vec<RecordedEntry>>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) holder_changes: Vec<HolderChange>,
@@ -307,6 +309,7 @@ impl History {
                 }
             }
             "invitation_claimed" => Arc::make_mut(&mut self.claims).extend(Claim::of(event)),
+            "seat_offered" => self.seat_offers.extend(claim::seat_offer(event)),
             "entry_recorded" => Arc::make_mut(&mut self.entries).extend(RecordedEntry::of(event)),
             "entry_confirmed" | "entry_discarded" => {
                 books::end(Arc::make_mut(&mut self.entries).as_mut_slice(), event)

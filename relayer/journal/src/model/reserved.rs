@@ -3,7 +3,10 @@
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::charter::Allowance;
 use folkmoot_api::msg::DocumentView;
-use folkmoot_api::reserved::{is_name, is_payment_limit, payment_limit};
+use folkmoot_api::reserved::{
+    FEDERATION_LINK, is_federation, is_name, is_payment_limit, payment_limit,
+};
+use folkmoot_rules::SeatId;
 
 use super::history::Group;
 use super::paid_cost::PaidCost;
@@ -21,6 +24,20 @@ impl Group {
         self.state.about.documents.iter().rfind(|document| {
             is_name(&document.kind, &document.title, &document.uri) && document.parties.is_empty()
         })
+    }
+
+    /// Whether each voting member is a co-op, which pays dues and may vote through a delegate. Internal.
+    #[doc(hidden)]
+    pub fn is_federation(&self) -> bool {
+        let mut documents = self.state.about.documents.iter();
+        let latest = documents.rfind(|document| is_federation(&document.kind));
+        latest.is_some_and(|document| document.uri == FEDERATION_LINK)
+    }
+
+    /// Returns each delegate who has offered a group a seat, with that seat, oldest first. Internal.
+    #[doc(hidden)]
+    pub fn seat_offers(&self) -> &[(SeatId, SeatId)] {
+        &self.history.seat_offers
     }
 
     /// Whether the group runs contract 0.4.2 or later. Internal.

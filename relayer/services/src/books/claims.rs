@@ -59,6 +59,7 @@ fn to_late_money<'a>(
     });
     let message = match claim.is_disputed {
         _ if is_own_cost => "parts-cost-of-holder",
+        _ if late_money::is_for_deficit(claim) => "parts-claim-deficit",
         _ if bill.is_some() => "parts-claim-bill",
         true => "parts-claim-disputed",
         false => "parts-claim-late",

@@ -22,10 +22,24 @@ pub(super) struct LateGains {
 struct Divided {
     /// Leaves out the costs that the period's total couldn't cover.
     amount: i64,
+    /// Those costs, as a negative amount. Later income pays for them first.
+    uncovered: i64,
     by_seat: HashMap<u32, i64>,
 }
 
 impl LateGains {
+    fn of(&mut self, settled: &[SettledPeriod], position: usize) -> &mut Divided {
+        // Closed books settle their last period again after each late income.
+        let is_last = |other: &SettledPeriod| !other.period.accounts.iter().any(Account::stays);
+        let first = settled[..position].iter().position(is_last);
+        self.by_period.entry(first.unwrap_or(position)).or_default()
+    }
+
+    /// Removes the costs that a period couldn't cover, so that they can be added again once it has more money.
+    pub(super) fn take_uncovered(&mut self, settled: &[SettledPeriod], position: usize) -> i64 {
+        std::mem::take(&mut self.of(settled, position).uncovered)
+    }
+
     /// Returns what a further amount would have added to each part of the period at this position.
     pub(super) fn add(
         &mut self,
@@ -34,12 +48,13 @@ impl LateGains {
         amount: i64,
     ) -> Vec<Gain> {
         let period = &settled[position].period;
-        // Closed books settle their last period again after each late income.
-        let is_last = |other: &SettledPeriod| !other.period.accounts.iter().any(Account::stays);
-        let first = settled[..position].iter().position(is_last);
-        let divided = self.by_period.entry(first.unwrap_or(position)).or_default();
+        let divided = self.of(settled, position);
         let earlier = divided.amount;
-        divided.amount = earlier.saturating_add(amount).max(-signed(period.total));
+        let wanted = earlier.saturating_add(amount);
+        divided.amount = wanted.max(-signed(period.total));
+        divided.uncovered = divided
+            .uncovered
+            .saturating_add(wanted.saturating_sub(divided.amount));
 
         // While no part runs out, an amount is rounded by itself, and doesn't depend on the others.
         let lowest = earlier.min(divided.amount).min(amount).min(0);

@@ -12,6 +12,7 @@ use folkmoot_rules::{SeatId, Seconds};
 use super::amounts::{signed, total, units};
 use super::key::{CLAIM, Key};
 use super::late_gains::{Gain, LateGains};
+use super::loss_limit::{LossLimit, add_difference, pair_off};
 use super::movements::{self, payments_at, was_confirmed};
 use super::periods;
 use super::records::{EntryKind, Income};
@@ -22,6 +23,14 @@ use crate::register::{Reference, Register};
 
 /// How long after a period's end an entry can still belong to it.
 pub(crate) const MAX_DELAY: Seconds = Seconds::days(366);
+
+/// The source of a claim that a settlement gives rise to.
+const SETTLEMENT: &str = "settlement";
+
+/// Whether a claim passes on late costs that exceed its creditor's refund.
+pub(super) fn is_for_deficit(claim: &LateClaim) -> bool {
+    claim.suffix.contains(SETTLEMENT)
+}
 
 /// The suffix is `claim.DEBTOR.SOURCE.PERIOD`. It names the debtor by its seat, which is the same on every site.
 pub(super) fn key(claim: &LateClaim) -> String {
@@ -71,6 +80,8 @@ pub(crate) async fn claims(
         register: &register,
         transfers,
         gains: LateGains::default(),
+        limit: LossLimit::default(),
+        settlements_seen: 0,
     };
     Ok(transfers
         .claims
@@ -102,6 +113,8 @@ struct History<'a> {
     register: &'a Register,
     transfers: &'a Transfers,
     gains: LateGains,
+    limit: LossLimit<'a>,
+    settlements_seen: usize,
 }
 
 impl<'a> History<'a> {
@@ -126,17 +139,65 @@ impl<'a> History<'a> {
         for (index, dispute) in late {
             while let Some((first, row)) = excesses.next_if(|(_, row)| row.at <= entries[index].at)
             {
+                all.extend(self.settle_while(|settled| settled.at <= row.at));
                 all.extend(self.approved_late(first, row).unwrap_or_default());
             }
+            let ended = entries[index].ended.map(|(_, height)| height);
+            all.extend(self.settle_while(|settled| Some(settled.height) <= ended));
             all.extend(match dispute {
                 Some((period, repeat)) => self.disputed(index, period, repeat),
                 None => self.counted_late(index),
             });
         }
         for (first, row) in excesses {
+            all.extend(self.settle_while(|settled| settled.at <= row.at));
             all.extend(self.approved_late(first, row).unwrap_or_default());
         }
+        all.extend(self.settle_while(|_| true));
         all
+    }
+
+    /// Takes the next settlements into account. A refund may be lower than the late costs that its partner has borne,
+    /// and late income may pay for a bill that was larger than all refunds.
+    fn settle_while(&mut self, is_due: impl Fn(&SettledPeriod) -> bool) -> Vec<LateClaim> {
+        let mut all = Vec::new();
+        while let Some(settled) = self.settled().get(self.settlements_seen)
+            && is_due(settled)
+        {
+            let period = self.settlements_seen;
+            self.settlements_seen += 1;
+            self.limit.note_settlement(&settled.period);
+            let Some(books) = self.joint.joint_books() else {
+                continue;
+            };
+            let source = Source {
+                id: SETTLEMENT.to_owned(),
+                amount: books.coin(settled.period.total.u128()),
+                is_disputed: false,
+                at: settled.at,
+                height: settled.height,
+            };
+            let uncovered = self.gains.take_uncovered(self.settled(), period);
+            let fair = match uncovered {
+                0 => Vec::new(),
+                cost => self.gains.add(self.settled(), period, cost),
+            };
+            all.extend(self.between(&source, period, &fair, &self.with_holder(period, uncovered)));
+        }
+        all
+    }
+
+    fn group_in(&self, seat: SeatId) -> String {
+        let seat = self.joint.state.seats.get(seat);
+        seat.map(|seat| seat.holder.keys().concat())
+            .unwrap_or_default()
+    }
+
+    /// Notes money that moved in a partner's bank account without counting in the joint books.
+    fn note_uncounted(&mut self, gains: &[Gain]) {
+        for &(seat, amount) in gains {
+            self.limit.note_gain(&self.group_in(seat), amount);
+        }
     }
 
     /// `repeat` is the position of a later entry that has counted the same money.
@@ -149,6 +210,8 @@ impl<'a> History<'a> {
         let amount = effect(&entries[index]);
         let fair = self.gains.add(self.settled(), period, amount);
         let held = self.with_holder(period, amount);
+        self.note_uncounted(&held);
+        let without_dispute = self.limit.clone();
         let mut all = self.between(&self.source(index), period, &fair, &held);
         let Some(repeat) = repeat else {
             all.extend(self.holders_cost(index, period));
@@ -158,12 +221,16 @@ impl<'a> History<'a> {
         let corrected = effect(&entries[repeat]);
         let mut counted = self.counted(entries[repeat].at, corrected);
         counted.extend(self.with_holder(period, amount - corrected));
+        let now_counted = self.with_holder(period, -corrected);
         if all
             .iter()
             .all(|claim| self.transfers.rows(&key(claim)).is_empty())
         {
+            self.limit = without_dispute;
+            self.note_uncounted(&now_counted);
             return self.between(&self.source(repeat), period, &fair, &counted);
         }
+        self.note_uncounted(&now_counted);
         // Once a treasurer has acted on the dispute it stands, and the holder claims back what the others now gain.
         all.extend(self.between(&self.source(repeat), period, &held, &counted));
         all
@@ -356,7 +423,9 @@ impl<'a> History<'a> {
                     false => approval.amount.clamp(-i64::MAX, 0),
                 };
                 let bearer = joint.state.seats.last_of(&approval.source)?;
-                (amount, vec![(bearer.seat, amount)])
+                let borne = vec![(bearer.seat, amount)];
+                self.note_uncounted(&borne);
+                (amount, borne)
             }
         };
         let source = Source {
@@ -430,51 +499,41 @@ impl<'a> History<'a> {
 
     /// Returns the claims that turn the `actual` gains into the `fair` ones.
     fn between(
-        &self,
+        &mut self,
         source: &Source,
         period: usize,
         fair: &[Gain],
         actual: &[Gain],
     ) -> Vec<LateClaim> {
-        // A group that has joined again has two seats.
-        let mut differences: Vec<(SeatId, String, i64)> = Vec::new();
-        for (seat, gain) in fair
-            .iter()
-            .copied()
-            .chain(actual.iter().map(|(seat, gain)| (*seat, -gain)))
-        {
-            let group = self
-                .joint
-                .state
-                .seats
-                .get(seat)
-                .map(|seat| seat.holder.keys().concat())
-                .unwrap_or_default();
-            match differences.iter_mut().find(|(_, other, _)| *other == group) {
-                Some((_, _, sum)) => *sum = sum.saturating_add(gain),
-                None => differences.push((seat, group, gain)),
-            }
+        let mut unlimited = Vec::new();
+        for &(seat, gain) in fair {
+            add_difference(&mut unlimited, seat, &self.group_in(seat), gain);
         }
-        let (mut debtors, creditors): (Vec<_>, Vec<_>) =
-            differences.into_iter().partition(|(_, _, sum)| *sum < 0);
+        for &(seat, gain) in actual {
+            add_difference(&mut unlimited, seat, &self.group_in(seat), -gain);
+        }
+        // The gains needn't add up, because reserves and uncovered costs belong to no partner.
+        let mut differences = Vec::new();
+        for (debtor, creditor, amount) in pair_off(&unlimited) {
+            add_difference(&mut differences, debtor.seat, &debtor.group, -amount);
+            add_difference(&mut differences, creditor.seat, &creditor.group, amount);
+        }
+        self.limit.apply(&mut differences);
         let mut all = Vec::new();
-        for (_, creditor, mut lacking) in creditors {
-            for (seat, debtor, sum) in &mut debtors {
-                let amount = lacking.min(sum.saturating_neg());
-                lacking -= amount;
-                *sum += amount;
-                // A single cent comes from rounding.
-                all.extend((amount > 1).then(|| LateClaim {
-                    debtor: debtor.clone(),
-                    creditor: creditor.clone(),
-                    amount: Coin::new(amount.unsigned_abs(), &source.amount.denom),
-                    whole: source.amount.clone(),
-                    is_disputed: source.is_disputed,
-                    at: source.at,
-                    height: source.height,
-                    suffix: format!("{CLAIM}.{}.{}.{period}", seat.0, source.id),
-                }));
-            }
+        for (debtor, creditor, amount) in pair_off(&differences) {
+            self.limit.note_gain(&debtor.group, -amount);
+            self.limit.note_gain(&creditor.group, amount);
+            // A single cent comes from rounding.
+            all.extend((amount > 1).then(|| LateClaim {
+                debtor: debtor.group.clone(),
+                creditor: creditor.group.clone(),
+                amount: Coin::new(amount.unsigned_abs(), &source.amount.denom),
+                whole: source.amount.clone(),
+                is_disputed: source.is_disputed,
+                at: source.at,
+                height: source.height,
+                suffix: format!("{CLAIM}.{}.{}.{period}", debtor.seat.0, source.id),
+            }));
         }
         all
     }

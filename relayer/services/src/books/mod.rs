@@ -49,6 +49,7 @@ pub(crate) mod late_money;
 mod ledger;
 mod ledger_index;
 mod lines;
+mod loss_limit;
 mod lost;
 mod matching;
 mod movements;

@@ -1,6 +1,7 @@
 //! The partners' accounts and their settlement. Each club starts with $1,000.
 
 mod clubs;
+mod loss_limit;
 mod reporting;
 
 use std::sync::Arc;
@@ -457,11 +458,13 @@ async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
         (3_000, [64_000, 82_000]),
         (-9_000, [57_000, 80_000]),
         (-1_500, [55_500, 80_000]),
+        // The Hikers first get back the $45 that they bore alone.
+        (6_000, [61_000, 80_500]),
     ] {
         hikers.record(amount, None).await;
         assert_eq!(finish(&both).await, balances, "after {amount}");
     }
-    assert_eq!(hikers.expected_at_bank().await, 55_500);
+    assert_eq!(hikers.expected_at_bank().await, 61_000);
     assert_eq!(closing_time().await, closed_at);
 }
 

@@ -61,4 +61,5 @@ parts-cost-heading = A joint cost of { $amount } that { $payer } has paid
 parts-cost-of-holder = The refunds from { $venture } didn't count this cost of { $amount }, so it belongs in the account holder's own books. What the other partners owe for it is listed separately. If the bank never paid it, take the line back.
 parts-not-cancelled-by-committee = The committee hasn't cancelled this payment, so its money would be counted twice.
 problem-late-cost-of-holder = This venture has closed, so only its account holder's treasurer can record a cost. Send the bill to that group.
+parts-claim-deficit = A partner has paid more for the late costs of { $venture } than it got back. This payment passes the excess to a partner that has money left from the venture.
 parts-claim-bill = A bill of { $amount } arrived after { $venture } had closed, and the account holder paid it. This payment shares it between the last partners.

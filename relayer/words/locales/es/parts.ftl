@@ -61,4 +61,5 @@ parts-cost-heading = Un gasto conjunto de { $amount } que ha pagado { $payer }
 parts-cost-of-holder = Los reembolsos de { $venture } no incluyeron este gasto de { $amount }, así que va en la contabilidad del titular de la cuenta. Lo que deben por él los demás socios aparece por separado. Si el banco nunca lo pagó, retira la línea.
 parts-not-cancelled-by-committee = El comité no ha anulado este pago, así que su dinero se contaría dos veces.
 problem-late-cost-of-holder = Este proyecto se ha cerrado, así que solo la tesorería del titular de la cuenta puede registrar un gasto. Envía la factura a ese grupo.
+parts-claim-deficit = Un socio ha pagado por los gastos tardíos de { $venture } más de lo que recuperó. Este pago traslada el exceso a un socio al que le queda dinero del proyecto.
 parts-claim-bill = Llegó una factura de { $amount } después del cierre de { $venture }, y la pagó el titular de la cuenta. Este pago la reparte entre los últimos socios.

@@ -1,0 +1,43 @@
+//! No partner loses more than it approved, whichever periods the late costs belong to.
+
+use folkmoot_services::books::Decision;
+
+use super::clubs::{finish, founders, pass, spend};
+use crate::ventures::Venture;
+
+/// A day before the Paddlers joined.
+const FIRST_PERIOD: Option<&str> = Some("2026-01-01");
+
+#[tokio::test]
+async fn a_leaver_owes_at_most_its_refund_for_a_cost_of_an_earlier_period() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    let all = [hikers, swimmers, paddlers];
+    finish(&all).await;
+    spend(&all, 72_000).await;
+    swimmers.leave().await;
+    assert_eq!(finish(&all).await[1], 84_000);
+    // A third of this is $45, but the Swimmers got only $40 back.
+    hikers.record(-13_500, FIRST_PERIOD).await;
+    assert_eq!(finish(&all).await[1], 80_000);
+}
+
+#[tokio::test]
+async fn a_paid_claim_comes_back_if_the_venture_then_spends_the_same_money() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    let all = [hikers, swimmers, paddlers];
+    finish(&all).await;
+    hikers.record(-27_000, FIRST_PERIOD).await;
+    assert_eq!(finish(&all).await, [54_000, 77_000, 79_000]);
+    spend(&all, 63_000).await;
+    hikers.propose(&venture.address, Decision::Close {}).await;
+    pass(&all).await;
+    assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
+}

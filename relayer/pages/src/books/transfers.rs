@@ -116,6 +116,15 @@ impl<'a> Section<'a> {
         if side.to_enter != 0 {
             self.offer(req, "transfer-enter", true, |_| Some(Posted::Difference));
         }
+        if let Some(amount) = side.set_off {
+            self.offer(req, "transfer-set-off", true, |_| {
+                Some(Posted::Step(TransferStep::SetOff {}))
+            });
+            if let Some(offer) = self.offers.last_mut() {
+                let amount = req.words.money(&Coin::new(amount.unsigned_abs(), denom));
+                offer.heading = say!(req.words, "transfer-set-off-amount", amount = amount);
+            }
+        }
         if !side.earlier.is_empty() {
             let options = side
                 .earlier

@@ -240,7 +240,8 @@ async fn a_share_that_bounced_returns_to_a_leavers_books() {
 
 #[tokio::test]
 async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounces() {
-    let (site, [mut hana, ..], [mut sam, ..]) = Box::pin(Venture::funded()).await;
+    let (site, [mut hana, ..], mut swimmers) = Box::pin(Venture::funded()).await;
+    let sam = &mut swimmers[0];
     let route = format!("/api/v1{}", at(&site.swimmers, "books/obligations"));
     let (_, list) = sam.api_get(&route).await;
     let id = list["items"][0]["id"].as_str().unwrap();
@@ -267,4 +268,13 @@ async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounces() {
         .shows(200, "$50 has bounced")
         .shows(200, ">$550<");
     save_page(&hana, "bounced-share");
+
+    site.leave(&site.swimmers, &mut swimmers, "$200").await;
+    hana.open(&at(&site.hikers, &format!("payments/transfers?id={id}")))
+        .await
+        .shows(200, "Deduct the bounced $50");
+    save_page(&hana, "set-off");
+    let set_off = form(&hana, "transfer-set-off");
+    hana.send(&set_off, &[]).await;
+    hana.open("/").await.shows(200, PAY).shows(200, "$150");
 }

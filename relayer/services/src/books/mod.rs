@@ -75,6 +75,7 @@ mod request;
 mod review;
 pub mod routes;
 mod second_member;
+mod set_off;
 mod settlement_notes;
 mod shares;
 mod side;

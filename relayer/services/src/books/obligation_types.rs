@@ -75,6 +75,9 @@ pub struct SideView {
     pub rows: Vec<TransferRow>,
     /// The excess transfers that can be counted towards this obligation.
     pub earlier: Vec<EarlierTransfer>,
+    /// The amount that the two groups owe each other, which needs no transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub set_off: Option<i64>,
     pub may_record: bool,
     pub may_settle: bool,
     pub may_confirm_settlement: bool,
@@ -145,6 +148,8 @@ pub enum TransferStep {
     CountEarlier {
         id: String,
     },
+    /// Lowers both a refund and the same partner's bounced share by the side's `set_off`.
+    SetOff {},
     /// Ends this side's task once a second member agrees. The other side sees the reason, and keeps any claim.
     Settle {
         reason: String,

@@ -247,6 +247,7 @@ pub(super) async fn view(
             to_enter: side.signed(side.to_enter()),
             rows: side.rows.iter().map(|row| row_view(target, row)).collect(),
             earlier: earlier.collect(),
+            set_off: target.opposite_debt(repeats.list).map(|(_, amount)| amount),
             may_record,
             may_settle: may_record && target.can_settle(),
             may_confirm_settlement,

@@ -226,19 +226,26 @@ impl<'a> Target<'a> {
         if row.kind == TransferKind::Carried
             && let Some(other) = list.iter().find(|other| other.id() == row.reference)
         {
-            let other = Self::new(cx, other, self.side.role)?;
-            let is_twin = |twin: &&Transfer| {
-                twin.kind == row.kind
-                    && twin.at == row.at
-                    && twin.amount == row.amount.saturating_neg()
-            };
-            if let Some(twin) = other.side.rows.iter().find(is_twin) {
-                rows.extend(other.rows(
-                    TransferKind::TakenBack,
-                    twin.number.into(),
-                    "",
-                    cx.now(),
-                )?);
+            for side in other
+                .sides
+                .iter()
+                .filter(|side| is_same(side.bank, self.side.bank))
+            {
+                // Together, the two rows move nothing at the bank.
+                let is_twin = |twin: &&Transfer| {
+                    twin.kind == row.kind
+                        && twin.at == row.at
+                        && side.signed(twin.amount) == self.side.signed(row.amount).saturating_neg()
+                };
+                if let Some(twin) = side.rows.iter().find(is_twin) {
+                    let other = Self::new(cx, other, side.role)?;
+                    rows.extend(other.rows(
+                        TransferKind::TakenBack,
+                        twin.number.into(),
+                        "",
+                        cx.now(),
+                    )?);
+                }
             }
         }
         store(cx, &rows).await
@@ -262,6 +269,17 @@ impl<'a> Target<'a> {
             };
             rows.extend(target.rows(TransferKind::Carried, amount, other, now)?);
         }
+        store(self.cx, &rows).await
+    }
+
+    async fn set_off(self, list: &'a [Obligation<'a>]) -> Result<(), Error> {
+        self.require_treasurer()?;
+        let (other, amount) = self
+            .opposite_debt(list)
+            .ok_or_else(|| Error::missing("not-waiting"))?;
+        let now = self.cx.now();
+        let mut rows = self.rows(TransferKind::Carried, amount, &other.obligation.id(), now)?;
+        rows.extend(other.rows(TransferKind::Carried, amount, &self.obligation.id(), now)?);
         store(self.cx, &rows).await
     }
 
@@ -334,6 +352,7 @@ pub async fn update_transfers(
             reference,
         } => target.record(*amount, date.as_deref(), reference).await,
         TransferStep::CountEarlier { id } => target.count_earlier(&list, id).await,
+        TransferStep::SetOff {} => target.set_off(&list).await,
         TransferStep::Settle { reason } => target.settle(reason).await,
         TransferStep::ConfirmSettlement {} => target.confirm_settlement().await,
     }

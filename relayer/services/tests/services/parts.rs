@@ -469,7 +469,7 @@ async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
 }
 
 #[tokio::test]
-async fn a_refund_warns_of_a_bounced_share_that_was_not_reversed_in_time() {
+async fn a_bounced_share_that_was_not_reversed_in_time_is_deducted_from_the_refund() {
     let venture = Box::pin(Venture::proposed()).await;
     let both @ [hikers, swimmers] = founders(&venture);
     pass(&both).await;
@@ -481,5 +481,20 @@ async fn a_refund_warns_of_a_bounced_share_that_was_not_reversed_in_time() {
     swimmers.leave().await;
     let refund = hikers.books(hikers.address).await.to_pay.remove(0);
     assert_says(&refund.warning.unwrap(), "$50");
+    hikers.update(&refund.id, json!({ "set_off": {} })).await;
+    hikers
+        .update(&refund.id, json!({ "take_back": { "number": 0 } }))
+        .await;
+    assert_eq!(hikers.owed(&id).await, [5_000; 2]);
+
+    for club in both {
+        club.update(&id, json!({ "set_off": {} })).await;
+    }
+    assert_eq!(hikers.owed(&id).await, [0; 2]);
+    assert_eq!(hikers.owed(&refund.id).await, [15_000; 2]);
+    assert_eq!(hikers.expected_at_bank().await, 115_000);
     assert_eq!(finish(&both).await, [60_000, 100_000]);
+    for club in both {
+        assert_eq!(club.expected_at_bank().await, 100_000);
+    }
 }

@@ -328,6 +328,7 @@ impl History {
             | "handover_reduced"
             | "period_settled"
             | "share_overpaid"
+            | "share_promised"
             | Movement::DEBT_ASSIGNED => {
                 Arc::make_mut(&mut self.settlements).apply(event, self.movements.len());
             }

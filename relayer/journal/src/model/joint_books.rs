@@ -48,6 +48,9 @@ pub struct Settlements {
     /// The acceptances that left some of a handover owed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub handover_parts: Vec<HandoverPart>,
+    /// The reference of each approved share, and the height of its approval.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub share_references: Vec<(String, u64)>,
 }
 
 /// Part of a handover, which the account holder at that height has received. Internal.
@@ -125,6 +128,9 @@ impl Settlements {
             "handover_accepted" => self
                 .accepted
                 .push((event.text("reference").to_owned(), event.height)),
+            "share_promised" => self
+                .share_references
+                .push((event.text("reference").to_owned(), event.height)),
             "handover_reduced" => self.handover_parts.extend(HandoverPart::of(event)),
             "period_settled" => self.periods.extend(SettledPeriod::of(event)),
             _ => self.debts.extend(DirectDebt::of(event, movements_before)),
@@ -135,6 +141,7 @@ impl Settlements {
         self.periods.retain(|period| period.height <= to);
         self.accepted.retain(|(_, height)| *height <= to);
         self.handover_parts.retain(|part| part.height <= to);
+        self.share_references.retain(|(_, height)| *height <= to);
         self.debts.retain(|debt| debt.height <= to);
         self.ended_heights.retain(|height| *height <= to);
     }

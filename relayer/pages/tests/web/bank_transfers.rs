@@ -278,3 +278,29 @@ async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounces() {
     hana.send(&set_off, &[]).await;
     hana.open("/").await.shows(200, PAY).shows(200, "$150");
 }
+
+#[tokio::test]
+async fn a_partners_purchase_is_income_in_the_reports_of_both_sites() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let tickets = [
+        ("title", "Tickets"),
+        ("amount", "20"),
+        ("group", town.venture.as_str()),
+    ];
+    let request = at(&town.hikers, "payments/new?payee=group");
+    town.act(&mut hikers[1], &request, "review", &tickets).await;
+    town.pass_in(&town.hikers, &mut hikers).await;
+    town.complete(&mut hikers[0], PAY_SHARE, "pay-share").await;
+    sites.settles().await;
+    country
+        .complete(&mut swimmers[0], CONFIRM, "confirm-entry")
+        .await;
+    sites.wait(1).await;
+    for (site, member) in [(town, &mut hikers[0]), (country, &mut swimmers[0])] {
+        let route = format!("/api/v1{}", at(&site.venture, "books/report"));
+        let (_, report) = member.api_get(&route).await;
+        assert_eq!(report["income"], 2_000, "{report}");
+        assert_eq!(report["members_money"], 60_000);
+    }
+}

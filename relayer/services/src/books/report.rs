@@ -98,6 +98,11 @@ enum Part {
 
 /// Whether an entry is for a partner's ordinary payment, such as for tickets. Unlike a share, that is income.
 fn is_purchase(cx: Context<'_>, joint: &Group, reference: &str) -> bool {
+    if joint.remote().is_none() || joint.accounts().is_some() {
+        let shares = &joint.history.settlements().share_references;
+        return shares.iter().all(|(share, _)| share != reference);
+    }
+    // A site of release 0.1.1 doesn't list the shares, but this site knows its own group's decisions.
     let Some(payer) = payer_of(cx, reference) else {
         return false;
     };

@@ -74,6 +74,11 @@ impl SharedParts {
             .handover_parts
             .retain(|part| part.reference.starts_with(partner));
         let shown = movements_for(joint, partner, scope.until);
+        settlements.share_references.retain(|(reference, _)| {
+            shown
+                .iter()
+                .any(|index| joint.history.movements[*index].other == *reference)
+        });
         settlements.debts.retain_mut(|debt| {
             debt.refund = debt
                 .refund

@@ -3,10 +3,10 @@
 use cosmwasm_std::{Addr, HexBinary, StdResult, Storage};
 use cw_storage_plus::Item;
 use folkmoot_api::msg::{ExecuteMsg, GroupQuery, ProposalId, SignalSpec};
-use folkmoot_rules::Signal;
+use folkmoot_rules::{Signal, UpstreamBallot};
 
 use crate::error::ProxyError;
-use crate::state::{Context, FIRST_VOTES, STATE};
+use crate::state::{Context, STATE};
 use crate::statement::{Answer, Body};
 use crate::{group, outbox};
 
@@ -51,7 +51,8 @@ pub(crate) fn receive(
     Ok(Answer::Done {})
 }
 
-/// Takes this site's word for a partner that sends no reports. The counted vote is repeated, so that the group asks again.
+/// Takes this site's word for a partner that sends no reports. The group asks for the report when it gets a vote, so it
+/// is sent one for a version that doesn't exist, which never counts.
 pub(crate) fn report(
     cx: &mut Context,
     sender: &Addr,
@@ -66,17 +67,16 @@ pub(crate) fn report(
     }
     let no_vote = || ProxyError::NotReported("such vote");
     let sent = outbox::find(cx.storage(), Some(question))?.ok_or_else(no_vote)?;
-    let ballot = FIRST_VOTES.may_load(cx.storage(), sent.number)?;
-    let (Some(ExecuteMsg::OpenMirror(asked)), Some(ballot)) = (sent.message()?, ballot) else {
+    let Some(ExecuteMsg::OpenMirror(asked)) = sent.message()? else {
         return Err(no_vote());
     };
     receive(cx, mirror, true)?;
     let vote = SignalSpec {
         proposal: asked.proposal,
-        version: asked.version,
+        version: u32::MAX,
         fallback: asked.fallback,
         mirror,
-        ballot,
+        ballot: UpstreamBallot::Signal(Signal::NotCast),
         by_group_account: false,
     };
     Ok(group::notify(cx, &ExecuteMsg::CountSignal(vote))?)

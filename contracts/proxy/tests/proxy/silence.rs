@@ -92,7 +92,6 @@ fn the_joint_groups_site_reports_the_ballots_of_a_partner_that_cannot() {
             .world
             .attempt_raw(&account, &joint.proxy.address, &report, &[])
     };
-    reports().refused("no such vote");
     // Release 0.1.1 sends only the vote.
     farm.forge(joint, vote.reply_to, vote.body);
     assert_eq!(silent().len(), 1);
@@ -102,6 +101,30 @@ fn the_joint_groups_site_reports_the_ballots_of_a_partner_that_cannot() {
         .run(&report)
         .refused("only one of the group's accounts");
     reports().ok();
+    assert_eq!(silent(), []);
+    assert_eq!(joint.group.newest().weights(), counted);
+}
+
+#[test]
+fn a_report_ends_a_silence_although_no_vote_was_counted() {
+    let venture = with_missed_quorum();
+    let Venture { joint, farm, .. } = &venture;
+    let silent = || -> Vec<Silence> { joint.group.ask(&GroupQuery::SilentGroups {}) };
+    let vote = farm.newest().parse().unwrap();
+    let report = ProxyMsg::ReportTurnout {
+        question: vote.reply_to.clone().unwrap(),
+        mirror: farm.group.newest().id,
+    };
+    venture.wait(Seconds::days(30));
+    farm.forge(joint, vote.reply_to, vote.body);
+    assert_eq!(silent().len(), 1);
+    let counted = joint.group.newest().weights();
+
+    let account = Addr::unchecked(&joint.keys[0].address);
+    joint
+        .world
+        .attempt_raw(&account, &joint.proxy.address, &report, &[])
+        .ok();
     assert_eq!(silent(), []);
     assert_eq!(joint.group.newest().weights(), counted);
 }

@@ -5,18 +5,17 @@
 
 use std::collections::HashMap;
 
-use folkmoot_api::msg::Cast;
 use folkmoot_journal::{Model, Proposal};
 use folkmoot_protocol::links::{LinkError, Links, Subject};
-use folkmoot_rules::{ProposalId, Signal, Status};
+use folkmoot_rules::{ProposalId, Status};
 use tokio::sync::Mutex;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Report {
     /// The partner's own vote that has ballots.
     mirror: ProposalId,
-    /// A joint proposal on which the partner's vote counted as not cast. The proxy reports a turnout by repeating that vote.
-    repeated: ProposalId,
+    /// The joint proposal that it was about.
+    question: ProposalId,
     /// When the silence began, in Unix seconds.
     since: u64,
 }
@@ -38,7 +37,7 @@ impl Reporter {
             return Ok(());
         };
         if let Some(question) = links
-            .progress(proxy, Subject::Question(report.repeated))
+            .progress(proxy, Subject::Question(report.question))
             .await?
         {
             links
@@ -63,14 +62,10 @@ fn find(chain: &Model, proxy: &str) -> Option<Report> {
         question.is_some_and(|question| question.view.opened_at >= since)
             && closed_with_ballots(vote)
     })?;
-    let repeated = joint.proposals().rfind(|proposal| {
-        joint.ballot(proposal, seat).is_some_and(|counted| {
-            matches!(counted.cast, Cast::Upstream { ballot, .. } if ballot.signal() == Signal::NotCast)
-        })
-    })?;
+    let (_, question) = mirror.mirrors()?;
     Some(Report {
         mirror: mirror.view.proposal,
-        repeated: repeated.view.proposal,
+        question,
         since,
     })
 }

@@ -25,3 +25,11 @@ impl Silence {
         Self { seat, since }
     }
 }
+
+/// Internal. Returns the storage key with which a network's genesis tells a group that it has updated the code of a
+/// partner's proxy, whose checksum the group's rules can't know. Only the current proxy can end a partner's silence.
+#[doc(hidden)]
+#[must_use]
+pub fn updated_proxy_key(proxy: &str) -> Vec<u8> {
+    ["updated_proxy/", proxy].concat().into_bytes()
+}

@@ -2,6 +2,7 @@
 //! weighting changes.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use folkmoot_api::silence::updated_proxy_key;
 use folkmoot_rules::contribution_weight;
 
 use crate::charter::CharterSpec;
@@ -34,7 +35,8 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
     };
     let found = querier::members(&deps.querier, address);
     // Any code may lower its own weight, so that decreases still work while linked groups upgrade at different times.
-    if !found.as_ref().is_ok_and(|found| *found < members.counted) {
+    let has_shrunk = found.as_ref().is_ok_and(|found| *found < members.counted);
+    if !has_shrunk && deps.storage.get(&updated_proxy_key(address)).is_none() {
         trust::check_trusted(deps.as_ref(), env, address)?;
     }
     let found = found?;

@@ -1,13 +1,13 @@
 //! Codes and contracts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     AbsoluteTxPosition, ContractCodeHistoryEntry, ContractInfo,
 };
-use folkmoot_api::charter::Basis;
+use folkmoot_api::silence::updated_proxy_key;
 use folkmoot_daemon::relay::PROXY_WASM;
 use folkmoot_journal::Model;
 use folkmoot_localnet::ChainFile;
@@ -84,17 +84,29 @@ pub(super) fn write(
     let current_code = (1..)
         .zip(&codes)
         .find(|(_, code)| code["code_info"]["code_hash"] == hash);
+    let mut updated_proxies: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (address, info) in &mut contracts {
         if let Some((id, _)) = current_code
             && old_proxies.contains(&info.code_id)
-            && can_stay_current(model, address, &current_proxy)
+            && let Some(joint) = joint_group_of(model, address)
         {
+            updated_proxies
+                .entry(joint)
+                .or_default()
+                .push(address.clone());
             info.code_id = id;
         }
     }
-    let records = contracts
-        .iter()
-        .map(|(address, info)| contract(chain, address, info, old_proxies.contains(&info.code_id)));
+    let records = contracts.iter().map(|(address, info)| {
+        let updated = updated_proxies.remove(address.as_str()).unwrap_or_default();
+        contract(
+            chain,
+            address,
+            info,
+            old_proxies.contains(&info.code_id),
+            &updated,
+        )
+    });
     template.set_all([
         ("wasm/params/code_upload_access", uploaders),
         ("wasm/codes", codes.into()),
@@ -104,22 +116,14 @@ pub(super) fn write(
     Ok(groups(chain, built_in).count())
 }
 
-/// Whether a joint group's older proxy can keep the current code, which it ran on the site, and needs in order to end a
-/// partner's silence. After a partner has joined, the group checks the checksum only to count that partner's members.
-fn can_stay_current(model: &Model, proxy: &str, checksum: &[u8]) -> bool {
+/// Returns the group in which a proxy has joined as a partner. Such a proxy keeps the current code, which it ran on the
+/// site, and needs in order to end its partner's silence.
+fn joint_group_of<'m>(model: &'m Model, proxy: &str) -> Option<&'m str> {
     let linked = model
         .proxy(proxy)
-        .filter(|proxy| proxy.stage == Stage::Linked);
-    let Some(group) = linked.and_then(|proxy| model.group(&proxy.own().group)) else {
-        return false;
-    };
-    let charter = &group.state.about.charter.charter;
-    let is_trusted = charter
-        .trusted_code
-        .iter()
-        .any(|code| code.as_slice() == checksum);
-    group.state.seats.of(proxy).is_some()
-        && (is_trusted || charter.weighting.basis != Basis::ByMembers)
+        .filter(|proxy| proxy.stage == Stage::Linked)?;
+    let group = model.group(&linked.own().group)?;
+    group.state.seats.of(proxy).map(|_| group.address())
 }
 
 fn sequence(name: &str, next: u64) -> Value {
@@ -171,7 +175,13 @@ fn code(id: u64, creator: &str, wasm: &[u8]) -> Value {
     })
 }
 
-fn contract(chain: &ChainFile, address: &str, info: &ContractInfo, is_old_proxy: bool) -> Value {
+fn contract(
+    chain: &ChainFile,
+    address: &str,
+    info: &ContractInfo,
+    is_old_proxy: bool,
+    updated_proxies: &[String],
+) -> Value {
     let mut omitted = BTreeSet::new();
     if is_old_proxy {
         let entries = chain.contract_state(address);
@@ -180,7 +190,10 @@ fn contract(chain: &ChainFile, address: &str, info: &ContractInfo, is_old_proxy:
     let kept = chain
         .contract_state(address)
         .filter(|(key, _)| !omitted.contains(key));
-    let state = kept.map(
+    let marks = updated_proxies
+        .iter()
+        .map(|proxy| (updated_proxy_key(proxy), vec![1]));
+    let state = kept.chain(marks).map(
         |(key, value)| json!({"key": hex::encode(key), "value": BASE64_STANDARD.encode(value)}),
     );
     let mut history = chain.contract_history(address);

@@ -153,4 +153,9 @@ fn after_an_upgrade_a_member_group_on_the_old_code_can_still_lose_weight() {
     let newcomer = actions::admit(world.cosmos("a newcomer").seat());
     child.decides(&[&members[0]], "Grow", vec![newcomer]);
     ben.sends(&union, &refresh).refused("trust");
+
+    // A network's genesis vouches for the code that it has replaced.
+    let key = folkmoot_api::silence::updated_proxy_key(child.address.as_str());
+    world.app(|app| app.contract_storage_mut(&union.address).set(&key, &[1]));
+    ben.sends(&union, &refresh).ok();
 }

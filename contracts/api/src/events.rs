@@ -10,6 +10,7 @@ mod invitations;
 mod meetings;
 mod recovery;
 mod roles;
+mod special_rules;
 mod treasury;
 mod ventures;
 
@@ -26,6 +27,7 @@ pub use invitations::InvitationEvent;
 pub use meetings::MeetingEvent;
 pub use recovery::RecoveryEvent;
 pub use roles::RoleEvent;
+pub use special_rules::SpecialRuleEvent;
 pub use treasury::TreasuryEvent;
 pub use ventures::VentureEvent;
 
@@ -58,7 +60,8 @@ listed!(
     BylawsEvent,
     VentureEvent,
     FundingEvent,
-    MeetingEvent
+    MeetingEvent,
+    SpecialRuleEvent
 );
 
 /// A value that can be formatted as an event attribute.

@@ -29,6 +29,7 @@ pub mod querying;
 #[doc(hidden)]
 pub mod reserved;
 pub mod silence;
+pub mod special_rules;
 pub mod wallet;
 
 pub use client::GroupClient;

@@ -8,4 +8,7 @@ mod value;
 
 pub use bylaws::{Bylaw, BylawChange, merge_bylaws};
 pub use error::ChangeError;
-pub use rules::{ProcedureSetting, RuleChange, apply_rules, merge_rules, quorum_of, with_quorum};
+pub use rules::{
+    ProcedureSetting, RuleChange, apply_rules, merge_rules, merge_special_rules, quorum_of,
+    with_quorum,
+};

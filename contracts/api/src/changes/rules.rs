@@ -13,6 +13,7 @@ use crate::charter::{
     Admission, CharterSpec, Covers, Delegating, ElectorateKind, Procedure, Proposers, Role, Round,
     Stage, UPSTREAM, Weighting,
 };
+use crate::special_rules::SpecialRules;
 
 /// A new value for one rule. Most rules have the name and format of the charter's field.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
@@ -69,6 +70,13 @@ pub enum RuleChange {
     CoreLimit(Option<u32>),
     /// The votes in which a member can delegate.
     Delegation(Delegating),
+    /// Replaces the special rules, which are stored beside the charter. Needs contract 0.4.2 or later.
+    SpecialRules {
+        /// The current record, which is empty if the group has none. The change fails if another decision replaces it first.
+        from: Box<SpecialRules>,
+        /// The complete new record. It must fit the charter as the action's other changes leave it.
+        to: Box<SpecialRules>,
+    },
 }
 
 /// One setting of a procedure. `upstream` has only the settings of a vote, from `rule` to `resolving`.
@@ -138,7 +146,47 @@ pub fn merge_rules(
     Ok(current)
 }
 
+/// Internal: returns the special rules that the changes put in force, if they have any. The caller must validate them.
+///
+/// # Errors
+/// The current record is neither the one that a change was written on, nor its intended one.
+#[doc(hidden)]
+pub fn merge_special_rules<'a>(
+    current: &SpecialRules,
+    changes: &'a [RuleChange],
+) -> Result<Option<&'a SpecialRules>, ChangeError> {
+    let mut merged: Option<&SpecialRules> = None;
+    for (number, change) in (1..).zip(changes) {
+        if let RuleChange::SpecialRules { from, to } = change {
+            let replaced = value(merged.unwrap_or(current));
+            if replaced != value(&**from) && replaced != value(&**to) {
+                return Err(ChangeError::Conflict { number });
+            }
+            merged = Some(&**to);
+        }
+    }
+    Ok(merged)
+}
+
 impl RuleChange {
+    /// Builds the change from a group's current special rules to new ones.
+    #[must_use]
+    pub fn replace_special_rules(from: SpecialRules, to: SpecialRules) -> Self {
+        Self::SpecialRules {
+            from: Box::new(from),
+            to: Box::new(to),
+        }
+    }
+
+    /// Returns the new special rules, if this change replaces them. Comparing two charters doesn't reveal such a change.
+    #[must_use]
+    pub fn special_rules(&self) -> Option<&SpecialRules> {
+        match self {
+            Self::SpecialRules { to, .. } => Some(to),
+            _ => None,
+        }
+    }
+
     /// Sets the rule, and returns the value that the change relied on. Returns `None` if the charter has no such rule.
     #[inline(never)]
     fn apply(&self, charter: &mut CharterSpec) -> Option<Value> {
@@ -185,6 +233,7 @@ impl RuleChange {
             Self::ConcernsToExtend(new) => set(&mut charter.concerns_to_extend, new),
             Self::CoreLimit(new) => set(&mut charter.core_limit, new),
             Self::Delegation(new) => set(&mut charter.delegation, new),
+            Self::SpecialRules { .. } => Value::new(),
         })
     }
 }

@@ -179,7 +179,7 @@ impl Admission {
 }
 
 impl Procedure {
-    fn check(&self) -> Result<(), CharterError> {
+    pub(crate) fn check(&self) -> Result<(), CharterError> {
         let name = || self.name.clone();
         if self.name.is_empty() || self.name.len() > MAX_NAME {
             return Err(CharterError::ProcedureName {
@@ -292,7 +292,7 @@ fn check_bar(name: &str, coins: &[Coin]) -> Result<(), CharterError> {
 }
 
 /// Checks that a coin has a valid denomination and an amount that fits in 128 bits.
-pub(super) fn check_coin(name: &str, coin: &Coin) -> Result<(), CharterError> {
+pub(crate) fn check_coin(name: &str, coin: &Coin) -> Result<(), CharterError> {
     let bytes = coin.denom.len();
     if bytes == 0 || bytes > MAX_DENOM || Uint128::try_from(coin.amount).is_err() {
         return Err(CharterError::Coin {
@@ -303,7 +303,7 @@ pub(super) fn check_coin(name: &str, coin: &Coin) -> Result<(), CharterError> {
     Ok(check_line("denomination", &coin.denom)?)
 }
 
-pub(super) fn period(name: &str, value: Seconds) -> Result<(), CharterError> {
+pub(crate) fn period(name: &str, value: Seconds) -> Result<(), CharterError> {
     if value.0 == 0 {
         return Err(CharterError::NoPeriod { name: name.into() });
     }
@@ -321,7 +321,7 @@ fn at_most_a_year(name: &str, value: Seconds) -> Result<(), CharterError> {
     Ok(())
 }
 
-pub(super) fn limit(what: &'static str, limit: usize, found: usize) -> Result<(), CharterError> {
+pub(crate) fn limit(what: &'static str, limit: usize, found: usize) -> Result<(), CharterError> {
     if found > limit {
         return Err(CharterError::TooMany { what, limit, found });
     }

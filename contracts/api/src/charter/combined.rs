@@ -160,7 +160,7 @@ fn both_stages(first: &Procedure, second: &Procedure) -> Option<Vec<Stage>> {
     Some(stages)
 }
 
-fn both_rounds(first: &Round, second: &Round) -> Option<Round> {
+pub(crate) fn both_rounds(first: &Round, second: &Round) -> Option<Round> {
     let resolving_period = |round: &Round| round.resolving.map(|resolving| resolving.period);
     let longest = resolving_period(first).max(resolving_period(second));
     let fallback = match (after_blocks(first), after_blocks(second)) {

@@ -1,6 +1,6 @@
 //! A group's rules. Messages contain a [`CharterSpec`], and [`CharterSpec::check`] validates it.
 
-mod check;
+pub(crate) mod check;
 mod combined;
 mod error;
 mod review;
@@ -17,6 +17,7 @@ use crate::action::{ActionKind, Bill};
 use crate::document::DocumentKind;
 use crate::limits::MAX_SUNSET_SECONDS;
 
+pub(crate) use combined::both_rounds;
 pub use error::CharterError;
 pub use review::reviewed_by;
 pub use review::{LaterStage, Refer};

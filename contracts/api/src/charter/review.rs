@@ -271,7 +271,10 @@ impl CharterSpec {
             | Action::ChangeBylaws(_)
             | Action::SetMeetingRules(_) => true,
             Action::ChangeRules { changes, .. } => {
-                !apply_rules(self, changes).is_ok_and(|changed| self.is_kept_by(&changed))
+                changes
+                    .iter()
+                    .any(|change| change.special_rules().is_some())
+                    || !apply_rules(self, changes).is_ok_and(|changed| self.is_kept_by(&changed))
             }
             Action::AmendCharter { charter, .. } => !self.is_kept_by(charter),
             _ => false,

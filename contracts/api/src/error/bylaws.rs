@@ -65,4 +65,6 @@ pub enum BylawsError {
     Unrescindable,
     #[error("the vote can't become secret, because too many of its voters have delegated")]
     TooManyProxies,
+    #[error(transparent)]
+    Special(super::SpecialRuleError),
 }

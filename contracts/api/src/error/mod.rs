@@ -12,6 +12,7 @@ mod links;
 mod orders;
 mod recovery;
 mod roles;
+mod special_rules;
 mod treasury;
 mod ventures;
 
@@ -36,6 +37,7 @@ pub use links::LinkError;
 pub use orders::OrderError;
 pub use recovery::RecoveryError;
 pub use roles::RoleError;
+pub use special_rules::SpecialRuleError;
 pub use treasury::TreasuryError;
 pub use ventures::VentureError;
 

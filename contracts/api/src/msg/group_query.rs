@@ -31,6 +31,18 @@ pub enum GroupQuery {
     /// Returns the partners' capital accounts, or null unless joint books have started: `Option<Accounts>`.
     #[answer(Option<crate::accounts::Accounts>)]
     Accounts {},
+    /// Returns the special rules, which are empty if the group has none: `SpecialRules`.
+    #[answer(crate::special_rules::SpecialRules)]
+    SpecialRules {},
+    /// Lists each special rule that names an office, with the use of its limits: `Vec<OfficeView>`.
+    #[answer(Vec<crate::special_rules::OfficeView>)]
+    Offices {},
+    /// Returns how special rules apply to a proposal, or null if only its procedure does: `Option<AppliedRule>`.
+    #[answer(Option<crate::special_rules::AppliedRule>)]
+    AppliedRule {
+        /// The proposal's number.
+        proposal: super::ProposalId,
+    },
 }
 
 /// Internal. What the contract's entry point reads. The JSON has no tag for these variants.

@@ -14,7 +14,9 @@ mod service;
 mod submission;
 
 pub use call::Call;
-pub use forms::{BallotForm, BallotRequest, Message, OrderForm, OrderRequest, UnsignedOrder};
+pub use forms::{
+    BallotForm, BallotRequest, GroupOrderRequest, Message, OrderForm, OrderRequest, UnsignedOrder,
+};
 pub use json_transport::JsonTransport;
 pub use lenient::require_defaulted_fields;
 pub use problem::{Code, Problem};

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text};
 use folkmoot_protocol::reference::Reference;
-use folkmoot_services::preflight::proposal_in;
+use folkmoot_services::preflight::base_proposal_in;
 use folkmoot_services::preflight::routes::{ActToPrepare, GroupPrivacy, PREPARE, PRIVACY};
 use folkmoot_services::seal::{Field, public_texts};
 use serde_json::{Value, json};
@@ -31,7 +31,10 @@ pub async fn seal(
         warn_of_remaining(&act);
         return Ok(act);
     }
-    let input = ActToPrepare { act, dry_run };
+    let input = ActToPrepare {
+        act: act.clone().into(),
+        dry_run,
+    };
     let work = async |app: &WebApp| app.call(&PREPARE, &[group], &input).await;
     let prepared = WebApp::with(site, work).await?;
     if prepared.group != group {
@@ -39,22 +42,33 @@ pub async fn seal(
             "you belong to this group through another: run `folkmoot propose YOUR_GROUP --upstream {group}`"
         )));
     }
-    let mut expected = json!(input.act);
-    if let Some((plain, sealed)) = text_hash(&input.act).zip(text_hash(&prepared.act)) {
+    let sealed_act = base_message(prepared.act)?;
+    let mut expected = json!(act);
+    if let Some((plain, sealed)) = text_hash(&act).zip(text_hash(&sealed_act)) {
         follow_text(&mut expected, &plain, &sealed);
     }
-    if !is_sealed_copy(&expected, &json!(prepared.act)) {
+    if !is_sealed_copy(&expected, &json!(sealed_act)) {
         return Err(CliError::refused(
             "nothing was signed, because the site changed more than the texts",
         ));
     }
-    if prepared.act == input.act {
+    if sealed_act == act {
         return Err(CliError::refused(
             "nothing was sent, because this group's texts are public: to publish yours, leave out --private",
         ));
     }
-    warn_of_remaining(&prepared.act);
-    Ok(prepared.act)
+    warn_of_remaining(&sealed_act);
+    Ok(sealed_act)
+}
+
+/// Unwraps a message that a site has prepared. No command asks for a message outside `ExecuteMsg`.
+pub fn base_message(prepared: GroupMsg) -> Result<ExecuteMsg, CliError> {
+    match prepared {
+        GroupMsg::Base(message) => Ok(message),
+        _ => Err(CliError::refused(
+            "nothing was signed, because the site prepared another kind of message",
+        )),
+    }
 }
 
 fn text_hash(message: &ExecuteMsg) -> Option<String> {
@@ -83,7 +97,7 @@ pub fn final_proposal<'a>(
     own: &'a str,
     message: &'a ExecuteMsg,
 ) -> Option<(&'a str, &'a ProposalSpec)> {
-    let (mut group, mut spec) = proposal_in(own, message)?;
+    let (mut group, mut spec) = base_proposal_in(own, message)?;
     while let [
         Action::ProposeUpstream {
             group: above,

@@ -5,7 +5,7 @@
 use folkmoot_engine::intake::{Ballots, Orders};
 use folkmoot_http::PROBLEM_JSON;
 use folkmoot_protocol::intake::{
-    Accepted, BallotForm, BallotRequest, OrderForm, OrderRequest, Problem, Receipt,
+    Accepted, BallotForm, BallotRequest, GroupOrderRequest, OrderForm, Problem, Receipt,
     require_defaulted_fields,
 };
 use schemars::r#gen::{SchemaGenerator, SchemaSettings};
@@ -100,7 +100,7 @@ fn schemas() -> SchemaGenerator {
         SchemaGenerator::subschema_for::<BallotRequest>,
         SchemaGenerator::subschema_for::<Ballots>,
         SchemaGenerator::subschema_for::<Accepted>,
-        SchemaGenerator::subschema_for::<OrderRequest>,
+        SchemaGenerator::subschema_for::<GroupOrderRequest>,
         SchemaGenerator::subschema_for::<OrderForm>,
         SchemaGenerator::subschema_for::<Orders>,
         SchemaGenerator::subschema_for::<Receipt>,

@@ -7,7 +7,8 @@ use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::response::Response;
 use folkmoot_engine::intake::{parse_json, parse_orders};
-use folkmoot_protocol::intake::{OrderForm, Problem, Service};
+use folkmoot_protocol::intake::{GroupOrderRequest, Problem, Service};
+use serde_json::{Value, json};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -35,10 +36,16 @@ async fn form(
     State(state): State<AppState>,
     path: Result<Path<String>, PathRejection>,
     body: Bytes,
-) -> Result<Json<OrderForm>, ApiError> {
+) -> Result<Json<Value>, ApiError> {
     let Path(group) = path?;
-    let request = parse_json(&body).map_err(Problem::unreadable_request)?;
-    Ok(Json(state.intake.order_form(&group, &request).await?))
+    let request: GroupOrderRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
+    let form = state.intake.group_order_form(&group, &request).await?;
+    let mut form = json!(form);
+    // The typed form can hold only an `ExecuteMsg`.
+    if let Some(act) = form.pointer_mut("/order/act") {
+        *act = json!(request.act);
+    }
+    Ok(Json(form))
 }
 
 #[utoipa::path(

@@ -1,8 +1,10 @@
 //! The implementation of [`Service`], for the REST API, the web app and the commons.
 
 use async_trait::async_trait;
+use folkmoot_api::msg::Order;
 use folkmoot_protocol::intake::{
-    BallotForm, BallotRequest, OrderForm, OrderRequest, Problem, Receipt, Service, Submission,
+    BallotForm, BallotRequest, GroupOrderRequest, OrderForm, OrderRequest, Problem, Receipt,
+    Service, Submission,
 };
 use folkmoot_rules::ProposalId;
 use reqwest::header::HeaderMap;
@@ -21,6 +23,14 @@ impl Service for Intake {
     }
 
     async fn order_form(&self, group: &str, request: &OrderRequest) -> Result<OrderForm, Problem> {
+        self.group_order_form(group, &request.clone().into()).await
+    }
+
+    async fn group_order_form(
+        &self,
+        group: &str,
+        request: &GroupOrderRequest,
+    ) -> Result<OrderForm, Problem> {
         orders::fill(self, group, request).await
     }
 
@@ -29,9 +39,13 @@ impl Service for Intake {
             Submission::Ballot { proposal, ballot } => {
                 ballots::submit_one(self, group, proposal, ballot).await?
             }
-            Submission::Order(order) => orders::submit_one(self, group, order).await?,
+            Submission::Order(order) => orders::submit_one(self, group, order.into()).await?,
         };
         Ok(receipt.into())
+    }
+
+    async fn submit_order(&self, group: &str, order: Order) -> Result<String, Problem> {
+        Ok(orders::submit_one(self, group, order).await?.into())
     }
 
     async fn receipt(&self, id: &str) -> Result<Receipt, Problem> {

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use folkmoot_api::error::OrderError;
-use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_api::msg::{GroupMsg, Order};
 use folkmoot_chain::{
     Event, Job, Node, Refusal, SimulationCheck, TxHash, TxOutcome, WriteError, execute, tx_outcome,
 };
@@ -119,7 +119,7 @@ async fn submit_in_batches(
 }
 
 fn kind_of(order: &StoredOrder) -> &'static str {
-    SignedOrder::deserialize(&order.payload).map_or(CARRY_ORDERS, |order| budget_kind(&order.act))
+    Order::deserialize(&order.payload).map_or(CARRY_ORDERS, |order| budget_kind(&order.act))
 }
 
 /// Whether the message itself is at fault, so that a retry can't succeed.
@@ -186,7 +186,7 @@ async fn submit(
     proposal_id: ProposalIdFn,
 ) -> Result<(), JobError> {
     let writer = context.any_writer(group)?;
-    let signed: Result<Vec<SignedOrder>, _> = orders
+    let signed: Result<Vec<Order>, _> = orders
         .iter()
         .map(|order| serde_json::from_value(order.payload.clone()))
         .collect();
@@ -194,7 +194,7 @@ async fn submit(
         let what = format!("an order kept for group {group} can't be read: {error}");
         JobError::Fail(Reason::NotDone(what))
     })?;
-    let message = ExecuteMsg::CarryOrders { orders: signed };
+    let message = GroupMsg::CarryOrders { orders: signed };
     let call = execute(writer.address(), group, &message, Vec::new())?;
     let recorder = TxRecorder {
         context: context.clone(),
@@ -284,7 +284,7 @@ fn outcome(
 }
 
 fn number_of(order: &StoredOrder) -> u64 {
-    SignedOrder::deserialize(&order.payload).map_or(0, |order| order.number)
+    Order::deserialize(&order.payload).map_or(0, |order| order.number)
 }
 
 /// Returns the contract's error text for an order that it has already applied.

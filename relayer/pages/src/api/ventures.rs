@@ -161,8 +161,9 @@ async fn propose(
     add_to_joining(req, group, &plan, request.representative, &mut spec).await?;
     let act = ExecuteMsg::Propose { proposal: spec };
     let prepared = prepare_in(req, group.address(), act, Mode::Store).await?;
+    let message = prepared.act.base().cloned();
     Ok(VentureProposal {
         group: prepared.group,
-        message: prepared.act,
+        message: message.ok_or_else(|| Refusal::conflict("not-an-act"))?,
     })
 }

@@ -2,7 +2,7 @@
 
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::is_booked;
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
 use folkmoot_journal::{Group, Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
@@ -123,14 +123,17 @@ const fn state_of(receipt: &Receipt) -> State {
 }
 
 /// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
-fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
+fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &str) -> String {
+    if let Some(proposal) = act.proposal() {
+        let title = req
+            .words
+            .quoted(&req.resolver().shown(&req.draft_title(proposal)));
+        return say!(req.words, "receipt-proposed", title = title);
+    }
+    let Some(act) = act.base() else {
+        return req.t(name);
+    };
     match act {
-        ExecuteMsg::Propose { proposal } | ExecuteMsg::ProposeMotion { proposal, .. } => {
-            let title = req
-                .words
-                .quoted(&req.resolver().shown(&req.draft_title(proposal)));
-            say!(req.words, "receipt-proposed", title = title)
-        }
         ExecuteMsg::BallotBox {
             request: Request::Vote { .. } | Request::SecretVote { .. },
             ..
@@ -205,7 +208,7 @@ fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Op
     if form.starts_with(paths::NEW_ADDRESS) {
         return Some(req.nav_link("wizard-continue", form));
     }
-    let page = match order.act.as_ref() {
+    let page = match order.act.base()? {
         ExecuteMsg::BallotBox {
             request: Request::KeyStep { .. },
             ..

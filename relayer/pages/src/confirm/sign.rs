@@ -227,13 +227,10 @@ impl SigningRequest {
 
     /// Submits the signed message to the relayer, and returns the ID of its receipt.
     async fn submit(&self, req: &RequestContext) -> Result<String, Refusal> {
-        let unsigned = self.kind.unsigned().ok_or_else(expired)?;
-        let signed = unsigned.with_signatures(self.signatures.clone());
         let texts = self.kind.texts(req).await?;
         texts.keep(&req.site.db).await?;
-        let service = req.site.intake.service();
-        let submitted = service.submit(&self.group, signed).await;
-        let submitted = submitted.map_err(Refusal::from);
+        let signatures = self.signatures.clone();
+        let submitted = self.kind.submit(req, &self.group, signatures).await;
         // The relayer doesn't hold an order that it has refused, and the order can be retried only until it expires.
         let is_refused =
             (submitted.as_ref()).is_err_and(|refusal| refusal.status.is_client_error());

@@ -1,6 +1,6 @@
 //! Explains a signing request to the member who is asked to sign it.
 
-use folkmoot_api::msg::{ExecuteMsg, Hindrance, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, Hindrance, Order};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_services::preflight::{Warning, warning_sentence};
 use folkmoot_words::{Words, say};
@@ -130,7 +130,7 @@ fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<()
             req.member_of(req.group_at(&request.group)?)?;
         }
         SigningKind::Order { order, .. }
-            if matches!(order.act.as_ref(), ExecuteMsg::BallotBox { .. }) =>
+            if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) =>
         {
             let group = req.group_at(&request.group)?;
             if req.profile(group).privacy.hides_names() && request.author != req.browser_id() {
@@ -145,28 +145,30 @@ fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<()
 fn describe_order<'v>(
     req: &'v RequestContext,
     request: &SigningRequest,
-    order: &SignedOrder,
+    order: &Order,
     fields: &[(String, String)],
 ) -> Result<(Facts, Option<Preview<'v>>), Refusal> {
-    Ok(match order.act.as_ref() {
-        ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
+    if let Some(spec) = order.act.proposal() {
+        let preview = Preview::new(req, req.group_at(&request.group)?, spec);
+        let opens = order.act.meeting().map(|meeting| {
+            let opens = req.words.full_moment(meeting.opens_at);
+            (req.t("motion-voting-opens"), Text::from(opens))
+        });
+        return Ok((Facts(Vec::from_iter(opens)), Some(preview)));
+    }
+    Ok(match order.act.base() {
+        Some(ExecuteMsg::Amend { spec, .. }) => {
             let preview = Preview::new(req, req.group_at(&request.group)?, spec);
             (Facts::default(), Some(preview))
         }
-        ExecuteMsg::ProposeMotion { proposal, meeting } => {
-            let preview = Preview::new(req, req.group_at(&request.group)?, proposal);
-            let opens = req.words.full_moment(meeting.opens_at);
-            (
-                Facts(vec![(req.t("motion-voting-opens"), opens.into())]),
-                Some(preview),
-            )
-        }
-        ExecuteMsg::ProposeUpstream { group, proposal }
-        | ExecuteMsg::AmendUpstream {
-            group,
-            spec: proposal,
-            ..
-        } => (
+        Some(
+            ExecuteMsg::ProposeUpstream { group, proposal }
+            | ExecuteMsg::AmendUpstream {
+                group,
+                spec: proposal,
+                ..
+            },
+        ) => (
             req.facts([("proposed-in", req.group_link(group))]),
             Some(Preview::new(req, req.group_at(group)?, proposal)),
         ),

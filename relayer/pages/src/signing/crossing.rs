@@ -29,7 +29,7 @@ impl Crossing {
         let SigningKind::Order { order, .. } = &request.kind else {
             return None;
         };
-        let ExecuteMsg::ProposeUpstream { group, proposal } = order.act.as_ref() else {
+        let ExecuteMsg::ProposeUpstream { group, proposal } = order.act.base()? else {
             return None;
         };
         let sent = model.proxy(group)?.requests.iter().rfind(|sent| {

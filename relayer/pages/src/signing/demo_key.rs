@@ -5,9 +5,10 @@
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_protocol::intake::{Message, Submission};
+use folkmoot_protocol::intake::Message;
 use folkmoot_rules::wallet_formats::eip191_digest;
 
+use super::request::SigningKind;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 
@@ -26,7 +27,7 @@ pub(crate) async fn sign_and_submit(
     req: &RequestContext,
     key: &EthereumSigner,
     group: &str,
-    unsigned: Submission,
+    kind: &SigningKind,
     message: &Message,
 ) -> Reply {
     let mut digest = [0; 32];
@@ -35,8 +36,8 @@ pub(crate) async fn sign_and_submit(
     let answer = hex::encode(answer.map_err(Refusal::refused)?).into();
     let wallet = Wallet::Ethereum(key.address());
     let signature = folkmoot_wallets::normalize_signature(&wallet, &answer, &digest, &message.text);
-    let signed = unsigned.with_signatures(vec![signature.map_err(Refusal::refused)?]);
-    let receipt = req.site.intake.service().submit(group, signed).await?;
+    let signatures = vec![signature.map_err(Refusal::refused)?];
+    let receipt = kind.submit(req, group, signatures).await?;
     Ok(Answer::redirect(format!("/receipts/{receipt}")))
 }
 

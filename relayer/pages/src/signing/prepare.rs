@@ -1,6 +1,6 @@
 //! Creates signing requests for ballots, orders, minutes and sign-ins.
 
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::GroupMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message};
@@ -86,11 +86,12 @@ pub(crate) async fn order(
     req: &RequestContext,
     group: &Group,
     wallet: &Wallet,
-    act: ExecuteMsg,
+    act: impl Into<GroupMsg>,
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
-    if matches!(act, ExecuteMsg::Propose { .. }) && waiting_notice(req, group).is_some() {
+    let act: GroupMsg = act.into();
+    if act.proposal().is_some() && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
     }
     let act = match req.form_value(paths::MEETING).parse() {
@@ -200,9 +201,11 @@ async fn store_and_redirect(
         .iter()
         .any(|wallet| req.signed_in() == Some(wallet.key()));
     let group = group.map(Group::address).unwrap_or_default().to_owned();
-    if let (Some(key), Some(unsigned), 1) = (demo_key::key_of(req, wallet), kind.unsigned(), needed)
+    if let Some(key) = demo_key::key_of(req, wallet)
+        && kind.is_relayed()
+        && needed == 1
     {
-        let receipt = demo_key::sign_and_submit(req, &key, &group, unsigned, &message).await?;
+        let receipt = demo_key::sign_and_submit(req, &key, &group, &kind, &message).await?;
         texts.publish(&req.site.db).await?;
         return Ok(receipt);
     }

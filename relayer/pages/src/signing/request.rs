@@ -2,7 +2,7 @@
 //! or another signer of the seat can complete it.
 
 use cosmwasm_std::HexBinary;
-use folkmoot_api::msg::{SignedBallot, SignedOrder, WalletSignature};
+use folkmoot_api::msg::{Order, SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
@@ -47,7 +47,7 @@ pub(crate) enum SigningKind {
         content_hash: HexBinary,
     },
     Order {
-        order: SignedOrder,
+        order: Order,
         /// The catalog key of the action's name.
         name: String,
         /// The fields that the member filled in.
@@ -98,20 +98,39 @@ impl SigningKind {
         }
     }
 
-    /// Returns the ballot or order without its signatures, or `None` if the message stays on this site.
-    pub(crate) fn unsigned(&self) -> Option<intake::Submission> {
+    /// False if the signed message stays on this site.
+    pub(super) const fn is_relayed(&self) -> bool {
+        matches!(self, Self::Ballot { .. } | Self::Order { .. })
+    }
+
+    /// Submits the ballot or order to the relayer, and returns the ID of its receipt.
+    pub(crate) async fn submit(
+        &self,
+        req: &RequestContext,
+        group: &str,
+        signatures: Vec<WalletSignature>,
+    ) -> Result<String, Refusal> {
+        let service = req.site.intake.service();
         match self {
             Self::Ballot {
                 proposal, ballot, ..
-            } => Some(intake::Submission::Ballot {
-                proposal: *proposal,
-                ballot: ballot.clone(),
-            }),
-            Self::Order { order, .. } => Some(intake::Submission::Order(order.clone())),
+            } => {
+                let unsigned = intake::Submission::Ballot {
+                    proposal: *proposal,
+                    ballot: ballot.clone(),
+                };
+                let signed = unsigned.with_signatures(signatures);
+                Ok(service.submit(group, signed).await?)
+            }
+            Self::Order { order, .. } => {
+                let mut signed = order.clone();
+                signed.signatures = signatures;
+                Ok(service.submit_order(group, signed).await?)
+            }
             Self::SignIn { .. }
             | Self::BankDetails { .. }
             | Self::GroupAccount { .. }
-            | Self::Minutes { .. } => None,
+            | Self::Minutes { .. } => Err(Refusal::missing("paper-gone")),
         }
     }
 

@@ -5,7 +5,7 @@
 )]
 
 use cosmwasm_std::HexBinary;
-use folkmoot_api::msg::{ExecuteMsg, SignedBallot, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order, SignedBallot, SignedOrder};
 use folkmoot_rules::{Choice, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -38,6 +38,51 @@ pub struct OrderRequest {
     pub expires: Option<u64>,
     /// Defaults to a number derived from the seat, the action and the expiry, so that a repeated request counts once.
     pub number: Option<u64>,
+}
+
+/// The action to prepare for signing, which can be any message that an order allows.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "struct Wanted")]
+#[schemars(rename = "OrderWanted")]
+#[non_exhaustive]
+pub struct GroupOrderRequest {
+    pub wallet: String,
+    pub act: Box<GroupMsg>,
+    /// Defaults to a week from now.
+    pub expires: Option<u64>,
+    /// Defaults to a number derived from the seat, the action and the expiry, so that a repeated request counts once.
+    pub number: Option<u64>,
+}
+
+impl GroupOrderRequest {
+    /// Builds a request with the default expiry and number.
+    pub fn new(wallet: impl Into<String>, act: impl Into<GroupMsg>) -> Self {
+        Self {
+            wallet: wallet.into(),
+            act: Box::new(act.into()),
+            expires: None,
+            number: None,
+        }
+    }
+
+    pub(super) fn to_base(&self) -> Option<OrderRequest> {
+        Some(OrderRequest {
+            wallet: self.wallet.clone(),
+            act: Box::new(self.act.base()?.clone()),
+            expires: self.expires,
+            number: self.number,
+        })
+    }
+}
+
+impl From<OrderRequest> for GroupOrderRequest {
+    fn from(request: OrderRequest) -> Self {
+        Self {
+            expires: request.expires,
+            number: request.number,
+            ..Self::new(request.wallet, *request.act)
+        }
+    }
 }
 
 /// A message to sign, in the form that each kind of wallet needs.
@@ -128,6 +173,14 @@ impl OrderForm {
             signatures: Vec::new(),
         }
     }
+
+    /// Like [`Self::unsigned`], for any message.
+    pub fn unsigned_order(&self, request: GroupOrderRequest) -> Order {
+        let form = &self.order;
+        let mut order = Order::new(form.seat, *request.act, form.number, form.expires);
+        order.content_hash.clone_from(&form.content_hash);
+        order
+    }
 }
 
 /// An order without signatures.
@@ -136,7 +189,7 @@ pub struct UnsignedOrder {
     pub seat: SeatId,
     // The relayer always echoes the action, but clients use their own: a newer relayer may add fields to it.
     #[serde(default, deserialize_with = "or_default")]
-    #[schemars(with = "ExecuteMsg")]
+    #[schemars(with = "GroupMsg")]
     pub act: Option<Box<ExecuteMsg>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub content_hash: Option<HexBinary>,

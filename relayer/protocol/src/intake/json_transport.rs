@@ -1,10 +1,11 @@
 //! Adapts a client of the REST API to [`Service`].
 
 use async_trait::async_trait;
+use folkmoot_api::msg::Order;
 use folkmoot_rules::ProposalId;
 use serde_json::{Value, from_value, json};
 
-use super::forms::{BallotForm, BallotRequest, OrderForm, OrderRequest};
+use super::forms::{BallotForm, BallotRequest, GroupOrderRequest, OrderForm, OrderRequest};
 use super::paths;
 use super::problem::Problem;
 use super::receipt::Receipt;
@@ -32,6 +33,14 @@ impl<T: JsonTransport> Service for T {
     }
 
     async fn order_form(&self, group: &str, request: &OrderRequest) -> Result<OrderForm, Problem> {
+        self.group_order_form(group, &request.clone().into()).await
+    }
+
+    async fn group_order_form(
+        &self,
+        group: &str,
+        request: &GroupOrderRequest,
+    ) -> Result<OrderForm, Problem> {
         let path = paths::order_form(group);
         let response = self.request(&path, Some(json!(request))).await?;
         from_value(response).map_err(Problem::unreadable_response)
@@ -40,6 +49,13 @@ impl<T: JsonTransport> Service for T {
     async fn submit(&self, group: &str, submission: Submission) -> Result<String, Problem> {
         let path = submission.path(group);
         let response = self.request(&path, Some(json!(submission))).await?;
+        let Submitted { receipt } = from_value(response).map_err(Problem::unreadable_response)?;
+        Ok(receipt)
+    }
+
+    async fn submit_order(&self, group: &str, order: Order) -> Result<String, Problem> {
+        let path = paths::orders(group);
+        let response = self.request(&path, Some(json!(order))).await?;
         let Submitted { receipt } = from_value(response).map_err(Problem::unreadable_response)?;
         Ok(receipt)
     }

@@ -16,3 +16,7 @@ pub fn order_form(group: &str) -> String {
 pub fn receipt(id: &str) -> String {
     format!("receipts/{id}")
 }
+
+pub(super) fn orders(group: &str) -> String {
+    format!("groups/{group}/orders")
+}

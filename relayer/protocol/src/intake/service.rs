@@ -1,10 +1,11 @@
 //! The interface through which every front end prepares and submits signed messages.
 
 use async_trait::async_trait;
+use folkmoot_api::msg::Order;
 use folkmoot_rules::ProposalId;
 
-use super::forms::{BallotForm, BallotRequest, OrderForm, OrderRequest};
-use super::problem::Problem;
+use super::forms::{BallotForm, BallotRequest, GroupOrderRequest, OrderForm, OrderRequest};
+use super::problem::{Code, Problem};
 use super::receipt::Receipt;
 use super::submission::Submission;
 
@@ -27,6 +28,27 @@ pub trait Service: Send + Sync {
     /// Validates and stores a ballot or an order, and returns its receipt's ID. A repeat gets the same ID.
     async fn submit(&self, group: &str, submission: Submission) -> Result<String, Problem>;
 
+    /// Like [`Self::order_form`], for any message. The form's `order.act` is `None` unless the message is an `ExecuteMsg`.
+    /// The default implementation refuses other messages.
+    async fn group_order_form(
+        &self,
+        group: &str,
+        request: &GroupOrderRequest,
+    ) -> Result<OrderForm, Problem> {
+        let request = request.to_base().ok_or_else(unknown_message)?;
+        self.order_form(group, &request).await
+    }
+
+    /// Like [`Self::submit`], for an order with any message. The default implementation takes only an `ExecuteMsg`.
+    async fn submit_order(&self, group: &str, order: Order) -> Result<String, Problem> {
+        let order = order.to_base().ok_or_else(unknown_message)?;
+        self.submit(group, Submission::Order(order)).await
+    }
+
     /// Returns the status of a submission, asking the relayer's peers if necessary.
     async fn receipt(&self, id: &str) -> Result<Receipt, Problem>;
+}
+
+fn unknown_message() -> Problem {
+    Problem::new(Code::NotAnAct, "this relayer doesn't accept this message")
 }

@@ -5,6 +5,7 @@ use folkmoot_rules::ProposalId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::paths;
 use super::problem::Problem;
 
 /// A ballot or an order for a relayer. It serializes as the body of the REST request.
@@ -46,7 +47,7 @@ impl Submission {
     pub fn path(&self, group: &str) -> String {
         match self {
             Self::Ballot { proposal, .. } => format!("groups/{group}/proposals/{proposal}/ballots"),
-            Self::Order(_) => format!("groups/{group}/orders"),
+            Self::Order(_) => paths::orders(group),
         }
     }
 }

@@ -258,6 +258,15 @@ impl<E: QueryError> GroupReader<'_, E> {
         }
     }
 
+    /// Internal. Whether the contract knows the messages that `GroupMsg` adds, which came with the `founding` query.
+    #[doc(hidden)]
+    pub async fn takes_added_messages(&self) -> Result<bool, E> {
+        match self.with_error::<ChainError>().founding().await {
+            Err(error) if error.is_unknown_query() => Ok(false),
+            answer => self.map_error(answer.map(|_| true)).await,
+        }
+    }
+
     /// Returns all proposals. Unlike [`GroupReader::proposals`], it fails if one is of an unknown kind.
     pub async fn proposals_newest_first(&self) -> Result<Vec<ProposalView>, E> {
         let page = |last: Option<&ProposalView>, limit| QueryMsg::Proposals {

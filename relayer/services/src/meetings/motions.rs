@@ -5,7 +5,7 @@ use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::amendment::is_recall_or_election;
 use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
 use folkmoot_api::meetings::Motion;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text, TextView};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::reader::is_earlier_contract;
 use folkmoot_rules::Status;
@@ -33,11 +33,12 @@ pub async fn hold_for_meeting(
     cx: Context<'_>,
     group: &Group,
     id: i64,
-    act: ExecuteMsg,
-) -> Result<ExecuteMsg, Error> {
+    act: impl Into<GroupMsg>,
+) -> Result<GroupMsg, Error> {
+    let act: GroupMsg = act.into();
     let meeting = Meeting::read(cx, group, id).await?;
     meeting.require_open_to_motions(cx, group)?;
-    let ExecuteMsg::Propose { proposal } = act else {
+    let Some(proposal) = act.proposal() else {
         return Err(Error::conflict("motion-needs-vote"));
     };
     let meeting = meeting.spec();
@@ -54,7 +55,16 @@ pub async fn hold_for_meeting(
             return Err(Error::conflict("motion-too-late"));
         }
     }
-    Ok(ExecuteMsg::ProposeMotion { proposal, meeting })
+    match act {
+        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => {
+            Ok(ExecuteMsg::ProposeMotion { proposal, meeting }.into())
+        }
+        GroupMsg::ProposeUnder(mut under) => {
+            under.meeting = Some(meeting);
+            Ok(under.into())
+        }
+        _ => Err(Error::conflict("motion-needs-vote")),
+    }
 }
 
 /// Returns the meeting at which a motion is voted on, if the caller may read it.

@@ -9,5 +9,5 @@ mod wording;
 
 pub use prepare::{Checked, Mode, Relayer, WOULD_BE_REFUSED, check, prepare};
 pub use proposers::{may_propose, require_proposer};
-pub use simulation::{Verdict, Warning, proposal_in, simulate};
+pub use simulation::{Verdict, Warning, base_proposal_in, proposal_in, simulate};
 pub use wording::warning_sentence;

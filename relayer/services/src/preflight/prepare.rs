@@ -1,11 +1,11 @@
 //! Turns an action into an order that is sealed, checked and ready to be signed.
 
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
 use folkmoot_journal::Group;
-use folkmoot_protocol::intake::{OrderForm, OrderRequest, Problem, Service};
+use folkmoot_protocol::intake::{GroupOrderRequest, OrderForm, Problem, Service};
 
 use super::limits::check_texts;
 use super::proposers::require_proposer;
@@ -36,7 +36,7 @@ pub enum Mode {
 
 pub struct Checked {
     /// Has no signatures yet.
-    pub order: SignedOrder,
+    pub order: Order,
     pub form: OrderForm,
     /// `None` if the order wasn't simulated.
     pub warnings: Option<Vec<Warning>>,
@@ -48,22 +48,19 @@ pub async fn check(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    mut act: ExecuteMsg,
+    act: impl Into<GroupMsg>,
     mode: Mode,
 ) -> Result<Checked, Problem> {
+    let mut act: GroupMsg = act.into();
     let texts = conceal(cx, group, &mut act);
-    let request = OrderRequest {
-        wallet: wallet.key().to_owned(),
-        act: Box::new(act),
-        expires: None,
-        // A random number makes each order distinct, so a member can do the same thing twice.
-        number: Some(u64::from(rand::random::<u32>())),
-    };
+    let mut request = GroupOrderRequest::new(wallet.key(), act);
+    // A random number makes each order distinct, so a member can do the same thing twice.
+    request.number = Some(u64::from(rand::random::<u32>()));
     let form = relayer
         .service
-        .order_form(group.address(), &request)
+        .group_order_form(group.address(), &request)
         .await?;
-    let order = form.unsigned(request);
+    let order = form.unsigned_order(request);
     let verdict = match relayer.node {
         Some(client) => simulate(client, group.address(), wallet, &order).await,
         None => Verdict::Unchecked,
@@ -78,9 +75,7 @@ pub async fn check(
                 .into());
         }
         Verdict::Accepted(warnings) => Some(warnings),
-        Verdict::Unchecked
-            if matches!(*order.act, ExecuteMsg::Propose { .. }) && cx.member_of(group).is_ok() =>
-        {
+        Verdict::Unchecked if order.act.proposal().is_some() && cx.member_of(group).is_ok() => {
             require_proposer(cx, group)?;
             None
         }
@@ -103,14 +98,17 @@ pub async fn prepare(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: ExecuteMsg,
+    act: impl Into<GroupMsg>,
     mode: Mode,
 ) -> Result<PreparedAct, Problem> {
     let membership = proposer(cx.model, cx.wallet()?, group.address());
     let membership = membership.ok_or_else(Error::members_only)?;
+    let act: GroupMsg = act.into();
     check_texts(&act).map_err(Problem::malformed)?;
     let act = match act {
-        ExecuteMsg::Propose { proposal } => membership.proposal_message(proposal),
+        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => {
+            membership.proposal_message(proposal).into()
+        }
         _ if membership.is_direct() => act,
         _ => return Err(Error::members_only().into()),
     };
@@ -120,16 +118,18 @@ pub async fn prepare(
         is_checked: false,
         warnings: Vec::new(),
     };
-    if let ExecuteMsg::Vote { proposal, .. }
-    | ExecuteMsg::BallotBox {
-        proposal,
-        request: Request::SecretVote { .. },
-    } = &prepared.act
+    if let Some(
+        ExecuteMsg::Vote { proposal, .. }
+        | ExecuteMsg::BallotBox {
+            proposal,
+            request: Request::SecretVote { .. },
+        },
+    ) = prepared.act.base()
         && let Some(proposal) = group.proposal(*proposal)
     {
         require_content(cx, group, proposal)?;
     }
-    if matches!(prepared.act, ExecuteMsg::Vote { .. }) {
+    if matches!(prepared.act.base(), Some(ExecuteMsg::Vote { .. })) {
         let texts = conceal(cx, group, &mut prepared.act);
         if mode == Mode::Store {
             texts.store().await?;

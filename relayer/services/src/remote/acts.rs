@@ -12,7 +12,9 @@ use super::addresses::{replace_in, replace_in_text};
 /// Changes nothing in a message that stays on this site, or that has been rewritten already.
 pub(crate) fn address_to_partner(chain: &Model, act: &mut ExecuteMsg) {
     match act {
-        ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
+        ExecuteMsg::Propose { proposal: spec }
+        | ExecuteMsg::ProposeMotion { proposal: spec, .. }
+        | ExecuteMsg::Amend { spec, .. } => {
             rewrite_actions(chain, &mut spec.actions);
         }
         ExecuteMsg::ProposeUpstream { group, proposal } => rewrite_proposal(chain, group, proposal),
@@ -62,7 +64,7 @@ fn rewrite_proposal(chain: &Model, joint: &str, spec: &mut ProposalSpec) {
     }
 }
 
-fn rewrite_actions(chain: &Model, actions: &mut [Action]) {
+pub(crate) fn rewrite_actions(chain: &Model, actions: &mut [Action]) {
     for action in actions {
         match action {
             Action::ProposeUpstream { group, proposal } => rewrite_proposal(chain, group, proposal),

@@ -33,8 +33,8 @@ mod transfers;
 mod turnout;
 mod unread;
 
-pub(crate) use acts::address_to_partner;
 pub use acts::proposal_of_handle;
+pub(crate) use acts::{address_to_partner, rewrite_actions};
 pub use copies::Copies;
 pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text};
 use folkmoot_journal::Group;
 use sha2::{Digest, Sha256};
 
@@ -12,15 +12,29 @@ use super::walk;
 use crate::context::Context;
 use crate::error::Error;
 use crate::register::{Privacy, PrivateText, TextKind, unsigned};
-use crate::remote::address_to_partner;
+use crate::remote::{address_to_partner, rewrite_actions};
 
 /// Stores the message's private texts. Each belongs to the group that decides on it, which may be a joint group.
 pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Result<(), Error> {
-    conceal(cx, group, act).store().await
+    conceal_base(cx, group, act).store().await
 }
 
 /// Like [`seal`], but the texts are stored only if the caller calls [`Sealer::store`].
-pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut ExecuteMsg) -> Sealer<'a> {
+pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut GroupMsg) -> Sealer<'a> {
+    match act {
+        GroupMsg::Base(act) => conceal_base(cx, group, act),
+        GroupMsg::ProposeUnder(under) => {
+            let mut sealer = Sealer::new(cx, group);
+            sealer.proposal(group.address(), &mut under.proposal);
+            rewrite_actions(cx.chain, &mut under.proposal.actions);
+            sealer
+        }
+        // The others have no text, or can't be in an order. A test fails until a new message has been considered here.
+        _ => Sealer::new(cx, group),
+    }
+}
+
+fn conceal_base<'a>(cx: Context<'a>, group: &'a Group, act: &mut ExecuteMsg) -> Sealer<'a> {
     let mut sealer = Sealer::new(cx, group);
     walk::message(&mut sealer, group.address(), act);
     address_to_partner(cx.chain, act);

@@ -9,6 +9,7 @@ mod overview;
 mod statements;
 mod upgrade;
 
+use folkmoot_api::msg::GroupMsg;
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::Error;
 use folkmoot_services::books::accounts::{
@@ -57,7 +58,9 @@ impl Club {
     async fn decide_in(&self, group: &str, voters: &[&str], action: Value) {
         let proposal =
             json!({ "propose": { "proposal": { "title": "A change", "actions": [action] } } });
-        self.site.sign(voters[0], group, input(proposal)).await;
+        self.site
+            .sign(voters[0], group, input::<GroupMsg>(proposal))
+            .await;
         let mut status = self.site.decide(group, voters, Choice::Yes).await;
         // A vote on the rules doesn't finish early.
         if status == Status::Open {
@@ -69,7 +72,11 @@ impl Club {
 
     async fn leave(&self, name: &str) {
         self.site
-            .sign(name, &self.address, input(json!({ "leave": {} })))
+            .sign(
+                name,
+                &self.address,
+                input::<GroupMsg>(json!({ "leave": {} })),
+            )
             .await;
     }
 

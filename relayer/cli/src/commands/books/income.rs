@@ -10,6 +10,7 @@ use super::amounts::{check_amount, units};
 use super::prepared::{entry_for, unexpected};
 use crate::CliError;
 use crate::compat::books::{IncomeForm, record_income};
+use crate::signing::sealing::base_message;
 use crate::signing::web_app::WebApp;
 
 pub struct Income<'a> {
@@ -52,7 +53,7 @@ impl Income<'_> {
         let prepared = app.call(&RECORD_INCOME, &[self.group], &income).await?;
         match entry_for(&prepared, self.group, EntryStep::Record) {
             Some(sealed) if sealed.amount == entry.amount && !sealed.reversal => {
-                Ok((prepared.group, prepared.act))
+                Ok((prepared.group, base_message(prepared.act)?))
             }
             _ => Err(unexpected()),
         }

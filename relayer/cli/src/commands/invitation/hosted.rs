@@ -25,6 +25,7 @@ use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::compat::invitations as former;
 use crate::output::{Report, print_stderr, warn};
+use crate::signing::sealing::base_message;
 use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, Output, display, input, parse};
 
@@ -238,7 +239,8 @@ async fn prepare(
         dry_run,
     };
     let answer = app.call(&routes::ISSUE, &path, &request).await?;
-    let draft = match answer.prepared.map(|prepared| prepared.act) {
+    let act = answer.prepared.map(|prepared| base_message(prepared.act));
+    let draft = match act.transpose()? {
         None => None,
         Some(ExecuteMsg::IssueInvitations { revision, root, .. }) => Some(DraftInvitations {
             revision,

@@ -1,7 +1,7 @@
 //! Builds the message to sign for an action.
 
-use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
-use folkmoot_protocol::intake::{OrderForm, OrderRequest, Problem, UnsignedOrder};
+use folkmoot_api::msg::{GroupMsg, Order};
+use folkmoot_protocol::intake::{GroupOrderRequest, OrderForm, Problem, UnsignedOrder};
 use folkmoot_rules::SeatId;
 use sha2::{Digest, Sha256};
 
@@ -18,7 +18,7 @@ const BITS: u32 = 53;
 pub(in crate::intake) async fn fill(
     intake: &Intake,
     group: &str,
-    request: &OrderRequest,
+    request: &GroupOrderRequest,
 ) -> Result<OrderForm, Problem> {
     let wallet = wallet_of(request.wallet.clone())?;
     let validator = OrderValidator::open(intake, group).await?;
@@ -33,14 +33,8 @@ pub(in crate::intake) async fn fill(
     let number = request
         .number
         .unwrap_or_else(|| number_of(seat, &request.act, expires));
-    let order = SignedOrder {
-        seat,
-        act: request.act.clone(),
-        content_hash,
-        number,
-        expires,
-        signatures: Vec::new(),
-    };
+    let mut order = Order::new(seat, (*request.act).clone(), number, expires);
+    order.content_hash = content_hash;
     let to_sign = validator.to_sign(&order).await?;
     Ok(OrderForm {
         message: to_sign.plain.into(),
@@ -51,7 +45,7 @@ pub(in crate::intake) async fn fill(
         signatures,
         order: UnsignedOrder {
             seat,
-            act: Some(order.act),
+            act: order.act.base().cloned().map(Box::new),
             content_hash: order.content_hash,
             number: order.number,
             expires,
@@ -59,7 +53,7 @@ pub(in crate::intake) async fn fill(
     })
 }
 
-fn number_of(seat: SeatId, act: &ExecuteMsg, expires: u64) -> u64 {
+fn number_of(seat: SeatId, act: &GroupMsg, expires: u64) -> u64 {
     let act = serde_json::to_vec(act).unwrap_or_default();
     let mut hash = Sha256::new();
     hash.update(seat.0.to_be_bytes());

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_PERIOD_SECONDS;
-use folkmoot_api::msg::{ExecuteMsg, KeysView, OrderPlace, SeatView, SignedOrder, Subject};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, KeysView, Order, OrderPlace, SeatView, Subject};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{ProposalId, SeatId};
@@ -47,8 +47,9 @@ impl<'a> OrderValidator<'a> {
     }
 
     /// Builds the messages to sign. The order must refer to the current version of its subject.
-    pub(super) async fn to_sign(&self, order: &SignedOrder) -> Result<ToSign, Problem> {
+    pub(super) async fn to_sign(&self, order: &Order) -> Result<ToSign, Problem> {
         let (title, content_hash) = self.subject(&order.act).await?;
+        self.check_version(&order.act).await?;
         if content_hash != order.content_hash {
             let hex = |hash: Option<&HexBinary>| hash.map(HexBinary::to_hex).unwrap_or_default();
             let (now, found) = (hex(content_hash.as_ref()), hex(order.content_hash.as_ref()));
@@ -81,6 +82,26 @@ impl<'a> OrderValidator<'a> {
         })
     }
 
+    /// A contract that can't read one order refuses its whole batch, including other members' orders.
+    async fn check_version(&self, act: &GroupMsg) -> Result<(), Problem> {
+        if act.base().is_some() {
+            return Ok(());
+        }
+        let contract = self.intake.context.contract(self.group);
+        let cache_key = format!("added messages {}", self.group);
+        let answer = contract.takes_added_messages();
+        if self.intake.cached(cache_key, answer).await? {
+            return Ok(());
+        }
+        let detail = "this message needs contract 0.4.2, so the group must upgrade first";
+        let problem = Problem::from_parts(
+            "/problems/would-need-upgrade".to_owned(),
+            409,
+            detail.to_owned(),
+        );
+        Err(problem.titled("The group's contract is too old"))
+    }
+
     async fn takes_payment_format(&self) -> Result<bool, Problem> {
         let contract = self.intake.context.contract(self.group);
         let cache_key = format!("payment format {}", self.group);
@@ -91,7 +112,7 @@ impl<'a> OrderValidator<'a> {
     /// Returns the title of an act's subject, and the hash of its current version.
     pub(super) async fn subject(
         &self,
-        act: &ExecuteMsg,
+        act: &GroupMsg,
     ) -> Result<(String, Option<HexBinary>), Problem> {
         let ordered = act.ordered().ok_or_else(not_an_act)?;
         Ok(match ordered.subject {
@@ -146,7 +167,7 @@ impl<'a> OrderValidator<'a> {
     pub(super) async fn seat_of(
         &self,
         wallet: &str,
-        act: &ExecuteMsg,
+        act: &GroupMsg,
     ) -> Result<Option<(SeatId, usize)>, Problem> {
         let Some(seat) = act.outside_signer_for() else {
             let seat = self.roster.seat_of(wallet);
@@ -155,11 +176,11 @@ impl<'a> OrderValidator<'a> {
         let Some(view) = self.roster.seat(seat) else {
             return Ok(None);
         };
-        let allowed = match act {
-            ExecuteMsg::RecoverWithCode { .. } => {
+        let allowed = match act.base() {
+            Some(ExecuteMsg::RecoverWithCode { .. }) => {
                 Vec::from_iter(self.keys(seat).await?.and_then(|keys| keys.plan.code))
             }
-            ExecuteMsg::CompleteRecovery { .. } => {
+            Some(ExecuteMsg::CompleteRecovery { .. }) => {
                 let recovery = self.keys(seat).await?.and_then(|keys| keys.recovery);
                 Vec::from_iter(recovery.map(|recovery| recovery.wallet))
             }
@@ -184,7 +205,7 @@ impl<'a> OrderValidator<'a> {
     }
 
     /// Checks that the order can be submitted in time, and returns the time by which it must be.
-    pub(super) async fn check_time(&self, act: &ExecuteMsg, expires: u64) -> Result<u64, Problem> {
+    pub(super) async fn check_time(&self, act: &GroupMsg, expires: u64) -> Result<u64, Problem> {
         self.check_expiry(expires)?;
         let until = self
             .box_deadline(act)
@@ -195,8 +216,8 @@ impl<'a> OrderValidator<'a> {
         Ok(until)
     }
 
-    async fn box_deadline(&self, act: &ExecuteMsg) -> Result<Option<u64>, Problem> {
-        let ExecuteMsg::BallotBox { proposal, request } = act else {
+    async fn box_deadline(&self, act: &GroupMsg) -> Result<Option<u64>, Problem> {
+        let Some(ExecuteMsg::BallotBox { proposal, request }) = act.base() else {
             return Ok(None);
         };
         let view = lookup::proposal(self.intake, &self.roster, self.group, *proposal).await?;

@@ -1,8 +1,8 @@
 //! Members sign orders and ballots with their passkeys.
 
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{GroupMsg, WalletSignature};
 use folkmoot_protocol::intake::{
-    BallotRequest, OrderRequest, Problem, ReceiptState, Service, Submission,
+    BallotRequest, GroupOrderRequest, Problem, ReceiptState, Service, Submission,
 };
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_services::preflight::{self, Mode, Relayer};
@@ -13,7 +13,7 @@ use super::{DefaultSite, ORIGIN};
 
 impl DefaultSite {
     /// Seals, checks, signs and submits a message, and waits for its effects.
-    pub async fn sign(&self, name: &str, group: &str, message: ExecuteMsg) {
+    pub async fn sign(&self, name: &str, group: &str, message: impl Into<GroupMsg>) {
         self.try_to_sign(name, group, message).await.unwrap();
     }
 
@@ -22,7 +22,7 @@ impl DefaultSite {
         &self,
         name: &str,
         group: &str,
-        message: ExecuteMsg,
+        message: impl Into<GroupMsg>,
     ) -> Result<(), Problem> {
         let wallet = Passkey::of(name).wallet();
         let visit = self.visit(name).await;
@@ -34,16 +34,15 @@ impl DefaultSite {
         let group = cx.group(group)?;
         let prepared = preflight::prepare(cx, &relayer, group, &wallet, message, Mode::Store);
         let prepared = Box::pin(prepared).await?;
-        let request = OrderRequest {
-            wallet: wallet.key().to_owned(),
-            act: Box::new(prepared.act),
-            expires: None,
-            number: None,
-        };
-        let form = self.service().order_form(&prepared.group, &request).await?;
-        let order = Submission::Order(form.unsigned(request));
-        self.submit(name, &prepared.group, order, &form.message.text)
-            .await
+        let request = GroupOrderRequest::new(wallet.key(), prepared.act);
+        let form = self
+            .service()
+            .group_order_form(&prepared.group, &request)
+            .await?;
+        let mut order = form.unsigned_order(request);
+        order.signatures = vec![signature(name, &form.message.text)];
+        let receipt = self.service().submit_order(&prepared.group, order).await?;
+        self.expect_carried(&receipt).await
     }
 
     pub async fn vote(
@@ -65,8 +64,9 @@ impl DefaultSite {
             .await?;
         let ballot = form.unsigned(request);
         let submission = Submission::Ballot { proposal, ballot };
-        self.submit(name, group, submission, &form.message.text)
-            .await
+        let signed = submission.with_signatures(vec![signature(name, &form.message.text)]);
+        let receipt = self.service().submit(group, signed).await?;
+        self.expect_carried(&receipt).await
     }
 
     /// Has these members vote on their group's newest proposal while it is open. Returns its status afterwards.
@@ -87,21 +87,16 @@ impl DefaultSite {
         &self.relayer.intake
     }
 
-    async fn submit(
-        &self,
-        name: &str,
-        group: &str,
-        unsigned: Submission,
-        text: &str,
-    ) -> Result<(), Problem> {
-        let passkey = Passkey::of(name);
-        let assertion = passkey.assertion(text, ORIGIN);
-        let signature = normalize_text_signature(&passkey.wallet(), &assertion, text).unwrap();
-        let signed = unsigned.with_signatures(vec![signature]);
-        let id = self.service().submit(group, signed).await?;
+    async fn expect_carried(&self, id: &str) -> Result<(), Problem> {
         self.relayer.settle().await;
-        let receipt = self.service().receipt(&id).await?;
+        let receipt = self.service().receipt(id).await?;
         assert_eq!(receipt.state, ReceiptState::Carried, "{:?}", receipt.reason);
         Ok(())
     }
+}
+
+fn signature(name: &str, text: &str) -> WalletSignature {
+    let passkey = Passkey::of(name);
+    let assertion = passkey.assertion(text, ORIGIN);
+    normalize_text_signature(&passkey.wallet(), &assertion, text).unwrap()
 }

@@ -25,7 +25,13 @@ async fn released_club() -> Club {
     let visit = club.site.visit("Hana").await;
     let cx = visit.context();
     cx.keep_private(&club.address, &[record]).await.unwrap();
-    club.site.sign("Hana", &club.address, input(entry)).await;
+    club.site
+        .sign(
+            "Hana",
+            &club.address,
+            input::<folkmoot_api::msg::GroupMsg>(entry),
+        )
+        .await;
     club.site.confirm("Hugo", &club.address).await;
     club.leave("Hedy").await;
     let rates = [

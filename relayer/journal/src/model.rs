@@ -10,6 +10,7 @@ pub(crate) mod copies;
 pub(crate) mod dues;
 pub(crate) mod freeze;
 pub(crate) mod funding;
+mod governance;
 pub(crate) mod history;
 pub(crate) mod index_cache;
 mod indexes;
@@ -142,17 +143,18 @@ impl Group {
             (seat, end.min(left_at.unwrap_or(u64::MAX)))
         });
         actual
-            .filter(|(_, end)| *end <= now)
+            .filter(|(seat, end)| *end <= now && !self.holds_over(role, *seat, now))
             .max_by_key(|(_, end)| *end)
     }
 
-    /// Returns the current holders of a role.
+    /// Returns the current holders of a role, including those who stay until they have a successor.
     pub fn holders_of(&self, role: &str, now: u64) -> Vec<SeatId> {
         let roles = self.state.about.roles.iter();
         let holders = roles
             .filter(|one| one.role.name == role)
             .flat_map(|one| &one.holders);
-        let current = holders.filter(|holder| holder.until.is_none_or(|at| at > now));
+        let holds_over = self.special_rules().holds_over(role);
+        let current = holders.filter(|holder| holds_over || holder.until.is_none_or(|at| at > now));
         current.map(|holder| holder.seat).collect()
     }
 

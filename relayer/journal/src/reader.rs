@@ -3,6 +3,7 @@
 mod ballots;
 mod bylaws;
 mod electorate;
+mod governance;
 mod seats;
 pub(crate) mod stale;
 
@@ -101,20 +102,14 @@ impl Reader<'_> {
             None => Arc::new(seats::read(self.contract, before, stale).await?),
         };
         bylaws::refresh(self.contract, &mut seats, before, stale).await?;
-        let treasury = match fresh(stale.treasury) {
-            Some(state) if stale.sums => {
-                let sums = self.contract.treasury_view().await?.sums;
-                Arc::new(Treasury {
-                    sums,
-                    ..Treasury::clone(&state.treasury)
-                })
-            }
-            Some(state) => Arc::clone(&state.treasury),
-            None => Arc::new(
-                self.treasury(possible_stakers(before, stale, &seats))
-                    .await?,
-            ),
-        };
+        Box::pin(governance::refresh(
+            self.contract,
+            &mut seats,
+            before,
+            stale,
+        ))
+        .await?;
+        let treasury = self.current_treasury(before, stale, &seats).await?;
         let notices = match fresh(stale.notices) {
             Some(state) => Arc::clone(&state.notices),
             None => Arc::new(self.notices(&about).await?),
@@ -146,6 +141,28 @@ impl Reader<'_> {
         }
         self.read_departures(&mut state, stale.treasury).await?;
         Ok(state)
+    }
+
+    async fn current_treasury(
+        &self,
+        before: Option<&State>,
+        stale: &Stale,
+        seats: &Seats,
+    ) -> Read<Arc<Treasury>> {
+        Ok(match before.filter(|_| !stale.treasury) {
+            Some(state) if stale.sums => {
+                let sums = self.contract.treasury_view().await?.sums;
+                Arc::new(Treasury {
+                    sums,
+                    ..Treasury::clone(&state.treasury)
+                })
+            }
+            Some(state) => Arc::clone(&state.treasury),
+            None => Arc::new(
+                self.treasury(possible_stakers(before, stale, seats))
+                    .await?,
+            ),
+        })
     }
 
     async fn read_departures(&self, state: &mut State, is_stale: bool) -> Read<()> {
@@ -307,6 +324,7 @@ impl Reader<'_> {
             }
         };
         electorate.vote = vote;
+        electorate.rule = governance::applied_rule(self.contract, &view, known).await?;
         let objections = match view.consent {
             Some(_) => self.contract.objections(id).await?,
             None => Vec::new(),

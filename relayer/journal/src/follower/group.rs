@@ -59,9 +59,14 @@ impl FollowedGroup {
         else {
             return Self::default();
         };
+        let has_turn = state.about.roles.iter().any(|role| role.next.is_some());
+        let founders = state.seats.batches.first();
+        let awaits_members = founders.is_some_and(|batch| batch.waits_until(stamp.at).is_some());
         let stale = Stale {
             // Calls without an event are not in the journal.
             notices: true,
+            // An earlier release didn't store when a turn or the wait for founding members ends.
+            about: state.seats.governance.is_none() && (has_turn || awaits_members),
             // This program may be newer than the one that could not read them.
             proposals: state.unreadable.iter().copied().collect(),
             ..Stale::default()

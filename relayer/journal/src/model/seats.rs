@@ -3,10 +3,12 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::accounts::Accounts;
 use folkmoot_api::action::Action;
+use folkmoot_api::founding::FoundingView;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{KeysView, SeatView};
 use folkmoot_api::silence::Silence;
+use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
@@ -30,6 +32,15 @@ pub struct Seats {
     pub(crate) joint_books: Option<Box<JointBooks>>,
     pub(crate) accounts: Option<Box<Accounts>>,
     pub(crate) funding: Option<Box<Funding>>,
+    pub(crate) governance: Option<Box<Governance>>,
+}
+
+/// The rules and offices that the contract stores beside the charter.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Governance {
+    pub special_rules: SpecialRules,
+    pub offices: Vec<OfficeView>,
+    pub founding: FoundingView,
 }
 
 /// The serialized form of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
@@ -53,6 +64,8 @@ pub(crate) enum SeatsRow {
         accounts: Option<Box<Accounts>>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         funding: Option<Box<Funding>>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        governance: Option<Box<Governance>>,
     },
 }
 
@@ -70,6 +83,7 @@ impl From<SeatsRow> for Seats {
                 joint_books,
                 accounts,
                 funding,
+                governance,
             } => Self {
                 keys: keys.into_iter().collect(),
                 departures,
@@ -79,6 +93,7 @@ impl From<SeatsRow> for Seats {
                 joint_books,
                 accounts,
                 funding,
+                governance,
                 ..all.into()
             },
         }
@@ -94,7 +109,7 @@ impl From<Seats> for SeatsRow {
             && seats.batches.is_empty()
             && seats.silent.is_empty();
         let has_no_books = seats.joint_books.is_none() && seats.funding.is_none();
-        match has_no_lists && has_no_books && seats.bylaws.is_none() {
+        match has_no_lists && has_no_books && seats.bylaws.is_none() && seats.governance.is_none() {
             true => Self::Plain(all),
             false => Self::Full {
                 all,
@@ -106,6 +121,7 @@ impl From<Seats> for SeatsRow {
                 joint_books: seats.joint_books,
                 accounts: seats.accounts,
                 funding: seats.funding,
+                governance: seats.governance,
             },
         }
     }
@@ -123,6 +139,7 @@ impl From<Vec<SeatView>> for Seats {
             joint_books: None,
             accounts: None,
             funding: None,
+            governance: None,
         }
     }
 }
@@ -235,6 +252,7 @@ impl Seats {
             joint_books: self.joint_books.clone(),
             accounts: self.accounts.clone(),
             funding: self.funding.clone(),
+            governance: self.governance.clone(),
         }
     }
 
@@ -290,36 +308,42 @@ pub struct SeatSet {
     pub(crate) ranges: Vec<(u32, u32)>,
     /// How an electorate votes under bylaws. Kept here because `Proposal` is released with public fields only.
     pub(crate) vote: Option<Box<FormalVote>>,
+    /// The special rules under which it votes.
+    pub(crate) rule: Option<Box<AppliedRule>>,
 }
 
-/// The stored form of a set. Without bylaws it is a plain list, as earlier releases wrote it.
+/// The stored form of a set. Without bylaws or special rules it is a plain list, as earlier releases wrote it.
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 enum SeatSetRow {
     Plain(Vec<(u32, u32)>),
     Full {
         ranges: Vec<(u32, u32)>,
-        vote: Box<FormalVote>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        vote: Option<Box<FormalVote>>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        rule: Option<Box<AppliedRule>>,
     },
 }
 
 impl From<SeatSetRow> for SeatSet {
     fn from(row: SeatSetRow) -> Self {
         match row {
-            SeatSetRow::Plain(ranges) => Self { ranges, vote: None },
-            SeatSetRow::Full { ranges, vote } => Self {
+            SeatSetRow::Plain(ranges) => Self {
                 ranges,
-                vote: Some(vote),
+                vote: None,
+                rule: None,
             },
+            SeatSetRow::Full { ranges, vote, rule } => Self { ranges, vote, rule },
         }
     }
 }
 
 impl From<SeatSet> for SeatSetRow {
-    fn from(SeatSet { ranges, vote }: SeatSet) -> Self {
-        match vote {
-            None => Self::Plain(ranges),
-            Some(vote) => Self::Full { ranges, vote },
+    fn from(SeatSet { ranges, vote, rule }: SeatSet) -> Self {
+        match vote.is_none() && rule.is_none() {
+            true => Self::Plain(ranges),
+            false => Self::Full { ranges, vote, rule },
         }
     }
 }
@@ -362,6 +386,7 @@ impl From<Vec<SeatId>> for SeatSet {
                 .filter_map(|run| Some((run.first()?.0, run.last()?.0)))
                 .collect(),
             vote: None,
+            rule: None,
         }
     }
 }

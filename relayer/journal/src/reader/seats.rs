@@ -66,7 +66,7 @@ async fn funding(contract: GroupReader<'_>) -> Result<Option<Box<Funding>>, Chai
 }
 
 /// Treats an answer as empty if the contract is of a release that doesn't have it.
-fn or_empty<T: Default>(read: Result<T, ChainError>) -> Result<T, ChainError> {
+pub(super) fn or_empty<T: Default>(read: Result<T, ChainError>) -> Result<T, ChainError> {
     match read {
         Err(error) if error.is_unknown_query() => Ok(T::default()),
         read => read,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_api::limits::HOLDOVER_SECONDS;
 use folkmoot_protocol::seats::SeatChanges;
 use folkmoot_rules::{Moment, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
@@ -202,6 +203,7 @@ impl Stale {
             let period = role.allowance.as_ref().and_then(|left| left.until);
             self.about |= terms.chain(nominations).chain(period).any(has_passed);
         }
+        self.about |= governance_deadlines(state).into_iter().any(has_passed);
         let dropped = state.seats.table.dropping().filter(|seat| {
             let mut wallets = seat.dropping.iter();
             wallets.any(|wallet| wallet.from <= now.at)
@@ -229,7 +231,13 @@ impl Stale {
             let vote = proposal.electorate.vote.as_ref();
             let is_forecast_stale =
                 are_rules_stale || (are_offices_stale && view.electorate_kind.is_office());
+            // A recall outdates an office's decision, and the end of an appeal releases it.
+            let is_decision_stale = proposal.applied_rule().is_some_and(|rule| {
+                let is_appeal_stale = rule.appeal.is_some_and(|id| self.proposals.contains(&id));
+                rule.office.is_some() && (are_offices_stale || self.bylaws || is_appeal_stale)
+            });
             (!asks.is_empty() && has_passed(view.ask_until))
+                || is_decision_stale
                 || has_passed(view.deadline)
                 || (is_forecast_stale && proposal.awaits_first_ballot())
                 || vote.is_some_and(|vote| vote.is_outdated(view, now.at))
@@ -237,6 +245,23 @@ impl Stale {
         };
         let proposals = unsettled.iter().filter_map(|id| state.proposals.get(id));
         let changed = proposals.filter(|one| has_changed(one));
-        self.proposals.extend(changed.map(|one| one.view.proposal));
+        let changed = Vec::from_iter(changed.map(|one| one.view.proposal));
+        self.proposals.extend(changed);
     }
+}
+
+/// Returns the Unix times at which an office's limits start again, a holder stops counting as chosen, or a wait ends.
+fn governance_deadlines(state: &State) -> Vec<u64> {
+    let Some(governance) = &state.seats.governance else {
+        return Vec::new();
+    };
+    let mut deadlines = Vec::from_iter(governance.founding.changes_at);
+    deadlines.extend(governance.founding.waits_until);
+    for office in &governance.offices {
+        deadlines.extend([office.people_until, office.spent_until]);
+    }
+    let holders = state.about.roles.iter().flat_map(|role| &role.holders);
+    let terms = holders.filter_map(|holder| holder.until);
+    deadlines.extend(terms.map(|until| until.saturating_add(HOLDOVER_SECONDS)));
+    deadlines
 }

@@ -200,6 +200,7 @@ fn without_lists(proposal: &Proposal) -> Proposal {
         electorate: SeatSet {
             ranges: Vec::new(),
             vote,
+            rule: proposal.electorate.rule.clone(),
         },
         ballots: Vec::new(),
         objections: proposal.objections.clone(),

@@ -164,6 +164,6 @@ async fn propose(
     let message = prepared.act.base().cloned();
     Ok(VentureProposal {
         group: prepared.group,
-        message: message.ok_or_else(|| Refusal::conflict("not-an-act"))?,
+        message: message.ok_or_else(|| Refusal::refused("the message is not a plain proposal"))?,
     })
 }

@@ -6,6 +6,7 @@ use folkmoot_api::accounts::Accounts;
 use folkmoot_api::books::PendingEntry;
 use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
 use folkmoot_api::document::DocumentKind;
+use folkmoot_api::founding::FoundingView;
 use folkmoot_api::funding::{Budget, PendingStake};
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
@@ -18,6 +19,7 @@ use folkmoot_api::msg::{
     StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, VersionView, WeightView,
 };
 use folkmoot_api::silence::Silence;
+use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_chain::{ChainError, Page};
 
 use super::{GroupReader, QueryError};
@@ -333,4 +335,12 @@ queries! {
     GroupQuery:
     /// Lists the member groups that are ignoring joint votes.
     fn silent_groups() -> Vec<Silence> = SilentGroups;
+    /// Returns the special rules, which are empty if the group has none.
+    fn special_rules() -> SpecialRules = SpecialRules;
+    /// Lists each special rule that names an office, with the use of its limits.
+    fn offices() -> Vec<OfficeView> = Offices;
+    /// Returns how special rules apply to a proposal, or `None` if only its procedure does.
+    fn applied_rule(proposal: ProposalId) -> Option<AppliedRule> = AppliedRule;
+    /// Returns the offices that are reserved for founding officers, and what the group is still waiting for.
+    fn founding() -> FoundingView = Founding;
 }

@@ -178,7 +178,11 @@ impl Builder<'_> {
         about.representatives.clear();
         about.roles.clear();
         about.delegations.clear();
-        let mut state = state(about, self.seats(head, is_partner)?);
+        let mut seats = self.seats(head, is_partner)?;
+        if let Some(rules) = &head.special_rules {
+            seats.set_special_rules(replace_in(rules, &translate)?);
+        }
+        let mut state = state(about, seats);
         Arc::make_mut(&mut state.treasury)
             .sums
             .clone_from(&head.sums);

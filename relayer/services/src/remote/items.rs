@@ -9,6 +9,7 @@ use folkmoot_api::accounts::Accounts;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{ContentView, SeatView, TreasurySum};
 use folkmoot_api::silence::Silence;
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_journal::{About, BooksHistory, LateClaim, Notice, Proposal, Settlements, Step};
 use folkmoot_protocol::links::Attachment;
 use serde::de::DeserializeOwned;
@@ -62,6 +63,9 @@ pub(super) struct GroupSummary {
     pub(super) silent: Vec<Silence>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) refused_share_at: Option<u64>,
+    /// Only for a joint group.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) special_rules: Option<SpecialRules>,
 }
 
 #[derive(Serialize, Deserialize)]

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{ContentView, LinkSide, Origin, SeatView};
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_journal::{About, BooksHistory, Group, Movement, Proposal, Step};
 use folkmoot_rules::Electorate;
 
@@ -144,6 +145,7 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         relayed: relayed(group),
         silent: Vec::new(),
         refused_share_at: None,
+        special_rules: None,
     };
     Summary {
         key: format!("group/{}", group.address()),
@@ -213,6 +215,7 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
     }
     let has_money = is_joint || (is_shared && scope.proxy.side == LinkSide::Reviewed);
     let sums = group.state.treasury.sums.iter().filter(|_| has_money);
+    let special_rules = group.special_rules();
     let has_books = is_joint || scope.proxy.side == LinkSide::Below;
     let summary = GroupSummary {
         about: about(scope, group, is_joint),
@@ -230,6 +233,8 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
             true => silence::lasting(group, scope.chain.now.at),
             false => Vec::new(),
         },
+        special_rules: (is_joint && *special_rules != SpecialRules::default())
+            .then(|| special_rules.clone()),
         refused_share_at: match scope.proxy.side {
             LinkSide::Above => refused_share_at(group, scope.local.address()),
             LinkSide::Below if group.remote().is_none() => {

@@ -1,0 +1,77 @@
+//! What the model stores about special rules, offices and founding officers. A contract before 0.4.2 has none of them.
+
+use std::sync::LazyLock;
+
+use folkmoot_api::founding::FoundingView;
+use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
+use folkmoot_rules::{ProposalId, SeatId};
+
+use super::history::Group;
+use super::seats::{Governance, Seats};
+use super::state::Proposal;
+
+static EMPTY: LazyLock<Governance> = LazyLock::new(Governance::default);
+
+impl Group {
+    fn governance(&self) -> &Governance {
+        self.state.seats.governance.as_deref().unwrap_or(&EMPTY)
+    }
+
+    /// Internal. Returns the special rules in force, which are empty if the group has none.
+    #[doc(hidden)]
+    pub fn special_rules(&self) -> &SpecialRules {
+        &self.governance().special_rules
+    }
+
+    /// Internal. Returns each special rule that names an office, with the use of its limits.
+    #[doc(hidden)]
+    pub fn offices(&self) -> &[OfficeView] {
+        &self.governance().offices
+    }
+
+    /// Internal. Returns the rule of a proposal that an office decides, or `None` if the members decide it.
+    #[doc(hidden)]
+    pub fn office_decision(&self, proposal: ProposalId) -> Option<&AppliedRule> {
+        let applied = self.state.proposals.get(&proposal)?.applied_rule()?;
+        applied.office.is_some().then_some(applied)
+    }
+
+    /// Internal. Returns what a new group is still waiting for.
+    #[doc(hidden)]
+    pub fn founding(&self) -> &FoundingView {
+        &self.governance().founding
+    }
+
+    /// Internal. Whether a place in the role is kept for a founding officer who hasn't been confirmed.
+    #[doc(hidden)]
+    pub fn is_reserved(&self, role: &str, now: u64) -> bool {
+        self.founding().reserved_places(role, now) > 0
+    }
+
+    /// Internal. Whether a seat's term has ended, and it stays in the role until it has a successor.
+    #[doc(hidden)]
+    pub fn holds_over(&self, role: &str, seat: SeatId, now: u64) -> bool {
+        let roles = self.state.about.roles.iter();
+        let mut holders = roles
+            .filter(|view| view.role.name == role)
+            .flat_map(|view| &view.holders);
+        self.special_rules().holds_over(role)
+            && holders.any(|holder| holder.seat == seat && holder.until.is_some_and(|at| at <= now))
+    }
+}
+
+impl Seats {
+    /// Internal. Adds the special rules to a copy of a group on another site.
+    #[doc(hidden)]
+    pub fn set_special_rules(&mut self, rules: SpecialRules) {
+        self.governance.get_or_insert_default().special_rules = rules;
+    }
+}
+
+impl Proposal {
+    /// Internal. Returns `None` if only the proposal's procedure applies. `is_outdated` is false once its status is final.
+    #[doc(hidden)]
+    pub fn applied_rule(&self) -> Option<&AppliedRule> {
+        self.electorate.rule.as_deref()
+    }
+}

@@ -58,11 +58,15 @@ impl Mailer {
         let mut up_to_date = self.up_to_date.lock().await;
         let chain = Arc::clone(&site.chain().borrow());
         let now = chain.now.at;
-        let is_loaded = now > 0 && !chain.groups.is_empty();
-        if !is_loaded || !site.outbox().is_enabled() {
+        if now == 0 || !site.outbox().is_enabled() {
             return;
         }
         let mut round = Round::new(site.outbox());
+        logged(warn_host(&site, &mut round).await);
+        if chain.groups.is_empty() {
+            round.finish();
+            return;
+        }
         logged(recovery::warn(&*site, &mut round).await);
         logged(joined::send_unsent(&site, &mut round).await);
         if logged(self.follow_changes(&site, &mut up_to_date).await).is_none() {
@@ -117,6 +121,18 @@ impl Mailer {
     }
 }
 
+/// No change in a group announces a health warning, so the host's notices are checked in every round while there is one.
+async fn warn_host(site: &Arc<dyn Site>, round: &mut Round<'_>) -> Result<(), Problem> {
+    let Some(host) = site.host_to_warn() else {
+        return Ok(());
+    };
+    let subscription = mail::of_wallet(site.db(), &host).await?;
+    if let Some(to) = subscription.filter(|to| to.since.is_some()) {
+        visit(site, &to, round).await?;
+    }
+    Ok(())
+}
+
 async fn visit(
     site: &Arc<dyn Site>,
     to: &Subscription,
@@ -157,7 +173,7 @@ async fn visit(
         return Ok(Visit::Retry);
     }
     earlier.prune(cx.db, &to.wallet, &notices, now).await?;
-    if to.has_left(cx.chain) {
+    if to.has_left(cx.chain) && !cx.is_host().await? {
         to.delete(cx.db).await?;
     }
     for notice in &notices {

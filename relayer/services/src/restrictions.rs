@@ -78,6 +78,10 @@ impl Restrictions {
         self.stored().revoked.clone()
     }
 
+    pub fn host(&self) -> Option<String> {
+        self.stored().host.clone()
+    }
+
     /// The answer may be seconds old, so use it only to offer a link. `Context::is_host` grants access.
     pub fn names_host(&self, wallet: &str) -> bool {
         self.stored().host.as_deref() == Some(wallet)

@@ -1,8 +1,10 @@
 //! The host's page: health, backups, groups and founders.
 
 use askama::Template;
+use folkmoot_services::Error;
 use folkmoot_services::health::{Check, Level};
 use folkmoot_services::hosting::Admin;
+use folkmoot_services::subscriptions::mail;
 use folkmoot_words::say;
 
 use super::access::admit;
@@ -18,6 +20,8 @@ use crate::ui::{Chip, Form, Page, Tone};
 struct Screen<'v> {
     req: &'v RequestContext,
     summary: String,
+    /// The page on which the host can have warnings mailed to her, unless they already are.
+    mail_setup: Option<&'static str>,
     checks: Vec<CheckRow>,
     /// Set while the site is paused, because it doubts its clock.
     confirm_clock: Option<Form<'v>>,
@@ -64,6 +68,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let confirm_clock = clock_form(&mut page);
     let backups = backups::section(&mut page).await;
     let groups = admin.groups().await?;
+    let mail_setup = mail_setup(req).await?;
     let checks = req.site.checks.list();
     let problems = checks.iter().filter(|one| one.level != Level::Ok).count();
     page.screen(&Screen {
@@ -74,11 +79,21 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         checks: checks.iter().map(|one| CheckRow::new(req, one)).collect(),
         groups: groups.iter().map(|one| GroupRow::new(req, one)).collect(),
+        mail_setup,
         confirm_clock,
         backups,
         founders,
     });
     page.finish()
+}
+
+async fn mail_setup(req: &RequestContext) -> Result<Option<&'static str>, Error> {
+    if !req.site.outbox.is_enabled() {
+        return Ok(Some(super::mail::PATH));
+    }
+    let subscription = mail::current(req.services()).await?;
+    let is_confirmed = subscription.is_some_and(|own| own.since.is_some());
+    Ok((!is_confirmed).then_some("/notifications"))
 }
 
 fn clock_form<'v>(page: &mut Page<'v>) -> Option<Form<'v>> {

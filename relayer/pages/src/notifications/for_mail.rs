@@ -9,6 +9,7 @@ use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_mail::{MeetingNotice, Outbox, View};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_services::database::Database;
+use folkmoot_services::health::Level;
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::meetings::MeetingRecord;
 use folkmoot_services::notices::{Notice, Reader};
@@ -55,6 +56,15 @@ impl folkmoot_mail::Site for Site {
 
     fn is_suspended(&self, group: &str) -> bool {
         self.registers.restrictions.is_suspended(group)
+    }
+
+    fn host_to_warn(&self) -> Option<String> {
+        let has_problem = self
+            .checks
+            .list()
+            .iter()
+            .any(|check| check.level != Level::Ok);
+        self.registers.restrictions.host().filter(|_| has_problem)
     }
 
     fn commons_position(&self) -> Option<u64> {

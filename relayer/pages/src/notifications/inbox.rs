@@ -22,6 +22,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Notice>, Refusal> {
             all.push(Notice::need(cx, group, "new-backup", "", about, path));
         }
     }
+    all.extend(notices::host::warnings(req.services(), &req.site.checks, paths::HOST).await?);
     all.extend(commons::todo(req).await);
     all.sort_by_key(|notice| notice.until.unwrap_or(u64::MAX));
     Ok(all)

@@ -9,6 +9,7 @@ mod deadline;
 mod decisions;
 mod discussion;
 mod funding;
+pub mod host;
 pub mod mailing;
 pub mod money_titles;
 pub mod news;

@@ -64,11 +64,11 @@ pub fn held_seats<'a>(
         .filter(|(_, seat)| seat.left_at.is_none())
 }
 
-/// Returns the caller's wallet, if they are a member of any group.
+/// Returns the caller's wallet, if they are a member of any group or the site's host.
 pub fn subscriber(cx: Context<'_>) -> Result<&str, Error> {
     let wallet = cx.wallet()?;
     let is_member = held_seats(cx.model, wallet).next().is_some();
-    is_member
+    (is_member || cx.registers.restrictions.names_host(wallet))
         .then_some(wallet)
         .ok_or_else(|| Error::forbidden("not-a-member"))
 }

@@ -45,6 +45,8 @@ problem-host-link = This link has expired or was already used. To make a new one
 ## Health
 
 host-health = Health
+host-warning = Your site needs you: { $subject }
+host-no-mail = Get an email when your site needs you
 host-all-well = Nothing needs you.
 host-problems = { $count ->
         [one] One thing needs you.

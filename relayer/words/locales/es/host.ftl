@@ -45,6 +45,8 @@ problem-host-link = Este enlace ha caducado o ya se usó. Para crear otro, ejecu
 ## Health
 
 host-health = Estado
+host-warning = Tu sitio te necesita: { $subject }
+host-no-mail = Recibe un correo cuando tu sitio te necesite
 host-all-well = Nada requiere tu atención.
 host-problems = { $count ->
         [one] Un asunto requiere tu atención.

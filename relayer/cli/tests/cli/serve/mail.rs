@@ -119,3 +119,45 @@ fn setup_and_the_hosts_page_try_the_settings_before_saving_them() {
     stranger.send(page, "test-mail", &[("mail", "cy@example.org")]);
     assert_eq!((stranger.status, mailbox.new_mail().len()), (403, 0));
 }
+
+#[test]
+fn a_failed_backup_reaches_the_to_do_list_and_the_mail_of_a_host_without_a_group() {
+    const WARNING: &str = "Your site needs you: Backups";
+    const OFFER: &str = "Get an email when your site needs you";
+    let mailbox = Mailbox::open();
+    let mut site = Site::start_with(&[("FOLKMOOT_PUBLIC_URL", "http://localhost:1")]);
+    site.stop();
+    set(&site, &format!("127.0.0.1:{}", mailbox.port()), PASSWORD).text();
+    let backups = site.home().join("backups");
+    drop(std::fs::remove_dir_all(&backups));
+    std::fs::write(&backups, "not a folder").unwrap();
+    site.restart();
+
+    let mut host = complete_setup(&site, &first_setup_path(&site), 1);
+    eventually("the host has a task", || {
+        host.open("/").html.contains(WARNING).then_some(())
+    });
+    assert!(!signed_in(&site, 2).open("/").html.contains(WARNING));
+
+    assert_has(&host.open("/host").html, &[OFFER]);
+    host.send(
+        "/notifications",
+        "subscribe",
+        &[("mail", "hal@example.org"), ("often", "digest")],
+    );
+    let confirmation = eventually("a link is mailed", || mailbox.new_mail().pop());
+    let (_, link) = confirmation.split_once("/mail/").unwrap();
+    let (token, _) = link.split_once('>').unwrap();
+    host.send(&format!("/mail/{token}/confirm"), "confirm-mail", &[]);
+    assert!(!host.open("/host").html.contains(OFFER));
+    let warning = eventually("the warning is mailed", || {
+        mailbox
+            .new_mail()
+            .into_iter()
+            .find(|mail| mail.contains(&format!("Subject: {WARNING}")))
+    });
+    assert_has(
+        &warning,
+        &["To: hal@example.org", "http://localhost:1/host"],
+    );
+}

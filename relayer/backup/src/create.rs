@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::files::{self, WORK_PREFIX, WorkFolder};
 use crate::inspection::{Depth, inspect};
-use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, SITE_LOCK, moved_at_height};
+use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, RETIRED, SITE_LOCK, moved_at_height};
 use crate::manifest::{
     CHAIN, COMMONS, CONFIG, FORMAT, FORMER_CONFIG, JOURNAL, KEYS, LOCKED_KEYS, NAMES, PAGES,
     RELAYER, SITE,
@@ -17,8 +17,15 @@ use crate::{
 
 /// Each database is copied before those that it refers to, so no copy is ahead of a later one. The chain follows them all.
 const DATABASES: [&str; 4] = [PAGES, COMMONS, JOURNAL, RELAYER];
-/// Files that every start creates again.
-const THROWAWAY: [&str; 5] = [RESERVE, RECORD, SITE_LOCK, "running.json", "setup-link"];
+/// Files that belong to one copy of a site.
+const THROWAWAY: [&str; 6] = [
+    RETIRED,
+    RESERVE,
+    RECORD,
+    SITE_LOCK,
+    "running.json",
+    "setup-link",
+];
 /// Part of the name of the journal's snapshot, which the server makes again from the journal.
 const JOURNAL_CACHE: &str = ".journal.snapshot";
 /// Suffixes of files beside a database. The snapshot includes their contents.
@@ -74,6 +81,16 @@ pub async fn backup(
     encryption: &Encryption,
     now: u64,
 ) -> Result<Backup, BackupError> {
+    save(layout, file, encryption, now, false).await
+}
+
+pub(crate) async fn save(
+    layout: &Layout,
+    file: &Path,
+    encryption: &Encryption,
+    now: u64,
+    is_last: bool,
+) -> Result<Backup, BackupError> {
     check(layout, file)?;
     if layout.path_of(SITE).exists() {
         let mut problems = inspect(layout, Depth::Quick).await.problems.into_iter();
@@ -82,13 +99,13 @@ pub async fn backup(
             return Err(BackupError::Unfit(loss.to_string()));
         }
     }
-    match write(layout, file, encryption, now, layout.home.clone()).await {
+    match write(layout, file, encryption, now, is_last, layout.home.clone()).await {
         Err(error) if error.is_disk_full() && !file.starts_with(&layout.home) => {
             let elsewhere = match encryption {
                 Encryption::None => files::parent(file).to_owned(),
                 _ => std::env::temp_dir(),
             };
-            write(layout, file, encryption, now, elsewhere).await
+            write(layout, file, encryption, now, is_last, elsewhere).await
         }
         written => written,
     }
@@ -100,6 +117,7 @@ async fn write(
     file: &Path,
     encryption: &Encryption,
     now: u64,
+    is_last: bool,
     work_parent: PathBuf,
 ) -> Result<Backup, BackupError> {
     let (own, encryption) = (layout.clone(), encryption.clone());
@@ -130,6 +148,7 @@ async fn write(
             created_at: now,
             chain_height: check_copies(&layout, folder, &names)?,
             postgres: schema,
+            is_last,
             files: names
                 .iter()
                 .map(|name| Entry::measure(folder, name))

@@ -108,6 +108,16 @@ pub enum BackupError {
     #[doc(hidden)]
     #[error("{0}")]
     NotRebuilt(String),
+    /// Internal.
+    #[doc(hidden)]
+    #[error("{0}")]
+    Move(String),
+    /// Internal.
+    #[doc(hidden)]
+    #[error(
+        "the site will read its passphrase from {0}, which doesn't have the one that opens these keys: copy the right passphrase to that file"
+    )]
+    OtherPassphrase(PathBuf),
     #[error("the work was interrupted: {0}")]
     Interrupted(#[from] tokio::task::JoinError),
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use folkmoot_chain::keystore::{
     Keystore, KeystoreError, passphrase_of_environment, passphrase_of_file,
 };
-use secrecy::SecretString;
+use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 
 use crate::layout::PASSPHRASE;
@@ -33,13 +33,31 @@ pub enum Keys {
     },
 }
 
+fn credential() -> Option<PathBuf> {
+    let folder = std::env::var_os("CREDENTIALS_DIRECTORY")?;
+    Some(Path::new(&folder).join(PASSPHRASE)).filter(|file| file.exists())
+}
+
+/// Fails if the site would prefer a file with another passphrase to the one that a restore saves in its home.
+pub(crate) fn check_overriding_file(
+    layout: &Layout,
+    right: &SecretString,
+) -> Result<(), BackupError> {
+    let preferred = layout.passphrase_file.clone().or_else(credential);
+    let Some(file) = preferred.filter(|file| *file != layout.home.join(PASSPHRASE)) else {
+        return Ok(());
+    };
+    match passphrase_of_file(&file) {
+        Ok(found) if found.expose_secret() == right.expose_secret() => Ok(()),
+        _ => Err(BackupError::OtherPassphrase(file)),
+    }
+}
+
 /// Looks for the passphrase wherever the site or relayer would.
 pub(crate) fn find_passphrase(layout: &Layout) -> Result<Option<SecretString>, BackupError> {
-    let credential =
-        std::env::var_os("CREDENTIALS_DIRECTORY").map(|folder| Path::new(&folder).join(PASSPHRASE));
     let files = [
         layout.passphrase_file.clone(),
-        credential,
+        credential(),
         Some(layout.home.join(PASSPHRASE)),
     ];
     Ok(

@@ -16,6 +16,7 @@ pub(crate) const SITE_LOCK: &str = "site.lock";
 pub(crate) const RECORD: &str = "last-seen.json";
 /// Disk space that a site frees when it must start on a full disk.
 pub(crate) const RESERVE: &str = "reserved-space";
+pub(crate) const RETIRED: &str = "retired";
 pub(crate) const BACKUPS: &str = "backups";
 
 /// The storage settings of a home. No other setting is read, so a backup needs neither a node nor a valid configuration.

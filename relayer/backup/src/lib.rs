@@ -18,6 +18,7 @@ mod keys;
 mod layout;
 mod manifest;
 mod move_to_postgres;
+mod planned_move;
 mod postgres;
 mod restore;
 mod sqlite;
@@ -40,6 +41,9 @@ pub use keys::Keys;
 pub use layout::Layout;
 pub use manifest::{Entry, Manifest, Part, Postgres};
 pub use move_to_postgres::{MovedFile, move_to_postgres};
+/// Internal.
+#[doc(hidden)]
+pub use planned_move::retire;
 pub use restore::{RestoreOptions, Restored, restore};
 
 /// Runs file and SQLite work off the async threads, which may be serving members.

@@ -41,6 +41,10 @@ pub struct Manifest {
     /// Present if any data was in PostgreSQL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub postgres: Option<Postgres>,
+    /// Internal. Whether the site was retired with this backup, so that nothing has happened there since.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_last: bool,
     /// In the order of the archive.
     pub files: Vec<Entry>,
 }

@@ -12,8 +12,8 @@ use crate::inspection::{Depth, inspect};
 use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, SITE_LOCK, moved_at_height};
 use crate::manifest::{CHAIN, COMMONS, CONFIG, KEYS, PAGES, POSTGRES, SITE};
 use crate::{
-    BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, postgres,
-    sqlite,
+    BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, planned_move,
+    postgres, sqlite,
 };
 
 /// The secrets and settings for a restore. The default suits an unencrypted backup.
@@ -26,6 +26,9 @@ pub struct RestoreOptions {
     pub passphrase: Option<SecretString>,
     /// An existing configuration that decides where files go, instead of the one in the backup.
     pub config: Option<PathBuf>,
+    /// Internal. Whether this completes a planned move, which revokes nothing and announces no loss.
+    #[doc(hidden)]
+    pub is_move: bool,
 }
 
 /// The outcome of a restore.
@@ -75,11 +78,16 @@ pub async fn restore(
     options: RestoreOptions,
     now: u64,
 ) -> Result<Restored, BackupError> {
-    let (file, home) = (file.to_owned(), home.clone());
-    let unpacked = blocking(move || unpack(&file, &home, &options)).await?;
+    let is_move = options.is_move;
+    let source = file.to_owned();
+    let home = home.clone();
+    let unpacked = blocking(move || unpack(&source, &home, &options)).await?;
     let (folder, manifest) = (unpacked.work.path(), &unpacked.manifest);
+    if is_move {
+        planned_move::check(file, manifest, &unpacked.keys, now)?;
+    }
     let (mut revoked_calendars, mut unlinked_accounts, mut loaded) = (0, 0, None);
-    if manifest.has(Part::Pages) {
+    if manifest.has(Part::Pages) && !is_move {
         revoked_calendars = folkmoot_pages::record_restore(
             &folder.join(PAGES),
             manifest.created_at..now,
@@ -87,7 +95,7 @@ pub async fn restore(
         )
         .await?;
     }
-    if manifest.has(Part::Commons) {
+    if manifest.has(Part::Commons) && !is_move {
         unlinked_accounts += sqlite::revoke_credentials(&folder.join(COMMONS))? as u64;
     }
     let moves = plan_moves(folder, &unpacked.layout)?;
@@ -100,8 +108,10 @@ pub async fn restore(
         let mut rows =
             postgres::Loaded::begin(&url.reveal()?, saved.versions(), &saved.tables, folder)
                 .await?;
-        unlinked_accounts += rows.revoke_credentials(saved).await?;
-        if saved.pages_version.is_some() {
+        if !is_move {
+            unlinked_accounts += rows.revoke_credentials(saved).await?;
+        }
+        if saved.pages_version.is_some() && !is_move {
             let lost = manifest.created_at..now;
             revoked_calendars += rows.record_restore(lost, unpacked.runs_chain).await?;
         }
@@ -118,6 +128,9 @@ pub async fn restore(
         rows.commit().await?;
     }
     placed.0.clear();
+    if is_move {
+        planned_move::note_restored(file);
+    }
     let is_in_postgres = manifest.postgres.is_some();
     if is_in_postgres && unpacked.runs_chain {
         remember_database(&unpacked.layout).await;
@@ -129,7 +142,7 @@ pub async fn restore(
         keys: unpacked.keys,
         revoked_calendars,
         unlinked_accounts,
-        chain_rolled_back: unpacked.runs_chain,
+        chain_rolled_back: unpacked.runs_chain && !is_move,
     })
 }
 
@@ -246,6 +259,7 @@ fn check_keys(
         };
     };
     let opened = keys::open(&folder.join(KEYS), passphrase)?;
+    keys::check_overriding_file(layout, passphrase)?;
     let kept = folkmoot_chain::keystore::passphrase_of_file(&layout.home.join(PASSPHRASE));
     // A different passphrase in the home is a secret too: `plan_moves` refuses to replace it.
     if !kept.is_ok_and(|kept| kept.expose_secret() == passphrase.expose_secret()) {

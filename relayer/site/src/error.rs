@@ -15,6 +15,11 @@ pub enum SiteError {
     #[error("a site is already running in {0}")]
     AlreadyRunning(PathBuf),
     #[error(
+        "this site has moved to another server. Only if it was never started there, you can call off the move: \
+         delete the backup that was made for it, and the file {0}"
+    )]
+    Retired(PathBuf),
+    #[error(
         "{0} belongs to a relayer or to another chain: give the site a folder of its own with --home"
     )]
     HomeInUse(PathBuf),

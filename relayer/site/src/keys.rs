@@ -34,8 +34,12 @@ impl Keys {
             SiteError::Keystore(error) => {
                 let remedy = say!(Words::default(), "stored-remedy-keys");
                 let folder = config.keystore.display();
+                let source = match home.passphrase_source(config.passphrase_file.as_deref()) {
+                    Some(file) => file.display().to_string(),
+                    None => "the environment".to_owned(),
+                };
                 SiteError::DamagedFiles(format!(
-                    "The keys in {folder} can't be opened: {error}\nCheck that the passphrase is this site's. {remedy}"
+                    "The keys in {folder} can't be opened: {error}\nThe passphrase was read from {source}. Check that the passphrase is this site's. {remedy}"
                 ))
             }
             other => other,
@@ -83,14 +87,21 @@ impl SiteHome {
     /// The keystore's passphrase from the first of: the named file, the systemd credential
     /// `passphrase`, the home's own file, and the environment.
     pub fn passphrase(&self, named: Option<&Path>) -> Result<Option<SecretString>, SiteError> {
-        let credentials = std::env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from);
-        let credential = credentials.map(|folder| folder.join("passphrase"));
-        let mut usual = credential.into_iter().chain([self.passphrase_file()]);
-        let file = named.map(Path::to_owned);
-        Ok(match file.or_else(|| usual.find(|file| file.exists())) {
+        Ok(match self.passphrase_source(named) {
             Some(file) => Some(passphrase_of_file(&file)?),
             None => passphrase_of_environment()?,
         })
+    }
+
+    /// Internal. Returns the file that [`Self::passphrase`] reads, if any.
+    #[doc(hidden)]
+    pub fn passphrase_source(&self, named: Option<&Path>) -> Option<PathBuf> {
+        let credentials = std::env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from);
+        let credential = credentials.map(|folder| folder.join("passphrase"));
+        let mut usual = credential.into_iter().chain([self.passphrase_file()]);
+        named
+            .map(Path::to_owned)
+            .or_else(|| usual.find(|file| file.exists()))
     }
 }
 

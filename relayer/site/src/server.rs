@@ -124,6 +124,9 @@ impl Site {
     ) -> Result<Self, SiteError> {
         let lock = home.lock().await?;
         let layout = Layout::read(home.home(), None)?.with_own_keystore();
+        if layout.retirement_marker().exists() {
+            return Err(SiteError::Retired(layout.retirement_marker()));
+        }
         crate::reserve::adjust(&layout);
         Box::pin(check_before_start(&layout)).await?;
         let settings = options.settings(&home)?;

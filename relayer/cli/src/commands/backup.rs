@@ -25,6 +25,9 @@ pub struct BackupArgs {
     /// Encrypt the backup to this age public key; may be repeated
     #[arg(long, value_name = "AGE_KEY")]
     recipient: Vec<String>,
+    /// Make the last backup of a stopped site that is moving to another server. It no longer starts here
+    #[arg(long)]
+    retire: bool,
     #[command(flatten)]
     place: ConfigArgs,
 }
@@ -36,7 +39,11 @@ pub async fn run(args: BackupArgs, output: &mut Output) -> Result<(), CliError> 
         None if args.recipient.is_empty() => Encryption::None,
         None => Encryption::Recipients(args.recipient),
     };
-    let backup = folkmoot_backup::backup(&layout, &args.file, &encryption, SystemClock.now()).await;
+    let now = SystemClock.now();
+    let backup = match args.retire {
+        true => folkmoot_backup::retire(&layout, &args.file, &encryption, now).await,
+        false => folkmoot_backup::backup(&layout, &args.file, &encryption, now).await,
+    };
     output.print(&BackupReport {
         backup: backup.map_err(|error| CliError::other("no backup was made", error))?,
         file: args.file.display().to_string(),

@@ -28,6 +28,9 @@ pub struct RestoreArgs {
     /// Decrypt the backup with the age private key in this file
     #[arg(long, value_name = "FILE")]
     identity: Option<PathBuf>,
+    /// Complete a move that `backup --retire` began. Members stay signed in, and aren't told that anything was lost
+    #[arg(long = "move")]
+    is_move: bool,
     #[command(flatten)]
     place: ConfigArgs,
 }
@@ -35,6 +38,7 @@ pub struct RestoreArgs {
 pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError> {
     let home = args.place.home.find()?;
     let mut options = RestoreOptions::default();
+    options.is_move = args.is_move;
     options.config = args.place.config;
     options.passphrase = args
         .passphrase_file
@@ -50,6 +54,7 @@ pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError>
     let restored = folkmoot_backup::restore(&args.file, &home, options, SystemClock.now()).await;
     output.print(&RestoreReport {
         restored: restored.map_err(|error| CliError::other("nothing was restored", error))?,
+        is_move: args.is_move,
         home: home.folder().display().to_string(),
     })
 }

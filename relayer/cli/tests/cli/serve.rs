@@ -9,6 +9,7 @@ pub mod in_process;
 mod lists;
 mod lost_files;
 mod mail;
+mod new_server;
 mod outages;
 mod separate_relayer;
 pub mod site;

@@ -19,6 +19,8 @@ pub struct BackupReport {
 #[derive(Serialize)]
 pub struct RestoreReport {
     pub home: String,
+    #[serde(skip)]
+    pub is_move: bool,
     #[serde(flatten)]
     pub restored: Restored,
 }
@@ -93,6 +95,11 @@ impl Report for BackupReport {
             };
             format!("  {} ({reason})", one.name)
         }));
+        if manifest.is_last {
+            lines.push(bold(
+                "The site no longer starts here. Run `folkmoot restore --move` on the new server.",
+            ));
+        }
         if manifest.has(Part::Keys) {
             lines.push(warn(
                 "The keystore's passphrase is never in a backup. Keep a copy elsewhere: the keys are useless without it.",
@@ -120,6 +127,29 @@ impl Report for RestoreReport {
             self.home
         ))];
         lines.extend(contents(manifest));
+        match self.is_move {
+            true => lines
+                .push("The site has moved with all its data. Members stay signed in.".to_owned()),
+            false => lines.extend(self.losses(&from, &to)),
+        }
+        lines.extend(describe_keys(keys));
+        if self.restored.needs_postgres_setting {
+            lines.push(warn(
+                "First set `postgres` in relay.toml, or the service's FOLKMOOT_POSTGRES, to the database that you restored into.",
+            ));
+        }
+        lines.push(match self.restored.chain_rolled_back || self.is_move {
+            true => "Start the site with `folkmoot serve`.".to_owned(),
+            false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),
+        });
+        lines.join("\n")
+    }
+}
+
+impl RestoreReport {
+    fn losses(&self, from: &str, to: &str) -> Vec<String> {
+        let manifest = &self.restored.manifest;
+        let mut lines = Vec::new();
         lines.push(match self.restored.chain_rolled_back {
             true => format!("Everything that members did between {from} and {to} is lost."),
             false => format!("What the relayer stored between {from} and {to} is lost. The chain is not affected."),
@@ -149,17 +179,10 @@ impl Report for RestoreReport {
                 "If you have closed the chain to strangers since then, run `folkmoot site close-chain` before you start the site.",
             ));
         }
-        lines.extend(describe_keys(keys));
-        if self.restored.needs_postgres_setting {
-            lines.push(warn(
-                "First set `postgres` in relay.toml, or the service's FOLKMOOT_POSTGRES, to the database that you restored into.",
-            ));
+        if manifest.is_last {
+            lines.push(warn("This backup was made for a move. If the site hasn't run since then, empty the home folder and restore again with --move."));
         }
-        lines.push(match self.restored.chain_rolled_back {
-            true => "Start the site with `folkmoot serve`.".to_owned(),
-            false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),
-        });
-        lines.join("\n")
+        lines
     }
 }
 

@@ -279,7 +279,16 @@ fn passphrase(given: &KeystoreArgs, folder: &Path, keys: &[KeyInfo]) -> Check {
         Err(error) => Check::broken(
             "keystore",
             error.chain(),
-            "give the passphrase that the keys were made with",
+            match given
+                .site()
+                .and_then(|site| site.passphrase_source(given.passphrase_file.as_deref()))
+            {
+                Some(file) => format!(
+                    "give the passphrase that the keys were made with; this one is from {}",
+                    file.display()
+                ),
+                None => "give the passphrase that the keys were made with".to_owned(),
+            },
         ),
     }
 }

@@ -93,7 +93,7 @@ impl Site {
         (self.in_process, self.started) = (Some(site), started);
     }
 
-    fn unstarted(environment: &[(&'static str, &'static str)]) -> Self {
+    pub fn unstarted(environment: &[(&'static str, &'static str)]) -> Self {
         Self {
             in_process: None,
             folder: TempDir::new().unwrap(),

@@ -28,6 +28,9 @@ pub use home::{Running, SiteHome};
 pub use keys::{OPERATOR_KEY, RELAYER_KEY};
 pub use server::{ServeOptions, Site};
 pub use settings::Settings;
+/// Internal.
+#[doc(hidden)]
+pub use settings::public_url;
 pub use setup::SetupLink;
 
 /// Returns `bytes` random bytes from the operating system, in hexadecimal.

@@ -172,7 +172,7 @@ pub(crate) fn parse_toml<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 }
 
 /// Normalises an address as browsers do. A bare host name means HTTPS.
-pub(crate) fn public_url(given: &str) -> Result<String, SiteError> {
+pub fn public_url(given: &str) -> Result<String, SiteError> {
     let given = given.trim();
     let url = match given.contains("://") {
         true => Url::parse(given),

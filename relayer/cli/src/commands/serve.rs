@@ -30,6 +30,9 @@ pub struct ServeArgs {
     /// The URL that members open. Passkeys are tied to its host name, so don't change it later
     #[arg(long, env = "FOLKMOOT_PUBLIC_URL", value_name = "URL")]
     public_url: Option<String>,
+    /// Like --public-url, but only for a site that doesn't exist yet, so that a service can keep it after the address changes
+    #[arg(long, value_name = "URL")]
+    initial_url: Option<String>,
     /// Let the members of this joint group share resources. The setting is saved
     #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     commons: Option<String>,
@@ -73,7 +76,9 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     let mut options = ServeOptions::default();
     options.listen = args.listen;
     options.admin_listen = args.admin_listen;
-    options.public_url = args.public_url;
+    options.public_url = args
+        .public_url
+        .or(args.initial_url.filter(|_| !home.is_site()));
     options.commons = args.commons;
     options.daily_backups = args.daily_backups;
     options.trust_clock = args.trust_clock;

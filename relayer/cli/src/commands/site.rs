@@ -7,6 +7,7 @@ pub(super) mod founder_link;
 mod genesis;
 mod group;
 mod host_link;
+mod install;
 mod links;
 mod local_site;
 mod mail;
@@ -78,6 +79,7 @@ enum Command {
     ConfirmClock(clock::ConfirmClockArgs),
     Genesis(genesis::GenesisArgs),
     Rebuild(rebuild::RebuildArgs),
+    Install(install::InstallArgs),
 }
 
 pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
@@ -109,6 +111,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             output.print(&NewLink { setup_link })
         }
         Command::Export { file, home } => output.print(&export(&existing(&home)?, file)?),
+        Command::Install(args) => install::run(&args, output),
         Command::Rebuild(args) => rebuild::run(args, output).await,
         Command::Clock(args) => clock::compare(args, output).await,
         Command::ConfirmClock(args) => clock::confirm(args, output).await,

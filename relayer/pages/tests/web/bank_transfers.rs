@@ -138,6 +138,30 @@ async fn a_payment_outlives_the_partners_restore() {
 }
 
 #[tokio::test]
+async fn a_holder_is_warned_of_its_own_refund_that_a_restore_repeats_with_another_amount() {
+    let (mut sites, mut members) = Box::pin(funded()).await;
+    let mut backup = Backup::default();
+    sites.town = Box::pin(sites.town.backed_up(&mut backup)).await;
+    request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "150").await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    let (_, swimmers) = &mut members;
+    sites
+        .country
+        .leave(&sites.country.swimmers, swimmers, "$150")
+        .await;
+    sites.wait(1).await;
+    sites.country.receive(swimmers).await;
+
+    sites.town = Box::pin(sites.town.restored(&backup)).await;
+    sites.wait(1).await;
+    sites.wait(DAY).await;
+    follow(&mut swimmers[0], RECORD)
+        .await
+        .shows(200, "already have a refund of $150");
+}
+
+#[tokio::test]
 async fn a_refund_that_a_restore_repeats_is_received_once() {
     let (mut sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let mut backup = Backup::default();

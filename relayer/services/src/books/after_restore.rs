@@ -53,6 +53,7 @@ impl<'a> Repeats<'a> {
         if obligation.sides.iter().any(|side| side.owed() > 0) && self.has_twin(obligation) {
             all.push(say!(words, "transfer-maybe-repeated"));
         }
+        all.extend(self.changed_own_refund(obligation));
         all.extend(obligation.check.warning.clone());
         all.extend(
             obligation
@@ -114,6 +115,24 @@ impl<'a> Repeats<'a> {
         let words = self.cx.words;
         let amount = words.money(&refund.coin(missing));
         (missing > 0).then(|| say!(words, "transfer-refund-after-bounce", amount = amount))
+    }
+
+    /// An account holder's own refund has no transfer that would show it to be a repeat.
+    fn changed_own_refund(&self, refund: &Obligation<'_>) -> Option<String> {
+        let between = refund
+            .between
+            .as_ref()
+            .filter(|between| between.is_internal())?;
+        refund
+            .awaited_entry()
+            .filter(|_| refund.kind == ObligationKind::Refund)?;
+        let (_, earlier) = lost_entries(between).into_iter().next()?;
+        let words = self.cx.words;
+        Some(say!(
+            words,
+            "transfer-own-refund-changed",
+            amount = words.money(earlier)
+        ))
     }
 
     fn has_twin(&self, obligation: &Obligation<'_>) -> bool {

@@ -5,7 +5,7 @@ use folkmoot_journal::Group;
 
 use super::access::denom;
 use super::custody::{bank_for, bank_of, is_same, with_held};
-use super::key::{DISCARD, Key};
+use super::key::{DISCARD, HANDOVER, Key};
 use super::movements::{self, REPEAT_WINDOW, entries_for, net_amount};
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
@@ -55,7 +55,9 @@ pub(super) fn reopen_handovers(of_payer: &mut [Obligation<'_>]) {
         .iter_mut()
         .partition(|obligation| obligation.kind == ObligationKind::Lost);
     for handover in known.into_iter().filter(|known| known.handover.is_some()) {
-        let twins = lost.iter().filter(|lost| lost.amount == handover.amount);
+        let twins = lost
+            .iter()
+            .filter(|lost| lost.amount == handover.amount || is_earlier_version(lost, handover));
         let overpaid = Vec::from_iter(
             twins
                 .flat_map(|twin| &twin.sides)
@@ -71,6 +73,12 @@ pub(super) fn reopen_handovers(of_payer: &mut [Obligation<'_>]) {
             }
         }
     }
+}
+
+/// A restore that also loses income or a payment repeats a handover with another amount.
+fn is_earlier_version(lost: &Obligation<'_>, handover: &Obligation<'_>) -> bool {
+    let is_handover = Key::parse(&lost.key).is_some_and(|key| key.suffix == Some(HANDOVER));
+    is_handover && lost.at <= handover.at && lost.resembles(handover)
 }
 
 fn of_side<'a>(

@@ -39,6 +39,7 @@ transfer-within-account = Moved within this account, without a bank transfer
 transfer-title-excess = Approve { $amount } that was paid on top of { $subject }
 transfer-title-write-off = Write off { $amount } that { $payer } owes on { $subject }
 transfer-no-payee = Written off, without a transfer
+transfer-own-refund-changed = Your books already have a refund of { $amount }, which the venture's site lost in a restore. This one replaces it. Record it, and then record { $amount } as a charge, so that the refund counts once.
 transfer-maybe-repeated = This may have been paid already: a similar transfer is recorded for another payment, or for one that a restore has lost. Check the bank account first, and don't pay twice.
 transfer-has-arrived = The payee says { $amount } has arrived. The payer should record that transfer, and not make it again.
 transfer-was-discarded = This was marked as paid before, and that entry was discarded. Check the bank account first, and don't pay twice.

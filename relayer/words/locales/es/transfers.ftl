@@ -39,6 +39,7 @@ transfer-within-account = Traspaso dentro de esta cuenta, sin transferencia banc
 transfer-title-excess = Aprobar un exceso de { $amount } ya abonado en { $subject }
 transfer-title-write-off = Dar de baja { $amount } que { $payer } debe por { $subject }
 transfer-no-payee = Baja, sin transferencia
+transfer-own-refund-changed = Vuestras cuentas ya tienen un reembolso de { $amount }, que el sitio del proyecto perdió en una restauración. Este lo sustituye. Anótalo, y luego anota { $amount } como cargo, para que el reembolso cuente una sola vez.
 transfer-maybe-repeated = Puede que esto ya esté pagado: hay una transferencia parecida registrada para otro pago, o para uno perdido en una restauración. Comprueba primero la cuenta bancaria y no pagues dos veces.
 transfer-has-arrived = El beneficiario dice que ha recibido { $amount }. Quien paga debe registrar esa transferencia y no repetirla.
 transfer-was-discarded = Esto ya se marcó como pagado, y ese asiento se descartó. Comprueba primero la cuenta bancaria y no pagues dos veces.

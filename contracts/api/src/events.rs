@@ -4,6 +4,7 @@
 
 mod books;
 mod bylaws;
+mod founding;
 mod funding;
 mod houses;
 mod invitations;
@@ -21,6 +22,7 @@ use crate::msg::{Claimant, Hindrance, Initiator, ProposalId, Resolution, SeatId,
 
 pub use books::BooksEvent;
 pub use bylaws::BylawsEvent;
+pub use founding::FoundingEvent;
 pub use funding::FundingEvent;
 pub use houses::HouseEvent;
 pub use invitations::InvitationEvent;
@@ -60,6 +62,7 @@ listed!(
     BylawsEvent,
     VentureEvent,
     FundingEvent,
+    FoundingEvent,
     MeetingEvent,
     SpecialRuleEvent
 );

@@ -61,10 +61,11 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Returns the time until which the group waits for its founding members, if it is still waiting.
+    /// Returns the time until which the group waits for its founding members, if it is still waiting. The founder counts as
+    /// one of them, so three of six invited people make a majority of seven.
     #[must_use]
     pub fn waits_until(&self, now: u64) -> Option<u64> {
-        let is_short = self.claimed <= self.spec.count / 2;
+        let is_short = self.claimed < self.spec.count.div_ceil(2);
         self.wait_until.filter(|until| is_short && now < *until)
     }
 }

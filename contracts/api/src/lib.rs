@@ -16,6 +16,7 @@ pub mod client;
 pub mod document;
 pub mod error;
 pub mod events;
+pub mod founding;
 pub mod funding;
 pub mod invitation;
 pub mod joint_books;

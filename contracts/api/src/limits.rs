@@ -69,6 +69,13 @@ pub const MAX_NOTE: usize = 1_000;
 pub const MAX_DENOMS: usize = 30;
 /// Roles in a charter. The list is searched when a seat ends, and read with the charter when a proposal opens.
 pub const MAX_ROLES: usize = 20;
+/// Seconds in a role's term, which is six years. Members must get to choose again.
+pub const MAX_TERM_SECONDS: u64 = 6 * MAX_PERIOD_SECONDS;
+/// Seconds that a member has to start a turn in a rotating role. The turn then moves on, so an absent member blocks nothing.
+pub const TURN_SECONDS: u64 = 14 * 24 * 60 * 60;
+/// Seconds after a term for which a holder without a successor still counts as chosen by the members. A board therefore can't
+/// keep its powers by preventing elections.
+pub const HOLDOVER_SECONDS: u64 = 180 * 24 * 60 * 60;
 /// Places in a role. The holders are stored in one record, and can form a proposal's electorate.
 pub const MAX_PLACES: u32 = 20;
 /// Bytes in a role's duties, which are read with the charter when a proposal opens.

@@ -304,17 +304,25 @@ pub(crate) fn check_coin(name: &str, coin: &Coin) -> Result<(), CharterError> {
 }
 
 pub(crate) fn period(name: &str, value: Seconds) -> Result<(), CharterError> {
+    period_within(name, value, MAX_PERIOD_SECONDS)
+}
+
+pub(super) fn period_within(name: &str, value: Seconds, limit: u64) -> Result<(), CharterError> {
     if value.0 == 0 {
         return Err(CharterError::NoPeriod { name: name.into() });
     }
-    at_most_a_year(name, value)
+    at_most(name, value, limit)
 }
 
 fn at_most_a_year(name: &str, value: Seconds) -> Result<(), CharterError> {
-    if value.0 > MAX_PERIOD_SECONDS {
+    at_most(name, value, MAX_PERIOD_SECONDS)
+}
+
+fn at_most(name: &str, value: Seconds, limit: u64) -> Result<(), CharterError> {
+    if value.0 > limit {
         return Err(CharterError::TooLong {
             name: name.into(),
-            limit: Seconds(MAX_PERIOD_SECONDS),
+            limit: Seconds(limit),
             value,
         });
     }

@@ -74,7 +74,7 @@ pub enum CharterError {
         /// The procedure, role or setting that has the period.
         name: String,
     },
-    /// A period is longer than 366 days, or the sunset is more than 100 years ahead.
+    /// A period is longer than 366 days, a term is longer than six years, or the sunset is more than 100 years ahead.
     #[error("{name}: {value} is longer than {limit}")]
     TooLong {
         /// The procedure, role or setting that has the period.

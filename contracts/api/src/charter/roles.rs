@@ -6,10 +6,10 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::check::{check_coin, limit, period};
+use super::check::{check_coin, limit, period, period_within};
 use super::{CharterError, CharterSpec, Covers, ElectorateKind, Procedure};
 use crate::action::ActionKind;
-use crate::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES, MAX_ROLES};
+use crate::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES, MAX_ROLES, MAX_TERM_SECONDS};
 use crate::msg::Standing;
 
 /// A position such as treasurer. The charter defines the role, and a decision, acclamation or rotation fills it.
@@ -24,7 +24,7 @@ pub struct Role {
     /// A description of the time that the role takes, of at most 100 bytes.
     #[serde(default)]
     pub commitment: String,
-    /// Seconds after which an appointment ends automatically. Required for `rotation`. Default: no end.
+    /// Seconds after which an appointment ends, at most six years. Required for `rotation`. Default: no end.
     #[serde(default)]
     pub term: Option<Seconds>,
     /// How many members can hold the role at once, from 1 to 20. Default: 1.
@@ -262,7 +262,7 @@ impl Role {
             });
         }
         if let Some(term) = self.term {
-            period(&self.name, term)?;
+            period_within(&self.name, term, MAX_TERM_SECONDS)?;
         }
         match self.filling {
             Filling::Acclamation { window } => period(&self.name, window)?,

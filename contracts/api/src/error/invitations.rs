@@ -3,7 +3,7 @@
 use folkmoot_rules::SeatId;
 use thiserror::Error;
 
-/// The reason that a batch of invitations or a claim is rejected.
+/// The reason that a batch of invitations, a claim or a founding officer is rejected.
 #[expect(missing_docs, reason = "each message explains its variant and fields")]
 #[derive(Error, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -38,4 +38,16 @@ pub enum InvitationError {
         count: u32,
         until: u64,
     },
+    #[error("a group is set up once, and its only founding document is its purpose")]
+    SetUp,
+    #[error("role '{role}' has unlimited powers, so only the members can fill it")]
+    UnlimitedRole { role: String },
+    #[error("role '{role}' is reserved twice for one person, or for somebody who isn't invited")]
+    Officer { role: String },
+    #[error("the first term in role '{role}' must end in the future, and within one full term")]
+    FirstTerm { role: String },
+    #[error("role '{role}' is reserved for a founding officer")]
+    Reserved { role: String },
+    #[error("none of these officers is waiting for your confirmation")]
+    NothingToConfirm,
 }

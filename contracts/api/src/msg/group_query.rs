@@ -19,6 +19,9 @@ pub enum GroupQuery {
         /// The committee's address.
         committee: String,
     },
+    /// Returns the reserved offices, and what else a new group is waiting for: `FoundingView`.
+    #[answer(crate::founding::FoundingView)]
+    Founding {},
     /// Lists the member groups that are ignoring joint votes: `Vec<Silence>`.
     #[answer(Vec<crate::silence::Silence>)]
     SilentGroups {},

@@ -34,6 +34,8 @@ use crate::charter::CharterSpec;
 
 pub use folkmoot_rules::{Height, ProposalId, SeatId};
 
+pub use crate::founding::{ConfirmOfficers, SetUp};
+
 pub use ballots::{BallotResult, SignedBallot, WalletSignature};
 pub use books_step::BooksStep;
 pub use cells::{AdmissionView, Condition, ConditionView, DocumentView, SubgroupView};

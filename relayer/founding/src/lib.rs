@@ -11,10 +11,11 @@ use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
 use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::founding::{MEMBERS_WAIT, SetUp};
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
-use folkmoot_api::msg::{ExecuteMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
 use folkmoot_chain::{execute, instantiate2};
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
@@ -29,7 +30,7 @@ pub use self::ballot_box::{is_group, is_proxy};
 pub use self::error::FoundingError;
 
 /// How long a new group waits for most of its invited founding members.
-pub const FOUNDING_WAIT: Seconds = Seconds::days(14);
+pub const FOUNDING_WAIT: Seconds = MEMBERS_WAIT;
 
 /// The plan for creating one group.
 #[derive(Debug, serde::Serialize, serde::Deserialize)]
@@ -146,7 +147,23 @@ impl Founding {
             invitations,
             wait_until,
         };
-        self.in_one_transaction(invite, bylaws)
+        self.in_one_transaction(Some(invite), bylaws, None)
+    }
+
+    /// Internal. Returns the messages of one transaction that creates a group with its first officers and all of its rules.
+    /// `invitations` has the founding members' batch, and the time until which the group waits for them.
+    #[doc(hidden)]
+    pub fn with_set_up(
+        &self,
+        invitations: Option<(BatchSpec, u64)>,
+        bylaws: Option<&Bylaws>,
+        set_up: SetUp,
+    ) -> Result<Vec<Any>, FoundingError> {
+        let invite = invitations.map(|(invitations, wait_until)| ExecuteMsg::InviteFounders {
+            invitations,
+            wait_until,
+        });
+        self.in_one_transaction(invite, bylaws, Some(set_up))
     }
 
     /// Internal. Returns the messages of one transaction that creates a joint venture with books. It starts once every member
@@ -157,19 +174,27 @@ impl Founding {
         terms: BooksTerms,
         agree_by: u64,
     ) -> Result<Vec<Any>, FoundingError> {
-        self.in_one_transaction(ExecuteMsg::SetVentureTerms { terms, agree_by }, None)
+        self.in_one_transaction(
+            Some(ExecuteMsg::SetVentureTerms { terms, agree_by }),
+            None,
+            None,
+        )
     }
 
-    /// Creates the group, adds its seats, sends `setup`, and completes the founding.
+    /// Creates the group, adds its seats, sends `first` and the settings, and completes the founding.
     fn in_one_transaction(
         &self,
-        setup: ExecuteMsg,
+        first: Option<ExecuteMsg>,
         bylaws: Option<&Bylaws>,
+        set_up: Option<SetUp>,
     ) -> Result<Vec<Any>, FoundingError> {
         let address = self.address()?;
         let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
         let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
-        let steps = seats.chain([setup]).chain(last_steps(bylaws));
+        let steps = seats
+            .chain(first)
+            .map(GroupMsg::from)
+            .chain(last_steps(bylaws, set_up));
         let steps = steps.map(|step| self.execute_message(&address, &step));
         let create = self.instantiate(&address, Vec::new(), false);
         [create].into_iter().chain(steps).collect()
@@ -202,12 +227,13 @@ impl Founding {
             seats = seats.saturating_add(more.len());
             let mut messages = Vec::new();
             if !more.is_empty() {
-                messages
-                    .push(self.execute_message(&address, &ExecuteMsg::AddSeats { seats: more })?);
+                messages.push(
+                    self.execute_message(&address, &ExecuteMsg::AddSeats { seats: more }.into())?,
+                );
             }
             let last = seats == all.len();
             if last {
-                for step in last_steps(bylaws) {
+                for step in last_steps(bylaws, None) {
                     messages.push(self.execute_message(&address, &step)?);
                 }
             }
@@ -242,7 +268,7 @@ impl Founding {
         )?)
     }
 
-    fn execute_message(&self, address: &str, message: &ExecuteMsg) -> Result<Any, FoundingError> {
+    fn execute_message(&self, address: &str, message: &GroupMsg) -> Result<Any, FoundingError> {
         Ok(execute(&self.founder, address, message, Vec::new())?)
     }
 
@@ -280,9 +306,13 @@ impl Founding {
     }
 }
 
-fn last_steps(bylaws: Option<&Bylaws>) -> impl Iterator<Item = ExecuteMsg> {
+fn last_steps(bylaws: Option<&Bylaws>, set_up: Option<SetUp>) -> impl Iterator<Item = GroupMsg> {
     let set = bylaws.map(|bylaws| ExecuteMsg::SetBylaws(Box::new(bylaws.clone())));
-    set.into_iter().chain([ExecuteMsg::Found {}])
+    let settings = [set.map(GroupMsg::from), set_up.map(GroupMsg::from)];
+    settings
+        .into_iter()
+        .flatten()
+        .chain([GroupMsg::from(ExecuteMsg::Found {})])
 }
 
 fn coin(amount: &str, denom: &str) -> ProtoCoin {

@@ -12,8 +12,11 @@ mod consensus_community;
 mod consumer_cooperative;
 mod equal_partnership;
 mod federation;
+mod federation_with_dues;
 mod housing_cooperative;
 mod joint_venture_double_majority;
+#[doc(hidden)]
+pub mod officers;
 mod proportional_joint_venture;
 mod setting;
 mod sociocratic_circle;
@@ -55,6 +58,11 @@ static WITH_BYLAWS: [&Blueprint; 4] = [
     &housing_cooperative::BLUEPRINT,
     &association::BLUEPRINT,
 ];
+
+/// Internal. A federation with its own officers and books. It works only with a founding `SetUp`, so [`Preset::all`] doesn't
+/// list it.
+#[doc(hidden)]
+pub const DUES_FEDERATION: Preset = Preset::Made(&federation_with_dues::BLUEPRINT);
 
 /// A named, ready-made charter.
 #[derive(Debug, Clone, Copy)]
@@ -137,6 +145,7 @@ impl FromStr for Preset {
     fn from_str(word: &str) -> Result<Self, Self::Err> {
         let name = word.replace('_', "-");
         Self::all()
+            .chain([DUES_FEDERATION])
             .find(|preset| preset.name() == name)
             .ok_or_else(|| UnknownPreset {
                 word: word.to_owned(),

@@ -231,3 +231,21 @@ fn a_quarter_of_a_consumer_cooperative_can_decide() {
         assert_eq!(is_rejected, needs_two_thirds, "{name}");
     }
 }
+
+#[test]
+fn every_type_of_group_can_have_elected_or_rotating_officers_and_a_board() {
+    for preset in Preset::all().chain([DUES_FEDERATION]) {
+        for rotation in [false, true] {
+            let mut charter = preset.charter(&Setting::default());
+            let board = Some(5);
+            officers::add_offices(&mut charter, officers::Offices { board, rotation });
+            let checked = charter.check(&MockApi::default(), &AgreedFigures::default(), None);
+            assert!(checked.is_ok(), "{preset}: {checked:?}");
+            assert_eq!(charter.role("board").unwrap().places, 5);
+            let holdover = officers::set_up(&charter).special_rules.unwrap().holdover;
+            for office in ["chair", "secretary", "treasurer"] {
+                assert_eq!(holdover.contains(&office.to_owned()), !rotation, "{preset}");
+            }
+        }
+    }
+}

@@ -23,9 +23,11 @@ use crate::events::Event;
 use crate::joint::{decided, fan_out, farewells, links, parting, roll_up, upstream};
 use crate::json::{Json, parse};
 use crate::limits::MAX_ANSWER;
-use crate::msg::{Awaited, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, SignalAnswer};
+use crate::msg::{
+    Awaited, ExecuteMsg, GroupMsg, InstantiateMsg, MigrateMsg, QueryMsg, SignalAnswer,
+};
 use crate::orders::{cancelling, carrying};
-use crate::permission::{Caller, admit};
+use crate::permission::{Caller, authorise};
 use crate::proposals::motions::schedule;
 use crate::proposals::{amend, decide, perform, propose};
 use crate::recovery::{announcing, freeze, plan, settling};
@@ -53,35 +55,56 @@ pub fn instantiate(
     founding::instantiate(deps, &env, &info, msg)
 }
 
-/// Executes a message if the sender is allowed to send it. See [`crate::permission::Permission`].
+/// Executes a message if the sender is allowed to send it. See [`crate::permission::Permission`]. To run the contract on a
+/// test chain, use [`crate::entry::execute`], which knows every message.
 ///
 /// # Errors
 /// The sender is not authorised, or the message's handler fails.
-#[cfg_attr(not(feature = "library"), entry_point)]
 pub fn execute(
     deps: DepsMut,
     env: Env,
     info: MessageInfo,
     Json(msg): Json<ExecuteMsg>,
 ) -> Result<Response, ContractError> {
-    let caller = admit(deps.as_ref(), &env, &info, &msg)?;
+    let msg = GroupMsg::from(msg);
+    let caller = authorise(deps.as_ref(), &env, &info, &msg)?;
     dispatch(deps, &env, &info, caller, msg)
 }
 
 /// Routes an authorised message to its handler. The message may come from a transaction or from a signed order.
-#[expect(clippy::too_many_lines, reason = "one arm a message, each a call")]
 pub(crate) fn dispatch(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
-    msg: ExecuteMsg,
+    msg: GroupMsg,
 ) -> Result<Response, ContractError> {
     if let Caller::Seat(seat, _) = &caller
         && freeze::blocks(&msg)
     {
         freeze::check(deps.storage, env, *seat)?;
     }
+    match msg {
+        GroupMsg::Base(msg) => dispatch_base(deps, env, info, caller, msg),
+        GroupMsg::CarryOrders { orders } => carrying::carry(deps, env, orders, dispatch),
+        GroupMsg::PerformOrder { order } => carrying::perform(deps, env, order, dispatch),
+        GroupMsg::RetryOrder { index, order } => carrying::retry(deps, env, index, order, dispatch),
+        _ => Err(no_handler()),
+    }
+}
+
+fn no_handler() -> ContractError {
+    StdError::msg("this contract has no handler for the message").into()
+}
+
+#[expect(clippy::too_many_lines, reason = "one arm a message, each a call")]
+fn dispatch_base(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    msg: ExecuteMsg,
+) -> Result<Response, ContractError> {
     match msg {
         ExecuteMsg::AddSeats { seats } => founding::add_seats(deps, env, seats),
         ExecuteMsg::Found {} => founding::found(deps, env),
@@ -113,8 +136,10 @@ pub(crate) fn dispatch(
         ExecuteMsg::CastBallots { proposal, ballots } => {
             vote::cast_ballots(deps, env, proposal, ballots)
         }
-        ExecuteMsg::CarryOrders { orders } => carrying::carry(deps, env, orders, dispatch),
-        ExecuteMsg::PerformOrder { order } => carrying::perform(deps, env, order, dispatch),
+        // Decoding and `From` both give these their own variants of `GroupMsg`.
+        ExecuteMsg::CarryOrders { .. }
+        | ExecuteMsg::PerformOrder { .. }
+        | ExecuteMsg::RetryOrder { .. } => Err(no_handler()),
         ExecuteMsg::StakeFor { seat } => staking::stake_for(deps, env, info, seat),
         ExecuteMsg::FanOut { proposal, seats } => fan_out::fan_out(deps, env, proposal, seats),
         ExecuteMsg::OpenMirror(spec) => fan_out::open_mirror(deps, env, info, spec),
@@ -217,9 +242,6 @@ pub(crate) fn dispatch(
         ExecuteMsg::CompleteRecovery { seat } => settling::complete(deps, env, info, seat),
         ExecuteMsg::CancelOrder { number, expires } => {
             cancelling::cancel(deps, env, info, caller, (expires, number))
-        }
-        ExecuteMsg::RetryOrder { index, order } => {
-            carrying::retry(deps, env, index, order, dispatch)
         }
         ExecuteMsg::InviteFounders {
             invitations,

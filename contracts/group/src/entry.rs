@@ -1,12 +1,31 @@
-//! Internal: the entry point for all queries. [`crate::contract::query`] keeps its released signature, and knows only `QueryMsg`.
+//! Internal: the entry points for all messages and queries. Those in [`crate::contract`] keep their released signatures, and
+//! know only `ExecuteMsg` and `QueryMsg`.
 
 #[cfg(not(feature = "library"))]
 use cosmwasm_std::entry_point;
-use cosmwasm_std::{Binary, Deps, Env, StdError, StdResult};
+use cosmwasm_std::{Binary, Deps, DepsMut, Env, MessageInfo, Response, StdError, StdResult};
 
+use crate::contract::dispatch;
+use crate::error::ContractError;
 use crate::json::Json;
-use crate::msg::AnyQuery;
+use crate::msg::{AnyQuery, GroupMsg};
+use crate::permission::authorise;
 use crate::query::{answer, answer_added};
+
+/// Executes a message if the sender is allowed to send it.
+///
+/// # Errors
+/// The sender is not authorised, or the message's handler fails.
+#[cfg_attr(not(feature = "library"), entry_point)]
+pub fn execute(
+    deps: DepsMut,
+    env: Env,
+    info: MessageInfo,
+    Json(msg): Json<GroupMsg>,
+) -> Result<Response, ContractError> {
+    let caller = authorise(deps.as_ref(), &env, &info, &msg)?;
+    dispatch(deps, &env, &info, caller, msg)
+}
 
 /// Answers a [`QueryMsg`](crate::msg::QueryMsg) or a [`GroupQuery`](crate::msg::GroupQuery).
 ///

@@ -7,7 +7,7 @@ pub use folkmoot_api::permission::Permission;
 use crate::cells::group::Group;
 use crate::error::{ContractError, PermissionError, Refusal};
 use crate::events::coin_list;
-use crate::msg::{ExecuteMsg, SeatId, Standing};
+use crate::msg::{ExecuteMsg, GroupMsg, SeatId, Standing};
 use crate::roles::roster::Roster;
 use crate::seats::own_wallets::OwnWallets;
 use crate::seats::registry::find_seat;
@@ -44,6 +44,16 @@ pub fn admit(
     env: &Env,
     info: &MessageInfo,
     msg: &ExecuteMsg,
+) -> Result<Caller, ContractError> {
+    authorise(deps, env, info, &msg.clone().into())
+}
+
+/// Like [`admit`], for any message.
+pub(crate) fn authorise(
+    deps: Deps,
+    env: &Env,
+    info: &MessageInfo,
+    msg: &GroupMsg,
 ) -> Result<Caller, ContractError> {
     check_coins(info, msg)?;
     let permission = msg.permission();
@@ -90,29 +100,22 @@ pub fn admit(
     }
 }
 
-fn check_coins(info: &MessageInfo, msg: &ExecuteMsg) -> Result<(), PermissionError> {
-    match (msg, info.funds.is_empty()) {
-        (ExecuteMsg::Contribute {}, true) => Err(no_coins("contribute")),
-        (ExecuteMsg::Stake {}, true) => Err(no_coins("stake")),
-        (ExecuteMsg::StakeFor { .. }, true) => Err(no_coins("stake_for")),
+fn check_coins(info: &MessageInfo, msg: &GroupMsg) -> Result<(), PermissionError> {
+    let needs_coins = match msg.base() {
+        Some(ExecuteMsg::Contribute {}) => Some("contribute"),
+        Some(ExecuteMsg::Stake {}) => Some("stake"),
+        Some(ExecuteMsg::StakeFor { .. }) => Some("stake_for"),
+        _ => None,
+    };
+    match (needs_coins, info.funds.is_empty()) {
+        (Some(message), true) => Err(PermissionError::NoCoins { message }),
+        (Some(_), false) | (None, true) => Ok(()),
         // The procedure decides whether a deposit is due, so the handler checks that.
-        (
-            ExecuteMsg::Contribute {}
-            | ExecuteMsg::Stake {}
-            | ExecuteMsg::StakeFor { .. }
-            | ExecuteMsg::Propose { .. }
-            | ExecuteMsg::ProposeMotion { .. },
-            false,
-        )
-        | (_, true) => Ok(()),
-        (_, false) => Err(PermissionError::UnaskedCoins {
+        (None, false) if msg.proposal().is_some() => Ok(()),
+        (None, false) => Err(PermissionError::UnaskedCoins {
             coins: coin_list(&info.funds),
         }),
     }
-}
-
-const fn no_coins(message: &'static str) -> PermissionError {
-    PermissionError::NoCoins { message }
 }
 
 const fn is_not_a_member(error: &ContractError) -> bool {

@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 use folkmoot_api::ballot_box::{BoxBallot, BoxQuery, CeremonyView, ElectionResult, VoteView};
 use folkmoot_api::events;
 use folkmoot_api::msg::{
-    BallotResult, ExecuteMsg, GroupQuery, InstantiateMsg, MigrateMsg, QueryMsg,
+    BallotResult, ExecuteMsg, GroupMsg, GroupQuery, InstantiateMsg, MigrateMsg, QueryMsg,
 };
 use protox::prost::Message as _;
 use schemars::schema_for;
@@ -66,7 +66,7 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
         Ok(())
     };
     let instantiate = to_value(schema_for!(InstantiateMsg))?;
-    let execute = to_value(schema_for!(ExecuteMsg))?;
+    let execute = to_value(schema_for!(GroupMsg))?;
     let query = to_value(query_schema())?;
     let migrate = to_value(schema_for!(MigrateMsg))?;
     let mut answers: BTreeMap<&str, Value> = BTreeMap::new();
@@ -131,7 +131,9 @@ fn query_schema() -> schemars::schema::RootSchema {
 
 /// Who may send each message.
 fn permissions() -> Result<Value> {
-    let table = ExecuteMsg::PERMISSIONS.iter();
+    let table = ExecuteMsg::PERMISSIONS
+        .iter()
+        .chain(GroupMsg::ADDED_PERMISSIONS);
     let table: BTreeMap<_, _> = table
         .map(|(message, permission)| (message, snake(&format!("{permission:?}"))))
         .collect();

@@ -10,6 +10,7 @@ mod consent;
 pub mod cw3;
 pub mod cw4;
 mod execute;
+mod group_msg;
 mod group_query;
 mod houses;
 mod neighbours;
@@ -43,6 +44,7 @@ pub use consent::{
     ConsentView, ObjectionRef, ObjectionState, ObjectionView, Resolution, VersionView,
 };
 pub use execute::ExecuteMsg;
+pub use group_msg::{GroupMsg, Order, ProposeUnder};
 #[doc(hidden)]
 pub use group_query::AnyQuery;
 pub use group_query::GroupQuery;

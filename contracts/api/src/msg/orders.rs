@@ -81,26 +81,48 @@ impl SignedOrder {
     /// Returns the fields that the wallets sign, or `None` if the message isn't allowed in an order.
     #[must_use]
     pub fn fields<'a>(&self, act_json: &'a str, place: &OrderPlace<'a>) -> Option<OrderFields<'a>> {
+        let envelope = Envelope {
+            seat: self.seat,
+            words: self.act.ordered()?.words,
+            content_hash: self.content_hash.as_ref(),
+            number: self.number,
+            expires: self.expires,
+        };
+        Some(envelope.fields(act_json, place))
+    }
+}
+
+/// The signed parts of an order, apart from its message.
+pub(super) struct Envelope<'a> {
+    pub(super) seat: SeatId,
+    pub(super) words: &'static str,
+    pub(super) content_hash: Option<&'a HexBinary>,
+    pub(super) number: u64,
+    pub(super) expires: u64,
+}
+
+impl Envelope<'_> {
+    pub(super) fn fields<'a>(&self, act_json: &'a str, place: &OrderPlace<'a>) -> OrderFields<'a> {
         let details = match act_json.len() > MAX_DETAILS {
             true => "",
             false => act_json,
         };
-        let content_hash = self.content_hash.as_ref();
-        Some(OrderFields {
+        OrderFields {
             chain: place.chain,
             group: place.group,
             group_name: place.group_name,
             seat: self.seat,
-            act: self.act.ordered()?.words,
+            act: self.words,
             details,
             subject: place.subject,
-            content_hash: content_hash
+            content_hash: self
+                .content_hash
                 .and_then(|hash| hash.to_array().ok())
                 .unwrap_or_default(),
             act_hash: Sha256::digest(act_json).into(),
             number: self.number,
             expires: self.expires,
-        })
+        }
     }
 }
 
@@ -252,7 +274,7 @@ impl ExecuteMsg {
     }
 }
 
-fn proposed_payments(actions: &[Action], payments: &mut Vec<String>) {
+pub(super) fn proposed_payments(actions: &[Action], payments: &mut Vec<String>) {
     for action in actions {
         let payee = match action {
             Action::ProposeUpstream { proposal, .. }

@@ -6,7 +6,7 @@ use folkmoot_wire::{Tree, from_json};
 use crate::charter::charters::charter_in_force;
 use crate::error::{ContractError, LinkError};
 use crate::joint::uplinks;
-use crate::msg::ExecuteMsg;
+use crate::msg::GroupMsg;
 use crate::permission::Permission;
 use crate::querier;
 use crate::querier::ContractInfo;
@@ -69,7 +69,7 @@ pub(crate) fn call_target(
     contract: &str,
     msg: &[u8],
 ) -> Result<Option<&'static str>, ContractError> {
-    let word = from_json::<ExecuteMsg>(msg);
+    let word = from_json::<GroupMsg>(msg);
     let seat = find_seat(deps.storage, contract)?;
     let sits_here = seat.is_some_and(|(_, seat)| seat.is_group());
     Ok(if contract == env.contract.address.as_str() {

@@ -7,19 +7,19 @@
 //! bank or another group may reject those after the writes. It runs in a submessage to the contract itself, and so do
 //! all later orders in the batch, to keep them in sequence. Requests to the ballot box are collected, and sent last.
 
-use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, StdError, SubMsg};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, StdError, SubMsg, WasmMsg};
 use folkmoot_api::ballot_box::{Forwarded, OrderSignatures};
 use folkmoot_wire::from_json;
 
 use crate::ballots::signatures::Signers;
 use crate::bylaws::forwarding::Outbox;
 use crate::cells::group::Group;
-use crate::client::GroupClient;
 use crate::error::{ContractError, OrderError, SeatError};
 use crate::events::Event;
 use crate::joint::upstream::linked_above;
+use crate::json::binary;
 use crate::limits::MAX_BATCH;
-use crate::msg::{Awaited, ExecuteMsg, OrderPlace, SeatId, SignedOrder, Subject};
+use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, SeatId, Subject};
 use crate::orders::cancelling::cancel_if_open;
 use crate::orders::carried;
 use crate::permission::{Caller, check_seat};
@@ -32,7 +32,7 @@ use crate::undo::Undoable;
 
 /// The function that routes an authorised message to its handler.
 pub(crate) type Dispatch =
-    fn(DepsMut, &Env, &MessageInfo, Caller, ExecuteMsg) -> Result<Response, ContractError>;
+    fn(DepsMut, &Env, &MessageInfo, Caller, GroupMsg) -> Result<Response, ContractError>;
 
 /// Message: executes a batch of orders, and reports each result in an event.
 ///
@@ -42,7 +42,7 @@ pub(crate) type Dispatch =
 pub fn carry(
     deps: DepsMut,
     env: &Env,
-    orders: Vec<SignedOrder>,
+    orders: Vec<Order>,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     if orders.is_empty() || orders.len() > MAX_BATCH {
@@ -65,7 +65,7 @@ pub fn retry(
     deps: DepsMut,
     env: &Env,
     index: u32,
-    order: SignedOrder,
+    order: Order,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     carry_from(deps, env, index, vec![order], dispatch)
@@ -75,18 +75,17 @@ fn carry_from(
     mut deps: DepsMut,
     env: &Env,
     first: u32,
-    orders: Vec<SignedOrder>,
+    orders: Vec<Order>,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let group = Group::load(deps.storage)?;
-    let client = GroupClient::new(env.contract.address.as_str());
     let (mut response, mut outbox) = (Response::new(), Outbox::default());
     for (index, order) in (first..).zip(orders) {
         let (seat, expires, number) = (order.seat, order.expires, order.number);
         let is_tried_once = order.act.is_tried_once();
         let must_wait = !response.messages.is_empty();
         let tried = match check(deps.as_ref(), env, &group.name, &order) {
-            Ok((signers, _)) if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => {
+            Ok((signers, _)) if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) => {
                 forwarded(order)
                     .and_then(|request| {
                         let sender = &signers.seat.1;
@@ -104,8 +103,8 @@ fn carry_from(
                 tried
             }
             Err(_) if must_wait => {
-                let retry = ExecuteMsg::RetryOrder { index, order };
-                response = response.add_message(client.execute(&retry, vec![])?);
+                let retry = GroupMsg::RetryOrder { index, order };
+                response = response.add_message(to_itself(env, &retry));
                 continue;
             }
             Err(error) => Err(error),
@@ -114,7 +113,7 @@ fn carry_from(
             Ok(Tried::Done(events)) => response.add_events(events),
             Ok(Tried::Sends(order)) => {
                 let payload = awaited(index, &order).payload();
-                let msg = client.execute(&ExecuteMsg::PerformOrder { order }, vec![])?;
+                let msg = to_itself(env, &GroupMsg::PerformOrder { order });
                 response.add_submessage(SubMsg::reply_on_error(msg, 0).with_payload(payload))
             }
             Err(error) => response.add_event(Event::OrderRefused {
@@ -129,11 +128,19 @@ fn carry_from(
     Ok(response)
 }
 
-fn forwarded(order: SignedOrder) -> Result<Forwarded, ContractError> {
-    let ExecuteMsg::BallotBox { proposal, request } = *order.act else {
+fn to_itself(env: &Env, msg: &GroupMsg) -> WasmMsg {
+    WasmMsg::Execute {
+        contract_addr: env.contract.address.as_str().into(),
+        msg: binary(msg),
+        funds: Vec::new(),
+    }
+}
+
+fn forwarded(order: Order) -> Result<Forwarded, ContractError> {
+    let GroupMsg::Base(ExecuteMsg::BallotBox { proposal, request }) = *order.act else {
         return Err(OrderError::NotAnAct.into());
     };
-    let SignedOrder {
+    let Order {
         number,
         expires,
         signatures,
@@ -151,7 +158,7 @@ fn forwarded(order: SignedOrder) -> Result<Forwarded, ContractError> {
     })
 }
 
-fn awaited(index: u32, order: &SignedOrder) -> Awaited {
+fn awaited(index: u32, order: &Order) -> Awaited {
     let (seat, expires, number) = (order.seat, order.expires, order.number);
     match order.act.is_tried_once() {
         true => Awaited::PaymentOrder {
@@ -173,7 +180,7 @@ enum Tried {
     /// The order was executed and produced these events.
     Done(Vec<cosmwasm_std::Event>),
     /// The order has not been executed, because it must run in a submessage.
-    Sends(SignedOrder),
+    Sends(Order),
 }
 
 /// Executes a verified order inline, and rolls it back if it fails or sends messages. The tuple holds its signers and
@@ -182,25 +189,17 @@ fn try_now(
     deps: &mut DepsMut,
     env: &Env,
     (signers, act_json): (Signers, String),
-    order: SignedOrder,
+    mut order: Order,
     dispatch: Dispatch,
 ) -> Result<Tried, ContractError> {
-    let SignedOrder {
-        seat,
-        act,
-        content_hash,
-        number,
-        expires,
-        signatures,
-    } = order;
     let mut storage = Undoable::over(deps.storage);
     let undoable = DepsMut {
         storage: &mut storage,
         api: deps.api,
         querier: deps.querier,
     };
-    let once = (seat, expires, number);
-    let done = do_act(undoable, env, signers, once, *act, dispatch);
+    let once = (order.seat, order.expires, order.number);
+    let done = do_act(undoable, env, signers, once, *order.act, dispatch);
     if let Ok(response) = &done
         && response.messages.is_empty()
     {
@@ -209,15 +208,8 @@ fn try_now(
     storage.undo();
     done?;
     // Running the action consumed it, so parse it again.
-    let act = from_json(act_json.as_bytes()).map_err(StdError::from)?;
-    Ok(Tried::Sends(SignedOrder {
-        seat,
-        act: Box::new(act),
-        content_hash,
-        number,
-        expires,
-        signatures,
-    }))
+    *order.act = from_json(act_json.as_bytes()).map_err(StdError::from)?;
+    Ok(Tried::Sends(order))
 }
 
 /// Message from the contract itself: executes an order whose signatures are verified. Everything else is checked again,
@@ -229,7 +221,7 @@ fn try_now(
 pub fn perform(
     deps: DepsMut,
     env: &Env,
-    order: SignedOrder,
+    order: Order,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let (signers, _) = admit(deps.as_ref(), env, &order)?;
@@ -243,15 +235,15 @@ fn do_act(
     env: &Env,
     signers: Signers,
     once: (SeatId, u64, u64),
-    act: ExecuteMsg,
+    act: GroupMsg,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let (seat, _, number) = once;
     carried::remember(deps.storage, env.block.time.seconds(), once)?;
     // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
     // wherever its signature appears.
-    let sender = match &act {
-        ExecuteMsg::DropWallet { wallet } => signers.named(wallet.key()),
+    let sender = match act.base() {
+        Some(ExecuteMsg::DropWallet { wallet }) => signers.named(wallet.key()),
         _ => None,
     };
     let info = MessageInfo {
@@ -259,7 +251,7 @@ fn do_act(
         funds: Vec::new(),
     };
     let (id, holder) = signers.seat;
-    if matches!(act, ExecuteMsg::ConfirmWallet { .. }) {
+    if matches!(act.base(), Some(ExecuteMsg::ConfirmWallet { .. })) {
         let wallet = holder
             .wallets()
             .and_then(|own| own.offered(info.sender.as_str()));
@@ -280,7 +272,7 @@ fn check(
     deps: Deps,
     env: &Env,
     group_name: &str,
-    order: &SignedOrder,
+    order: &Order,
 ) -> Result<(Signers, String), ContractError> {
     let (signers, subject) = admit(deps, env, order)?;
     let act_json = order.act_json()?;
@@ -313,7 +305,7 @@ fn check(
 }
 
 /// Validates everything about an order except its signatures. Returns the signers and the title of the order's subject.
-fn admit(deps: Deps, env: &Env, order: &SignedOrder) -> Result<(Signers, String), ContractError> {
+fn admit(deps: Deps, env: &Env, order: &Order) -> Result<(Signers, String), ContractError> {
     let (seat, now) = (order.seat, env.block.time.seconds());
     // Check this before the seat, which this very order may have given up, so that a resubmitter learns that the order
     // ran.
@@ -334,7 +326,7 @@ fn admit(deps: Deps, env: &Env, order: &SignedOrder) -> Result<(Signers, String)
 }
 
 /// Returns the title of the order's subject, after checking that its content is what was signed.
-fn subject(deps: Deps, order: &SignedOrder, subject: Subject<'_>) -> Result<String, ContractError> {
+fn subject(deps: Deps, order: &Order, subject: Subject<'_>) -> Result<String, ContractError> {
     let (proposal, title, content_hash, version) = match subject {
         Subject::None | Subject::New(_) if order.content_hash.is_some() => {
             return Err(OrderError::UnaskedContent.into());

@@ -4,12 +4,15 @@ use cosmwasm_std::{Env, Storage};
 
 use crate::cells::ended::has_ended;
 use crate::error::{ContractError, RecoveryError};
-use crate::msg::{ExecuteMsg, Initiator, SeatId};
+use crate::msg::{ExecuteMsg, GroupMsg, Initiator, SeatId};
 use crate::permission::Permission;
 use crate::seats::keys::SeatKeys;
 
 /// Whether this message is forbidden for a frozen seat. Every message is, unless it is listed here.
-pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
+pub(crate) const fn blocks(msg: &GroupMsg) -> bool {
+    let GroupMsg::Base(msg) = msg else {
+        return !matches!(msg, GroupMsg::ProposeUnder(_));
+    };
     // Cancelling a pledge only protects the stake.
     if let ExecuteMsg::Pledge { amount } = msg {
         return !amount.amount.is_zero();

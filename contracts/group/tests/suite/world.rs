@@ -248,7 +248,7 @@ impl World {
     }
 
     /// Sends a message to a group and ends the block.
-    pub fn attempt(&self, from: &Addr, to: &Addr, msg: &ExecuteMsg) -> Attempt {
+    pub fn attempt(&self, from: &Addr, to: &Addr, msg: &impl Serialize) -> Attempt {
         self.attempt_raw(from, to, msg, &[])
     }
 
@@ -329,7 +329,7 @@ pub fn call<M: Serialize>(contract: &Addr, msg: &M) -> CosmosMsg {
 pub fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
     Box::new(
         ContractWrapper::new(
-            contract::execute,
+            folkmoot_group::entry::execute,
             contract::instantiate,
             folkmoot_group::entry::query,
         )

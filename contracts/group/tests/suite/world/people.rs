@@ -131,7 +131,7 @@ impl Person {
     }
 
     /// Sends a message to a group.
-    pub fn sends(&self, group: &Group, msg: &ExecuteMsg) -> Attempt {
+    pub fn sends(&self, group: &Group, msg: &impl serde::Serialize) -> Attempt {
         self.world.attempt(&self.address, &group.address, msg)
     }
 

@@ -80,6 +80,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "site_host",
             "suspended_groups",
             "revoked_founders",
+            "moved_keys",
             "group_founders",
             "link_evidence",
             "invitees",

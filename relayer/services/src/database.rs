@@ -38,7 +38,8 @@ pub fn schema() -> Schema {
                 "0023_endorsements.sql",
                 "0024_unread_items.sql",
                 "0025_bank_transfers.sql",
-                "0026_mail_details.sql"
+                "0026_mail_details.sql",
+                "0028_moved_keys.sql"
             ]
         ),
         postgres: migrations!(
@@ -62,7 +63,8 @@ pub fn schema() -> Schema {
                 "0016_endorsements.sql",
                 "0017_unread_items.sql",
                 "0018_bank_transfers.sql",
-                "0019_mail_details.sql"
+                "0019_mail_details.sql",
+                "0021_moved_keys.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

@@ -6,6 +6,7 @@
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
 #![doc(hidden)]
 
+pub mod addresses;
 pub mod api_tokens;
 pub mod archive;
 pub mod backups;

@@ -38,8 +38,8 @@ pub enum SiteError {
     )]
     PublicUrl { given: String },
     #[error(
-        "this site's address is {fixed}, and members' passkeys would stop working at {given}: to move it \
-         anyway, change public_url in {file}"
+        "this site's address is {fixed}, and members' passkeys don't work at {given}: to move the site and \
+         their passkeys, run `folkmoot site address {given}`"
     )]
     AddressFixed {
         fixed: String,

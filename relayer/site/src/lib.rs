@@ -3,6 +3,7 @@
 //! [`Site::start`] creates whatever the [`SiteHome`] lacks and starts everything. Other commands
 //! find the running site through [`SiteHome::running`].
 
+mod address;
 mod backups;
 /// Internal.
 #[doc(hidden)]

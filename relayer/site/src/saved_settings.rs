@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use folkmoot_pages::Pages;
 
+use crate::settings::public_url;
 use crate::setup::SiteHost;
 use crate::{Settings, SiteError, mail};
 
@@ -50,6 +51,18 @@ impl SiteHost {
         // Opening a closed chain takes a restart.
         if saved.is_chain_closed() && !current.is_chain_closed() {
             current.closed_chain = Some(true);
+            self.changed.notify_one();
+        }
+
+        // An address that was mistyped by hand must not stop the running site.
+        let is_usable = saved
+            .public_url
+            .as_deref()
+            .is_some_and(|url| public_url(url).is_ok_and(|read| read == url));
+        if is_usable && saved.addresses() != current.addresses() {
+            current.public_url.clone_from(&saved.public_url);
+            current.former_urls.clone_from(&saved.former_urls);
+            current.ended_urls.clone_from(&saved.ended_urls);
             self.changed.notify_one();
         }
 

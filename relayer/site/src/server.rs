@@ -24,6 +24,7 @@ use crate::contracts::proxy_code;
 use crate::file_checks::{FileChecks, check_before_start};
 use crate::keys::Keys;
 use crate::routes::routes;
+use crate::settings::public_url;
 use crate::setup::SiteHost;
 use crate::{Contracts, Running, Settings, SetupLink, SiteError, SiteHome};
 
@@ -70,7 +71,14 @@ impl ServeOptions {
     fn settings(&self, home: &SiteHome) -> Result<Settings, SiteError> {
         let mut settings = Settings::read_or_new(home)?;
         if let Some(url) = &self.public_url {
-            settings.fix_address(url, home)?;
+            // A service's flag outlives `folkmoot site address`, and must not stop the next start.
+            match settings.addresses().earlier(&public_url(url)?) {
+                Some(former) => tracing::warn!(
+                    former,
+                    "--public-url names a former address, and is ignored"
+                ),
+                None => settings.fix_address(url, home)?,
+            }
         }
         settings.commons = self.commons.clone().or(settings.commons);
         settings.daily_backups = self.daily_backups.or(settings.daily_backups);

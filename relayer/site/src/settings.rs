@@ -4,6 +4,7 @@ use folkmoot_backup::stored::DEFAULT_DAILY_BACKUPS;
 use folkmoot_daemon::config::Config;
 use folkmoot_input::document::{self, Format};
 use folkmoot_localnet::{ChainFile, FileError};
+use folkmoot_services::addresses::has_same_host;
 use folkmoot_words::{Words, say};
 use reqwest::Url;
 use serde::de::DeserializeOwned;
@@ -28,6 +29,13 @@ pub struct Settings {
     pub chain_id: String,
     /// The address that members open. Passkeys are bound to its host name.
     pub public_url: Option<String>,
+    /// Internal. Earlier addresses, at which members can still approve a passkey for the current one.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former_urls: Vec<String>,
+    /// Earlier addresses that only redirect.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) ended_urls: Vec<String>,
     /// An SMTP URL, which may hold a password.
     pub mail_server: Option<String>,
     /// The sender of the site's mail.
@@ -108,11 +116,10 @@ impl Settings {
     /// Sets the public address, unless that would lock out the members' passkeys.
     pub(crate) fn fix_address(&mut self, given: &str, home: &SiteHome) -> Result<(), SiteError> {
         let given = public_url(given)?;
-        let host = |url: &str| Some(Url::parse(url).ok()?.host_str()?.to_owned());
         if let Some(fixed) = self
             .public_url
             .clone()
-            .filter(|url| host(url) != host(&given))
+            .filter(|url| !has_same_host(url, &given))
         {
             let file = home.settings_file();
             return Err(SiteError::AddressFixed { fixed, given, file });

@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_pages::{Host, MailSettings};
+use folkmoot_services::addresses::Addresses;
 use sha2::{Digest, Sha256};
 use tokio::sync::Notify;
 
@@ -93,6 +94,10 @@ impl SiteHost {
 impl Host for SiteHost {
     fn public_url(&self) -> Option<String> {
         self.settings().public_url.clone()
+    }
+
+    fn addresses(&self) -> Addresses {
+        self.settings().addresses()
     }
 
     fn founders(&self) -> Vec<String> {

@@ -43,6 +43,7 @@ const ROWS: &str = r#"
     INSERT INTO founder_links VALUES ('hash', 'Choir', 1, '', '');
     INSERT INTO site_host VALUES (1, 'w', '', 0);
     INSERT INTO suspended_groups VALUES ('g', 'g');
+    INSERT INTO moved_keys VALUES ('w', 'https://a.example');
     INSERT INTO revoked_founders VALUES ('w');
     INSERT INTO group_founders VALUES ('g', 'w');
     INSERT INTO link_evidence VALUES ('p', 'cursor', '', 0, '{}', 1);

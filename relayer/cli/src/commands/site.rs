@@ -1,5 +1,6 @@
 //! `folkmoot site`: commands for a site's operator.
 
+mod address;
 mod clock;
 mod close_chain;
 mod founder;
@@ -42,6 +43,7 @@ enum Command {
     /// Create a one-time link that makes you the site's host. The previous host loses access at once
     #[command(after_help = "Example:\n  folkmoot site host-link")]
     HostLink(ConfigArgs),
+    Address(address::AddressArgs),
     FounderLink(founder_link::FounderLinkArgs),
     Founder(founder::FounderArgs),
     Group(group::GroupArgs),
@@ -85,6 +87,7 @@ enum Command {
 pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::HostLink(args) => host_link::run(&args, output).await,
+        Command::Address(args) => address::run(args, output).await,
         Command::FounderLink(args) => founder_link::run(args, output).await,
         Command::Founder(args) => founder::run(args, output).await,
         Command::Group(args) => group::run(args, output).await,

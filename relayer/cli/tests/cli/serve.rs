@@ -259,7 +259,7 @@ fn a_start_that_would_lose_something_is_refused() {
     assert_has(&site.run(&["group", "list"]).error(), &["is not running"]);
     assert_has(&site.run(&["doctor"]).stdout, &["start the site with"]);
     let moved = serve(&site, &["--public-url", "https://other.example"]);
-    assert_has(&moved, &["passkeys would stop working"]);
+    assert_has(&moved, &["run `folkmoot site address "]);
     std::fs::remove_file(site.home().join("passphrase")).unwrap();
     assert_has(&serve(&site, &[]), &["their passphrase is not in"]);
     std::fs::remove_file(site.home().join("chain.sqlite")).unwrap();

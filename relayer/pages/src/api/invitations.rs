@@ -123,7 +123,11 @@ async fn issue(req: &RequestContext, request: LinkRequest) -> Result<PreparedLin
         answer.links = draft.links(&view, &req.site.settings.origin);
     }
     let group = view.group.address();
-    answer.prepared = Some(prepare_in(req, group, draft.message, Mode::Store).await?);
+    let mut prepared = prepare_in(req, group, draft.message, Mode::Store).await?;
+    if request.action != LinkAction::Revoke {
+        prepared.warnings.extend(req.local_link_warning());
+    }
+    answer.prepared = Some(prepared);
     Ok(answer)
 }
 

@@ -181,6 +181,7 @@ impl Pages {
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.
     pub fn set_host(&self, host: Arc<dyn Host>) {
         let host = self.0.host.get_or_init(|| host);
+        self.0.registers.addresses.get_or_init(|| host.addresses());
         host.enforce_suspensions(self.suspension_check());
     }
 

@@ -3,6 +3,7 @@
 mod assembly;
 mod attachments;
 mod extract;
+mod former_address;
 mod gallery;
 mod partner_checks;
 mod respond;

@@ -121,7 +121,7 @@ impl RequestContext {
         let headers = cookies.iter().map(|(name, value)| {
             (
                 header::SET_COOKIE,
-                self.site.cookie(name, value, is_for_card),
+                self.site.cookie(&self.headers, name, value, is_for_card),
             )
         });
         headers.collect()

@@ -355,6 +355,9 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.
 async fn render(mut req: RequestContext, page: Handler) -> Response {
+    if let Some(response) = Box::pin(super::former_address::intercept(&req)).await {
+        return response;
+    }
     req.renew_session().await;
     let is_action = !req.posted.is_empty() && req.form_value("form") != "sign-in";
     if is_action && let Err(error) = req.services().require_active(req.segment("group")) {

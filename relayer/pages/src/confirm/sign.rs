@@ -185,7 +185,7 @@ fn show<'v>(
         let restart = is_sign_in.then(|| paths::wallet(req.query_param("back")));
         let path = restart.as_deref().unwrap_or(req.uri.path());
         screen.apps = wallet_apps(req, &request.wallets, path);
-        let address = format!("{}{path}", req.site.settings.origin);
+        let address = format!("{}{path}", req.site.origin_for(&req.headers));
         let code = || Figure::qr_code(req.t("sign-elsewhere-how"), &address);
         let wallets = (req.words).either(request.wallets.iter().map(ToString::to_string));
         screen.manual = Some(Manual {

@@ -20,6 +20,7 @@ struct Screen<'a> {
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "landing");
+    crate::ui::announce_move(&mut page);
     let all = groups::list::by_name(req);
     let listed = all.iter().take(MAX_GROUPS);
     groups::list::export(&mut page);

@@ -57,6 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     // A private group is missing from the model until its member has signed in.
     let is_member = folkmoot_services::membership::is_site_member(&req.chain, wallet.key());
     let mut page = Page::named(req, "home");
+    crate::ui::announce_move(&mut page);
     let has_hidden_groups = crate::signing::ask_if_groups_are_hidden(&mut page);
     if has_hidden_groups && seats.is_empty() {
         page.title = req.t("page-sign-in");

@@ -1,6 +1,7 @@
 //! The pages for the person who runs the site.
 
 mod access;
+mod address;
 mod backups;
 mod chain;
 pub(crate) mod federation;

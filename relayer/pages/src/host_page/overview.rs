@@ -8,12 +8,13 @@ use folkmoot_services::subscriptions::mail;
 use folkmoot_words::say;
 
 use super::access::admit;
+use super::address::{self, AddressMove};
 use super::backups::{self, Backups};
 use super::founders::{self, Founders};
 use super::groups::GroupRow;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Chip, Form, Page, Tone};
+use crate::ui::{Chip, Form, Page, Tone, warn_if_local};
 
 #[derive(Template)]
 #[template(path = "screens/host.html")]
@@ -25,6 +26,7 @@ struct Screen<'v> {
     checks: Vec<CheckRow>,
     /// Set while the site is paused, because it doubts its clock.
     confirm_clock: Option<Form<'v>>,
+    address: Option<AddressMove<'v>>,
     groups: Vec<GroupRow>,
     backups: Option<Backups<'v>>,
     founders: Founders<'v>,
@@ -67,6 +69,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let founders = founders::section(&mut page, admin).await?;
     let confirm_clock = clock_form(&mut page);
     let backups = backups::section(&mut page).await;
+    warn_if_local(&mut page);
+    let address = address::section(req, admin).await?;
     let groups = admin.groups().await?;
     let mail_setup = mail_setup(req).await?;
     let checks = req.site.checks.list();
@@ -81,6 +85,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         groups: groups.iter().map(|one| GroupRow::new(req, one)).collect(),
         mail_setup,
         confirm_clock,
+        address,
         backups,
         founders,
     });

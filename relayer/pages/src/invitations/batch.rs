@@ -107,6 +107,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         (false, _) => {}
     }
     let mut page = Page::named(req, "invitations");
+    crate::ui::warn_if_local(&mut page);
     if is_issuing {
         page.attempt(issue::from_form(req, &view).await);
     }

@@ -45,6 +45,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let words = &req.words;
     let origin = &req.site.settings.origin;
     let mut page = Page::named(req, "invitations");
+    crate::ui::warn_if_local(&mut page);
     let own = req.seat_in(group);
     if !super::founded::congratulate(&mut page, group)
         && let Some(seat) = own.filter(|seat| req.now() < Seconds::days(1).after(seat.since))

@@ -31,6 +31,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let nothing = || Refusal::missing("nothing-to-print");
     let seed = issue::seed(req).ok_or_else(nothing)?;
     let mut page = Page::named(req, "invitations");
+    crate::ui::warn_if_local(&mut page);
     page.shows_section = false;
     let (places, pager) = page.paginate_cards("slips", view.sheet(&seed)?);
     if places.is_empty() {

@@ -1,12 +1,13 @@
 //! Gives a member a passkey for a new host name while the old one still works.
 //!
 //! The member creates the passkey at the new name, approves it at the old name with their old passkey, and confirms it
-//! at the new name. The steps at the new name need no sign-in, so they work before the site's own address changes.
+//! at the new name. The steps at the new name need no sign-in, so they also work before a group moves to another site.
 
 use askama::Template;
 use axum::http::header;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_services::group_names::host_of;
 use folkmoot_words::say;
 use serde_json::json;
 use url::Url;
@@ -25,7 +26,11 @@ struct Screen<'a> {
     code: String,
     /// Leads to the old address. `None` on the page at the old address.
     approve: Option<Link>,
+    /// Whether the old address is this site's own, so that its page links back here.
+    is_own_move: bool,
     groups: Vec<(String, Step<'a>)>,
+    /// Set once a step at this address is complete.
+    next: Option<Link>,
 }
 
 /// What is left to do in one group.
@@ -33,6 +38,20 @@ enum Step<'a> {
     Sign(Box<Form<'a>>),
     /// Nothing on this page. It has the key of a message that says why.
     Done(&'static str),
+}
+
+impl Step<'_> {
+    const fn ready(is_own_move: bool) -> Self {
+        Self::Done(match is_own_move {
+            true => "new-address-moved",
+            false => "new-address-ready",
+        })
+    }
+}
+
+/// One group is enough to go on, because another may be suspended or need a second signer.
+fn has_finished_step(groups: &[(String, Step<'_>)]) -> bool {
+    groups.iter().any(|(_, step)| matches!(step, Step::Done(_)))
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -62,7 +81,8 @@ fn site_url(typed: &str) -> Option<Url> {
 fn create(page: &mut Page<'_>) {
     let req = page.req;
     let mut form = Form::new(req, "new-address").prefilled();
-    form.preset("old-address", &req.site.settings.origin);
+    let former = req.site.former_addresses().first();
+    form.preset("old-address", former.unwrap_or(&req.site.settings.origin));
     let here = (req.headers.get(header::HOST)).and_then(|host| site_url(host.to_str().ok()?));
     let old = form.field("old-address", Control::Line(Vec::new()), |typed| {
         let old = site_url(typed).ok_or_else(|| req.t("fault-old-address"))?;
@@ -81,7 +101,8 @@ fn create(page: &mut Page<'_>) {
         page.attempt(Ok(Answer::redirect(paths::with(NEW_ADDRESS, &query))));
     }
     let setup = json!({ "wallets": [], "say": { "created": req.t("new-address-created") } });
-    let mut screen = FormScreen::new(form).intro([req.t("new-address-lead")]);
+    let mut screen =
+        FormScreen::new(form).intro([req.t("new-address-lead"), req.t("new-address-card")]);
     screen.wallets = Some(signing::wallet_buttons(req, "create", "new-address", setup));
     screen.show_on(page);
 }
@@ -95,6 +116,7 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
     else {
         return;
     };
+    let former = req.site.former_address(&req.headers);
     let (code, mut groups) = (short_code(new), Vec::new());
     for (group, seat) in req.seats() {
         let form = Form::about(req, "approve-passkey", group.address());
@@ -109,7 +131,8 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
             page.attempt(signing::order(req, group, wallet, act, name, summary).await);
         }
         let step = match seat.offered.contains(new) {
-            _ if seat.holder.keys().contains(&new.key()) => Step::Done("new-address-ready"),
+            _ if seat.holder.keys().contains(&new.key()) => Step::ready(former.is_some()),
+            true if former.is_some() => Step::Done("new-address-offered"),
             true => Step::Done("new-address-approved"),
             false => Step::Sign(form.into()),
         };
@@ -118,10 +141,20 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
     if groups.is_empty() {
         return signing::ask_for_wallet(page);
     }
+    let next = former.filter(|_| has_finished_step(&groups)).map(|former| {
+        let origin = &req.site.settings.origin;
+        let query = [("passkey", new.key()), ("old-address", former)];
+        Link {
+            label: say!(req.words, "new-address-return", host = host_of(origin)),
+            href: format!("{origin}{}", paths::with(NEW_ADDRESS, &query)),
+        }
+    });
     page.screen(&Screen {
         req,
         code,
         approve: None,
+        is_own_move: former.is_some(),
+        next,
         groups,
     });
 }
@@ -129,6 +162,8 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
 /// The step at the new address. It shows only what the chain shows anybody.
 async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
     let (req, mut groups) = (page.req, Vec::new());
+    let origin = old.origin().ascii_serialization();
+    let is_own_move = req.site.former_addresses().contains(&origin);
     for group in req.chain.groups.values() {
         let seats = &group.state.seats;
         let name = match req.model.group(group.address()) {
@@ -136,7 +171,7 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
             None => req.t("new-address-private-group"),
         };
         if seats.of(new.key()).is_some() {
-            groups.push((name, Step::Done("new-address-ready")));
+            groups.push((name, Step::ready(is_own_move)));
             continue;
         }
         // Another member could offer the same key, so each offer names its seat.
@@ -163,7 +198,6 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
             groups.push((format!("{name} · {member}"), Step::Sign(form.into())));
         }
     }
-    let origin = old.origin().ascii_serialization();
     let approve = Some(Link {
         label: say!(
             req.words,
@@ -176,6 +210,9 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
         req,
         code: short_code(new),
         approve,
+        is_own_move,
+        next: (is_own_move && has_finished_step(&groups))
+            .then(|| req.nav_link("page-sign-in", "/wallet?moved=yes")),
         groups,
     });
 }

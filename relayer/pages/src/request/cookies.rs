@@ -18,13 +18,13 @@ pub(crate) const SEED_COOKIE: &str = "invitation-seed";
 pub(crate) const RETURN_COOKIE: &str = "founded-for";
 
 impl Site {
-    fn is_secure(&self) -> bool {
-        self.settings.origin.starts_with("https://")
+    fn is_secure(&self, headers: &HeaderMap) -> bool {
+        self.origin_for(headers).starts_with("https://")
     }
 
     /// The `__Host-` prefix stops a neighbouring domain from planting a cookie.
-    pub(crate) fn cookie_prefix(&self) -> &'static str {
-        if self.is_secure() {
+    pub(crate) fn cookie_prefix(&self, headers: &HeaderMap) -> &'static str {
+        if self.is_secure(headers) {
             "__Host-folkmoot-"
         } else {
             "folkmoot-"
@@ -33,7 +33,13 @@ impl Site {
 
     /// Formats a `Set-Cookie` header. An empty value deletes the cookie. Cookies about the holder of a voting card end
     /// with the card's session.
-    pub(crate) fn cookie(&self, name: &str, value: &str, is_for_card: bool) -> String {
+    pub(crate) fn cookie(
+        &self,
+        headers: &HeaderMap,
+        name: &str,
+        value: &str,
+        is_for_card: bool,
+    ) -> String {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
             "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
@@ -42,12 +48,12 @@ impl Site {
             SEED_COOKIE | RETURN_COOKIE => Seconds::days(1),
             _ => PREFERENCE_LIFETIME,
         };
-        Cookie::build((format!("{}{name}", self.cookie_prefix()), value))
+        Cookie::build((format!("{}{name}", self.cookie_prefix(headers)), value))
             .path("/")
             .max_age(Duration::seconds(age.0.cast_signed()))
             .http_only(true)
             .same_site(SameSite::Lax)
-            .secure(self.is_secure())
+            .secure(self.is_secure(headers))
             .to_string()
     }
 
@@ -56,8 +62,9 @@ impl Site {
         let lines = headers.get_all(header::COOKIE).iter();
         let all =
             lines.flat_map(|line| Cookie::split_parse(String::from_utf8_lossy(line.as_bytes())));
+        let prefix = self.cookie_prefix(headers);
         let own = |cookie: Cookie<'_>| {
-            let name = cookie.name().strip_prefix(self.cookie_prefix())?;
+            let name = cookie.name().strip_prefix(prefix)?;
             Some((name.to_owned(), cookie.value().to_owned()))
         };
         all.flatten().filter_map(own).collect()

@@ -120,8 +120,8 @@ pub(crate) async fn order(
 }
 
 pub(crate) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {
-    let settings = &req.site.settings;
-    SignInService::new(&settings.origin, &settings.chain_id, SIGN_IN_LIFETIME)
+    let origin = req.site.origin_for(&req.headers);
+    SignInService::new(origin, &req.site.settings.chain_id, SIGN_IN_LIFETIME)
 }
 
 /// Prepares a sign-in, and redirects to the page for signing it.

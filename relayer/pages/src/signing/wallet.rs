@@ -13,7 +13,7 @@ use super::challenge::{self, CANDIDATES, Signer};
 use super::session::{back, name_wallet, sign_out, start_session};
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission, Values};
-use crate::ui::{Avatar, Buttons, Form, Icon, Page, WalletButtons};
+use crate::ui::{Avatar, Buttons, Form, Icon, Page, WalletButtons, announce_move};
 
 #[derive(Template)]
 #[template(path = "screens/sign_in.html")]
@@ -105,6 +105,7 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
         return name_wallet(req, &wallet).await;
     }
     page.check(&address);
+    announce_move(&mut page);
 
     let (words, back, invited_by) = (&req.words, req.query_param("back"), invitation(req));
     let is_newcomer =

@@ -1,9 +1,17 @@
 //! What the web app needs from a site that runs its own chain.
 
+use folkmoot_services::addresses::Addresses;
+
 /// The site behind the pages, when `folkmoot serve` runs them.
 pub trait Host: Send + Sync {
     /// The public address, once it is fixed. No passkey is made before that.
     fn public_url(&self) -> Option<String>;
+
+    /// Internal. Returns the current and earlier addresses. The pages restart when they change.
+    #[doc(hidden)]
+    fn addresses(&self) -> Addresses {
+        Addresses::default()
+    }
 
     /// The wallets that may create groups, besides those in the configuration.
     fn founders(&self) -> Vec<String>;

@@ -1,5 +1,6 @@
 //! The web app's settings, and the state that all requests share.
 
+mod addresses;
 pub(crate) mod client_addr;
 pub(crate) mod client_queue;
 mod commons_profiles;

@@ -1,5 +1,6 @@
 //! The frame, components and forms that screens are made of. Their markup is in `templates/`.
 
+mod address;
 mod chart;
 mod checkboxes;
 mod components;
@@ -29,6 +30,7 @@ mod text;
 mod unreached;
 mod waiting;
 
+pub(crate) use address::{announce_move, warn_if_local};
 pub(crate) use chart::{Figure, StepChart};
 pub(crate) use components::{
     Avatar, Bar, Chip, EmptyState, Icon, Link, PersonPicker, Progress, ProposalCard, Timeline,

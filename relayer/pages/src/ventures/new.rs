@@ -68,6 +68,7 @@ pub(super) async fn choose_group<'a>(page: &mut Page<'a>) -> Result<Option<&'a G
 }
 
 async fn show(mut page: Page<'_>, kind: PlanKind) -> Reply {
+    crate::ui::warn_if_local(&mut page);
     let req = page.req;
     let Some(group) = choose_group(&mut page).await? else {
         return page.finish();
@@ -108,6 +109,7 @@ pub(super) async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&st
         return Ok(Answer::redirect(components::path(plan)));
     }
     let mut page = Page::new(req, ventures::title(&req.words, &req.chain, plan));
+    crate::ui::warn_if_local(&mut page);
     for (link, email) in links.iter().zip(emails) {
         if !email.is_empty() {
             mail(&mut page, plan, link, email).await;

@@ -31,6 +31,7 @@ struct Screen<'a> {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::new(req, req.t("oversight-start"));
+    crate::ui::warn_if_local(&mut page);
     let Some(group) = choose_group(&mut page).await? else {
         return page.finish();
     };

@@ -7,6 +7,7 @@ mod admin;
 mod founders;
 mod groups;
 mod host_key;
+mod moved_keys;
 mod suspension;
 
 pub use admin::Admin;
@@ -14,4 +15,6 @@ pub use founders::Founder;
 pub(crate) use founders::{record_founder, require_no_suspended_group};
 pub use groups::{GroupState, HostedGroup};
 pub use host_key::{LINK_PATH, check_link, is_host, name_first_host, new_link, use_link};
+pub(crate) use moved_keys::move_task;
+pub use moved_keys::{NotMoved, forget_move, record_visit};
 pub use suspension::suspend_subgroups;

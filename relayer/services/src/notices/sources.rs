@@ -79,6 +79,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(crate::delegations::notices(cx, group, seat));
     all.extend(crate::subscriptions::reach::notices(cx, group).await?);
+    all.extend(crate::hosting::move_task(cx, group, seat).await?);
     all.extend(committees::notices(cx, group, seat));
     all.extend(money(cx, crate::books::tasks(cx, group).await?));
     all.extend(money(cx, crate::books::updates(cx, group).await?));

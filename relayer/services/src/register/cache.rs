@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::ops::Deref;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
@@ -19,6 +19,7 @@ use super::publishing;
 use super::resolver::GrowingResolver;
 use super::snapshot::Register;
 use super::store::{self, Profile};
+use crate::addresses::Addresses;
 use crate::database::Database;
 use crate::health::Check;
 use crate::membership::{renamed_partners, with_partners_at};
@@ -85,6 +86,8 @@ impl Deref for Readable {
 pub struct Registers {
     /// A suspended group is hidden like a members-only one.
     pub restrictions: Restrictions,
+    /// Set if `folkmoot serve` runs the site. The web app restarts when they change.
+    pub addresses: OnceLock<Addresses>,
     profiles: Mutex<Profiles>,
     sum_of_versions: AtomicI64,
     refreshed_at: AtomicU64,

@@ -399,6 +399,25 @@ submit-confirm-passkey = Confirm my new passkey
 new-address-approved = Approved. Go back to the tab with the new address, and confirm it there.
 new-address-private-group = A private group
 new-address-ready = Your new passkey is ready. Sign in with it at the new address once the group has moved.
+new-address-moved = Your new passkey is ready.
+new-address-return = Continue at { $host }
+new-address-two-steps = Approve the passkey at the old address for each of your groups. That page then brings you back here to confirm it.
+new-address-offered = Approved. Confirm it at the new address.
+new-address-card = A voting card needs no move. Sign in with it as usual.
+moved-task = This site is now at { $host }. Move your passkey
+moved-notice = This site has moved from { $host }. A passkey that you created there doesn't work here until you move it.
+moved-start = Move my passkey
+moved-heading = New address
+moved-former-open = Members can still move their passkeys from { $former }.
+moved-group = { $group }: { $count ->
+        [one] 1 member hasn't
+       *[other] { $count } members haven't
+    } signed in at the new address
+moved-everybody = Everybody has moved.
+moved-how-to-end = When everybody has moved, end the former address on the server:
+links-are-local = Links to { $url } open only on the computer that runs this site. Before you send or print any, the host must set a public address with “folkmoot site address”.
+problem-site-moved = This site has moved, so your form wasn't saved. Copy your text, and send it again at the new address:
+problem-address-ended = Passkeys can no longer be moved from this address. Recover your membership here:
 
 # Moving a group to another host
 page-move = Move to another host

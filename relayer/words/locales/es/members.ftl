@@ -399,6 +399,25 @@ submit-confirm-passkey = Confirmar mi nueva llave de acceso
 new-address-approved = Aprobada. Vuelve a la pestaña de la nueva dirección y confírmala allí.
 new-address-private-group = Un grupo privado
 new-address-ready = Tu nueva llave de acceso está lista. Inicia sesión con ella en la nueva dirección cuando el grupo se haya trasladado.
+new-address-moved = Tu nueva llave de acceso está lista.
+new-address-return = Continuar en { $host }
+new-address-two-steps = Aprueba la llave de acceso en la dirección anterior para cada uno de tus grupos. Esa página te traerá de vuelta para confirmarla.
+new-address-offered = Aprobada. Confírmala en la nueva dirección.
+new-address-card = No hace falta trasladar una tarjeta de voto. Inicia sesión con ella como siempre.
+moved-task = Este sitio está ahora en { $host }. Traslada tu llave de acceso
+moved-notice = Este sitio se ha trasladado desde { $host }. Una llave de acceso creada allí no funciona aquí hasta que la traslades.
+moved-start = Trasladar mi llave de acceso
+moved-heading = Nueva dirección
+moved-former-open = Los miembros aún pueden trasladar sus llaves de acceso desde { $former }.
+moved-group = { $group }: { $count ->
+        [one] 1 miembro no ha
+       *[other] { $count } miembros no han
+    } iniciado sesión en la nueva dirección
+moved-everybody = Todos se han trasladado.
+moved-how-to-end = Cuando todos se hayan trasladado, cierra la dirección anterior en el servidor:
+links-are-local = Los enlaces a { $url } solo se abren en el ordenador que ejecuta este sitio. Antes de enviar o imprimir alguno, quien lo aloja debe darle una dirección pública con «folkmoot site address».
+problem-site-moved = Este sitio se ha trasladado y tu formulario no se ha guardado. Copia tu texto y envíalo de nuevo en la nueva dirección:
+problem-address-ended = Ya no se pueden trasladar llaves de acceso desde esta dirección. Recupera tu acceso aquí:
 
 # Moving a group to another host
 page-move = Trasladar a otro servidor

@@ -239,6 +239,13 @@ async fn prepare(
         dry_run,
     };
     let answer = app.call(&routes::ISSUE, &path, &request).await?;
+    for warning in answer
+        .prepared
+        .iter()
+        .flat_map(|prepared| &prepared.warnings)
+    {
+        print_stderr(&format!("{}{}", warn("warning: "), display::line(warning)));
+    }
     let act = answer.prepared.map(|prepared| base_message(prepared.act));
     let draft = match act.transpose()? {
         None => None,

@@ -14,18 +14,22 @@ const LIFETIME: Seconds = Seconds::hours(24);
 
 pub async fn run(args: &ConfigArgs, output: &mut Output) -> Result<(), CliError> {
     let site = LocalSite::open(args).await?;
+    output.print(&create(&site).await?)
+}
+
+pub(super) async fn create(site: &LocalSite) -> Result<HostLink, CliError> {
     let expires = LIFETIME.after(SystemClock.now());
     let secret = new_link(&site.db, expires).await.map_err(database_failed)?;
     site.notify().await;
-    output.print(&HostLink {
+    Ok(HostLink {
         link: format!("{}{LINK_PATH}{secret}", site.origin),
         expires,
     })
 }
 
 #[derive(Serialize)]
-struct HostLink {
-    link: String,
+pub(super) struct HostLink {
+    pub link: String,
     /// In Unix seconds.
     expires: u64,
 }

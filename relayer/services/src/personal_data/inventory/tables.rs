@@ -129,6 +129,7 @@ pub const WEB_APP: &[Class<&str>] = &[
             "site_host",
             "suspended_groups",
             "revoked_founders",
+            "moved_keys",
             "group_founders",
         ],
         only_in_backups("the host needs it to protect the site, and it names people only by key"),

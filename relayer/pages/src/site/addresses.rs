@@ -1,0 +1,38 @@
+//! Works out which of the site's addresses a request was sent to.
+
+use axum::http::{HeaderMap, header};
+
+use super::Site;
+
+impl Site {
+    /// Returns the addresses at which members can still approve a new passkey, oldest first.
+    pub(crate) fn former_addresses(&self) -> &[String] {
+        let addresses = self.registers.addresses.get();
+        addresses.map_or(&[], |addresses| &addresses.former)
+    }
+
+    /// Returns the former or ended address that a request was sent to.
+    pub(crate) fn earlier_address(&self, headers: &HeaderMap) -> Option<&str> {
+        let addresses = self.registers.addresses.get()?;
+        let host = headers.get(header::HOST)?.to_str().ok()?;
+        let earlier = addresses.earlier(&format!("http://{host}"))?;
+        // A proxy for the current address may put its upstream, such as `localhost:8080`, in place of the host.
+        let is_upstream = earlier.starts_with("http://")
+            && addresses.current.starts_with("https://")
+            && headers.contains_key("x-forwarded-for");
+        (!is_upstream).then_some(earlier)
+    }
+
+    /// Like [`Self::earlier_address`], unless the host has ended that address.
+    pub(crate) fn former_address(&self, headers: &HeaderMap) -> Option<&str> {
+        let earlier = self.earlier_address(headers)?;
+        let mut open = self.former_addresses().iter();
+        open.any(|former| former == earlier).then_some(earlier)
+    }
+
+    /// Returns the origin that a request's cookies and sign-in belong to.
+    pub(crate) fn origin_for(&self, headers: &HeaderMap) -> &str {
+        self.former_address(headers)
+            .unwrap_or(&self.settings.origin)
+    }
+}

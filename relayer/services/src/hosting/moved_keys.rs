@@ -1,0 +1,126 @@
+//! Tracks which members have signed in since the site's address changed.
+//!
+//! The chain doesn't know a passkey's host name, and a voting card looks like a passkey but works anywhere. So only using
+//! a key at the new address shows that a member has moved.
+
+use std::collections::HashSet;
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_api::wallet::{Holder, Wallet};
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+use serde::Serialize;
+
+use super::admin::Admin;
+use crate::addresses::Addresses;
+use crate::context::Context;
+use crate::database::Database;
+use crate::error::Error;
+use crate::group_names::host_of;
+use crate::notices::Notice;
+use crate::paths;
+
+/// The members of one group who would be locked out if the former address ended now.
+#[derive(Debug, Serialize)]
+pub struct NotMoved {
+    pub group: String,
+    pub name: String,
+    /// The host can't read a private group's names.
+    pub seats: Vec<SeatId>,
+}
+
+impl Admin<'_> {
+    /// Lists the groups in which somebody hasn't signed in at `origin`.
+    pub async fn not_moved(self, origin: &str) -> Result<Vec<NotMoved>, Error> {
+        let select = sqlx::query_scalar("SELECT wallet FROM moved_keys WHERE origin = $1");
+        let moved: Vec<String> = select.bind(origin).fetch_all(self.db.readers()).await?;
+        let moved = HashSet::from_iter(moved);
+        let mut all = Vec::new();
+        for group in self.chain.groups.values() {
+            let held = group.state.seats.held();
+            let late = held.filter(|seat| !can_sign(seat, &moved));
+            let seats = Vec::from_iter(late.map(|seat| seat.seat));
+            if !seats.is_empty() {
+                all.push(NotMoved {
+                    group: group.address().to_owned(),
+                    name: group.name().to_owned(),
+                    seats,
+                });
+            }
+        }
+        Ok(all)
+    }
+}
+
+fn can_sign(seat: &SeatView, moved: &HashSet<String>) -> bool {
+    let Holder::Keys {
+        wallets,
+        signatures,
+    } = &seat.holder
+    else {
+        return true;
+    };
+    let works =
+        |wallet: &&Wallet| !matches!(wallet, Wallet::Passkey(_)) || moved.contains(wallet.key());
+    wallets.iter().filter(works).count() >= usize::from(*signatures)
+}
+
+fn current_move(cx: Context<'_>) -> Option<&Addresses> {
+    let addresses = cx.registers.addresses.get()?;
+    addresses.is_moving().then_some(addresses)
+}
+
+async fn has_moved(db: &Database, wallet: &str, origin: &str) -> Result<bool, sqlx::Error> {
+    let select = sqlx::query("SELECT wallet FROM moved_keys WHERE wallet = $1 AND origin = $2");
+    let select = select.bind(wallet).bind(origin);
+    Ok(select.fetch_optional(db.readers()).await?.is_some())
+}
+
+/// Records that the caller is signed in at the current address. It does nothing for a stranger, or outside a move.
+pub async fn record_visit(cx: Context<'_>) -> Result<(), Error> {
+    let Some((addresses, wallet)) = current_move(cx).zip(cx.caller.wallet()) else {
+        return Ok(());
+    };
+    let is_member = cx.chain.seats_of(wallet).next().is_some();
+    if is_member && !has_moved(cx.db, wallet, &addresses.current).await? {
+        let insert = sqlx::query(
+            "INSERT INTO moved_keys (wallet, origin) VALUES ($1, $2) ON CONFLICT (wallet) DO UPDATE SET origin = $2",
+        );
+        let insert = insert.bind(wallet).bind(addresses.current.as_str());
+        insert.execute(cx.db.writer()).await?;
+    }
+    Ok(())
+}
+
+/// Deletes the record of who has moved, once no former address is left.
+pub async fn forget_move(db: &Database) -> Result<(), sqlx::Error> {
+    let delete = sqlx::query("DELETE FROM moved_keys");
+    delete.execute(db.writer()).await.map(drop)
+}
+
+/// Returns the task of moving a passkey. It reaches the member by mail, because they can't sign in yet.
+pub(crate) async fn move_task(
+    cx: Context<'_>,
+    group: &Group,
+    seat: &SeatView,
+) -> Result<Option<Notice>, Error> {
+    let Some(addresses) = current_move(cx) else {
+        return Ok(None);
+    };
+    let mut moved = HashSet::new();
+    for key in seat.holder.keys() {
+        if has_moved(cx.db, key, &addresses.current).await? {
+            moved.insert(key.to_owned());
+        }
+    }
+    if can_sign(seat, &moved) {
+        return Ok(None);
+    }
+    let host = host_of(&addresses.current);
+    // The key names no group, so a member of several gets one task.
+    let key = format!("todo/new-address/{host}");
+    let title = say!(cx.words, "moved-task", host = host);
+    let path = paths::NEW_ADDRESS.to_owned();
+    Ok(Some(Notice::task(cx, group, key, title, path)))
+}

@@ -17,7 +17,7 @@ use folkmoot_wire::Decode;
 
 use crate::ballots::vote;
 use crate::bylaws::forwarding;
-use crate::cells::{founding, winding};
+use crate::cells::{founding, setting_up, winding};
 use crate::error::{ContractError, LinkError};
 use crate::events::Event;
 use crate::joint::{decided, fan_out, farewells, links, parting, roll_up, upstream};
@@ -32,7 +32,7 @@ use crate::proposals::motions::schedule;
 use crate::proposals::{amend, decide, perform, propose};
 use crate::recovery::{announcing, freeze, plan, settling};
 use crate::reviews::{concerns, linking, notices, refer, veto};
-use crate::roles::{filling, nominating};
+use crate::roles::{self, filling, nominating};
 use crate::seats::{delegating, invitations, membership, wallets, weights};
 use crate::treasury::{allowance, books, budgets, deposits, funds, paying_in, paying_out, staking};
 use crate::ventures::{self, entries, partner, shares};
@@ -86,6 +86,8 @@ pub(crate) fn dispatch(
     }
     match msg {
         GroupMsg::Base(msg) => dispatch_base(deps, env, info, caller, msg),
+        GroupMsg::SetUp(settings) => setting_up::set_up(deps, env, *settings),
+        GroupMsg::ConfirmOfficers(msg) => roles::founding::confirm(deps, env, info, caller, &msg),
         GroupMsg::CarryOrders { orders } => carrying::carry(deps, env, orders, dispatch),
         GroupMsg::PerformOrder { order } => carrying::perform(deps, env, order, dispatch),
         GroupMsg::RetryOrder { index, order } => carrying::retry(deps, env, index, order, dispatch),

@@ -5,6 +5,8 @@ use cosmwasm_std::{Deps, Env, MessageInfo, Storage};
 pub use folkmoot_api::permission::Permission;
 
 use crate::cells::group::Group;
+use crate::charter::charters::charter_in_force;
+use crate::documents::archive::is_federation;
 use crate::error::{ContractError, PermissionError, Refusal};
 use crate::events::coin_list;
 use crate::msg::{ExecuteMsg, GroupMsg, SeatId, Standing};
@@ -83,7 +85,7 @@ pub(crate) fn authorise(
             Err(error) if is_not_a_member(&error) => Ok(Caller::Anybody),
             Err(error) => Err(error),
             Ok((id, seat)) => {
-                check_seat(deps, env, permission, id, &seat)?;
+                check_seat(deps, env, msg, id, &seat)?;
                 Ok(Caller::Seat(id, Box::new(seat)))
             }
         },
@@ -94,7 +96,7 @@ pub(crate) fn authorise(
         | Permission::KeysSeat
         | Permission::Representative => {
             let (id, seat) = acting_seat(deps, env, info)?;
-            check_seat(deps, env, permission, id, &seat)?;
+            check_seat(deps, env, msg, id, &seat)?;
             Ok(Caller::Seat(id, Box::new(seat)))
         }
     }
@@ -143,15 +145,19 @@ fn acting_seat(deps: Deps, env: &Env, info: &MessageInfo) -> Result<(SeatId, Sea
     }
 }
 
-/// Checks that a seat has the given permission.
+/// Checks that a seat may send the message.
 pub(crate) fn check_seat(
     deps: Deps,
     env: &Env,
-    permission: Permission,
+    msg: &GroupMsg,
     seat_id: SeatId,
     seat: &Seat,
 ) -> Result<(), ContractError> {
-    if permission == Permission::CoreSeat && seat.standing() != Standing::Core {
+    let permission = msg.permission();
+    if permission == Permission::CoreSeat
+        && seat.standing() != Standing::Core
+        && !reviews_as_officer(deps.storage, env, msg, seat_id)?
+    {
         return Err(PermissionError::NotCore {
             seat: seat_id,
             standing: seat.standing().as_str(),
@@ -176,6 +182,25 @@ pub(crate) fn check_seat(
         _ => return Ok(()),
     };
     Err(refused.into())
+}
+
+/// A federation's voters may all be groups, so its officers can confirm or discard an entry without having a vote.
+fn reviews_as_officer(
+    storage: &dyn Storage,
+    env: &Env,
+    msg: &GroupMsg,
+    seat: SeatId,
+) -> Result<bool, ContractError> {
+    let is_review = matches!(
+        msg.base(),
+        Some(ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_))
+    );
+    if !is_review || !is_federation(storage)? {
+        return Ok(false);
+    }
+    let (_, charter) = charter_in_force(storage)?;
+    let mut roles = charter.spec().roles.iter();
+    Ok(roles.any(|role| check_role(storage, env, &role.name, seat).is_ok()))
 }
 
 /// Checks that a seat currently holds a role.

@@ -21,6 +21,7 @@ pub(crate) fn answer_added(
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
         GroupQuery::SilentGroups {} => binary(&joint::silence::list(deps.storage)?),
+        GroupQuery::Founding {} => binary(&roles::queries::founding(deps, env)?),
         GroupQuery::HasBallots { proposal } => {
             binary(&joint::silence::has_ballots(deps, env, proposal)?)
         }

@@ -12,6 +12,7 @@
 //! | `proposals::voting_day` | `{` when voting started after a notice |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
+//! | `roles::reservations` | `&` offices reserved at founding |
 //! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |
 //! | [`cells::group`](crate::cells::group) | `i` the group itself |
 //! | [`reviews::houses`](crate::reviews::houses) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |

@@ -497,10 +497,11 @@ pub enum ExecuteMsg {
     /// Records income or a reversal in the books. A treasurer can send it, or any core member while there is none.
     #[permission(OwnSeat)]
     RecordEntry(Entry),
-    /// Applies an entry, given exactly as recorded, to the balance. Any core seat but the recorder's can send it.
+    /// Applies an entry, given exactly as recorded, to the balance. Any core seat but the recorder's can send it,
+    /// and so can a federation's other officers.
     #[permission(CoreSeat)]
     ConfirmEntry(Entry),
-    /// Removes a recorded entry that hasn't been confirmed. Any core seat can send it.
+    /// Removes a recorded entry that hasn't been confirmed. Any core seat can send it, and so can a federation's officers.
     #[permission(CoreSeat)]
     DiscardEntry(Entry),
     /// Sets the group's first bylaws. Only the founder can send it, and only before the group is founded.

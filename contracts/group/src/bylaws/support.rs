@@ -63,7 +63,7 @@ impl Office {
     }
 
     pub(crate) fn is_mid_term(&self, seat: SeatId) -> bool {
-        self.roster.is_held_by(seat, self.end_of_term)
+        self.roster.is_in_term(seat, self.end_of_term)
     }
 
     /// Returns the share of the ballots that a candidate needs in the count.

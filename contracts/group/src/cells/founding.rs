@@ -15,6 +15,7 @@ use crate::error::{ContractError, FoundingError};
 use crate::events::Event;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
+use crate::roles::founding::seat_sole_member;
 use crate::seats::{invitations, membership, registry};
 use crate::ventures::{shares, state};
 
@@ -42,6 +43,8 @@ pub fn instantiate(
         sealed: false,
         sunset,
         created_at: now,
+        founding_voters: None,
+        has_voters: false,
     };
     let response = admit_all(&mut deps, env, msg.seats)?;
     if msg.founded {
@@ -112,10 +115,11 @@ pub fn set_venture_terms(
 #[inline(never)]
 pub fn found(mut deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     let group = unfounded(&deps)?;
-    Ok(Response::new().add_event(complete(&mut deps, env, group)?))
+    let founded = complete(&mut deps, env, group)?;
+    Ok(seat_sole_member(deps.storage, env)?.add_event(founded))
 }
 
-fn unfounded(deps: &DepsMut) -> Result<Group, ContractError> {
+pub(super) fn unfounded(deps: &DepsMut) -> Result<Group, ContractError> {
     let group = Group::load(deps.storage)?;
     match group.founded_at {
         None => Ok(group),

@@ -1,12 +1,14 @@
 //! The group's own record, and the checks for whether the group may act.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, StdResult, Storage};
+use folkmoot_api::founding::VOTERS_WAIT;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
-use crate::error::{ContractError, FoundingError};
+use crate::error::{ContractError, FoundingError, InvitationError};
+use crate::msg::Height;
 use crate::querier;
-use crate::seats::batches;
+use crate::seats::{batches, registry};
 use crate::table::Single;
 
 const GROUP: Single<Group> = Single::new("i");
@@ -28,6 +30,12 @@ pub struct Group {
     /// When the contract was instantiated, in Unix seconds.
     #[serde(default)]
     pub created_at: u64,
+    /// How many member groups and delegates a federation was founded for.
+    #[serde(default)]
+    pub founding_voters: Option<u32>,
+    /// Whether a federation has stopped waiting for its founding voters. It doesn't wait again if some of them leave.
+    #[serde(default)]
+    pub has_voters: bool,
 }
 
 impl Group {
@@ -89,6 +97,38 @@ impl Group {
         }
         group.must_last(env)?;
         Ok(group)
+    }
+
+    /// Like [`Self::ready`], and also waits for a federation's founding voters. They join by forming links, which therefore
+    /// can't wait for them.
+    pub(crate) fn ready_to_decide(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
+        let mut group = Self::ready(deps, env)?;
+        if let Some(count) = group.founding_voters
+            && !group.has_voters
+        {
+            // A member who joined in this block can't vote on a proposal that opens in it.
+            let claimed = registry::totals_at(deps.storage, Height(env.block.height))?
+                .all
+                .seats;
+            if let Some(until) = group.waits_for_voters(claimed, env.block.time.seconds()) {
+                return Err(InvitationError::Waiting {
+                    claimed,
+                    count,
+                    until,
+                }
+                .into());
+            }
+            group.has_voters = true;
+            group.save(deps.storage);
+        }
+        Ok(group)
+    }
+
+    /// Returns the time until which a federation with `joined` voters waits for more, if it is still waiting.
+    pub(crate) fn waits_for_voters(&self, joined: u32, now: u64) -> Option<u64> {
+        let until = VOTERS_WAIT.after(self.founded_at?);
+        let is_short = !self.has_voters && joined <= self.founding_voters? / 2;
+        (is_short && now < until).then_some(until)
     }
 }
 

@@ -8,5 +8,6 @@ pub(crate) mod ended;
 pub(crate) mod founding;
 pub(crate) mod group;
 pub(crate) mod queries;
+pub(crate) mod setting_up;
 pub(crate) mod subgroups;
 pub(crate) mod winding;

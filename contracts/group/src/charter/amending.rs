@@ -95,7 +95,7 @@ pub(crate) fn amend_charter(
     let (old, new) = (before.spec(), after.spec());
     let bylaws = settings::load(deps.storage)?.bylaws;
     let could_vote = secrecy::check_charter(deps.storage, old, bylaws.as_ref()).is_ok();
-    filling::end_missing(deps.storage, env, old, new)?;
+    filling::follow_amendment(deps.storage, env, old, new)?;
     if weights::are_moved(old, new) {
         weights::weigh_all(deps.storage, env, new)?;
     }

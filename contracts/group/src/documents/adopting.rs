@@ -60,6 +60,29 @@ pub(crate) fn adopt(
     let decision = book::load(deps.storage, proposal)?;
     let parties = decision.parties().to_vec();
     check_owner(deps.storage, &kind, &parties, decision.opened_height())?;
+    record(deps.storage, env, response, (proposal, parties), spec)
+}
+
+/// Adopts a document of the founder, under proposal 0.
+pub(crate) fn adopt_at_founding(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    spec: DocumentSpec,
+) -> Result<Response, ContractError> {
+    spec.check()?;
+    record(storage, env, response, (ProposalId(0), Vec::new()), spec)
+}
+
+#[inline(never)]
+fn record(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    (proposal, parties): (ProposalId, Vec<SeatId>),
+    spec: DocumentSpec,
+) -> Result<Response, ContractError> {
+    let kind = spec.kind.key();
     let sha256 = spec.sha256.to_hex();
     let pair = |answer: Answer| (answer.requirement, answer.agreement);
     let document = archive::Document {
@@ -72,7 +95,7 @@ pub(crate) fn adopt(
         height: Height(env.block.height),
         parties,
     };
-    let version = archive::adopt(deps.storage, &kind, &document)?;
+    let version = archive::adopt(storage, &kind, &document)?;
     Ok(response.add_event(Event::DocumentAdopted {
         kind: &kind,
         version,

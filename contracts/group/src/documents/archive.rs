@@ -1,9 +1,11 @@
 //! Storage for adopted documents. Every version is kept.
 
 use cosmwasm_std::{Binary, Order, StdResult, Storage};
+use folkmoot_api::reserved::{FEDERATION, FEDERATION_LINK};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
+use crate::document::DocumentKind;
 use crate::error::DocumentError;
 use crate::msg::{Height, ProposalId, SeatId};
 use crate::storage::{after, page};
@@ -61,6 +63,16 @@ pub(crate) fn load(
         }
         .into()
     })
+}
+
+/// Whether the group has adopted the reserved document that makes it a federation.
+pub(crate) fn is_federation(storage: &dyn Storage) -> Result<bool, crate::ContractError> {
+    let kind = DocumentKind::Other(FEDERATION.into()).key();
+    let Some(version) = latest(storage, &kind)? else {
+        return Ok(false);
+    };
+    let document = load(storage, &kind, version)?;
+    Ok(document.uri == FEDERATION_LINK && document.parties.is_empty())
 }
 
 /// Returns a page of document kinds, each with its latest version number.

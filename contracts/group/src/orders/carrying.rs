@@ -320,7 +320,7 @@ fn admit(deps: Deps, env: &Env, order: &Order) -> Result<(Signers, String), Cont
         let signers = *signers_seat;
         return Err(OrderError::OtherSeat { seat, signers }.into());
     }
-    check_seat(deps, env, order.act.permission(), seat, holder)?;
+    check_seat(deps, env, &order.act, seat, holder)?;
     let subject = subject(deps, order, ordered.subject)?;
     Ok((signers, subject))
 }

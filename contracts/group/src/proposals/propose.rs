@@ -45,7 +45,7 @@ pub fn propose(
     spec: ProposalSpec,
     meeting: Option<MeetingSpec>,
 ) -> Result<Response, ContractError> {
-    let group = Group::ready(&mut deps, env)?;
+    let group = Group::ready_to_decide(&mut deps, env)?;
     check_formed(deps.storage)?;
     check_title(&spec.title)?;
     if meeting.is_none() && amendments::is_among(&spec.actions) {

@@ -2,16 +2,18 @@
 //! Nothing here waits for a particular person, and terms expire without a transaction.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::special_rules::is_unlimited_role;
 
 use crate::cells::group::Group;
 use crate::charter::charters::charter_in_force;
 use crate::charter::{CharterSpec, Filling, Role};
-use crate::error::{ContractError, RoleError, SeatError};
-use crate::events::{Event, RoleEvent};
+use crate::error::{ContractError, InvitationError, RoleError, SeatError};
+use crate::events::{Event, FoundingEvent, RoleEvent};
 use crate::limits::MAX_REPRESENTATIVES;
 use crate::msg::{Height, SeatId, Standing};
 use crate::permission::Caller;
 use crate::proposals::decision::moment;
+use crate::roles::reservations;
 use crate::roles::roster::{Desk, Roster, end_role, nomination};
 use crate::roles::turns::{Turn, turn};
 use crate::seats::live::{gone, live, still_there};
@@ -36,15 +38,18 @@ const fn check_person(id: SeatId, seat: &Seat) -> Result<(), RoleError> {
     Ok(())
 }
 
-/// Checks that the role has a free place, not counting one that `seat` already holds.
+/// Checks that the role has a free place, not counting one that `seat` already holds. A holder whose term is over
+/// gives way to a successor.
 pub(crate) fn check_place(
     roster: &Roster,
     role: &Role,
     seat: Option<SeatId>,
     now: u64,
 ) -> Result<(), RoleError> {
-    let others = u32::try_from(roster.others(seat, now)).unwrap_or(u32::MAX);
-    if others >= role.places {
+    let others = roster
+        .in_term(now)
+        .filter(|holding| Some(holding.seat) != seat);
+    if others.count() >= role.places as usize {
         return Err(RoleError::Full {
             role: role.name.clone(),
             places: role.places,
@@ -91,13 +96,49 @@ pub(crate) fn fill(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
-    (role, mut roster): (&Role, Roster),
+    (role, roster): (&Role, Roster),
     seat: SeatId,
     called: bool,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let until = role.term.map(|term| term.after(now));
+    fill_until(storage, env, response, (role, roster), seat, until, called)
+}
+
+/// Gives a seat the role until a given time. The caller must check that a place is free. Only a decision of the members can
+/// take a place that is reserved for somebody else.
+#[inline(never)]
+pub(crate) fn fill_until(
+    storage: &mut dyn Storage,
+    env: &Env,
+    mut response: Response,
+    (role, mut roster): (&Role, Roster),
+    seat: SeatId,
+    until: Option<u64>,
+    called: bool,
+) -> Result<Response, ContractError> {
+    let now = env.block.time.seconds();
+    let name = Some(role.name.as_str());
+    let places = role.places as usize;
     roster.fill(seat, moment(env), until, called);
+    if roster.others(None, now) > places
+        && let Some(predecessor) = roster.longest_overdue(now)
+    {
+        roster.vacate(predecessor, moment(env));
+        response = left_office(response, name, predecessor);
+    }
+    reservations::end(storage, name, Some(seat))?;
+    let free = places.saturating_sub(roster.in_term(now).count());
+    if called && reservations::count(storage, &role.name, now)? > free {
+        let role = role.name.clone();
+        return Err(InvitationError::Reserved { role }.into());
+    }
+    if free == 0 {
+        reservations::end(storage, name, None)?;
+    }
+    if role.filling == Filling::Rotation {
+        roster.offered_at = now;
+    }
     roster.save(storage, Some(&role.name));
     Ok(response.add_event(RoleEvent::RoleFilled {
         role: &role.name,
@@ -240,6 +281,7 @@ pub(crate) fn leave_all(
             roster.save(storage, name);
         }
     }
+    reservations::end(storage, None, Some(seat))?;
     forget_nominations(storage, charter, seat)
 }
 
@@ -260,16 +302,31 @@ pub(crate) fn forget_nominations(
     Ok(())
 }
 
-/// Ends the roles that an amendment removed from the charter.
-pub(crate) fn end_missing(
+/// Ends the roles that an amendment removed from the charter, and the reservations that no longer fit it. Offers the
+/// first turn in a role that has begun to rotate.
+pub(crate) fn follow_amendment(
     storage: &mut dyn Storage,
     env: &Env,
     before: &CharterSpec,
     after: &CharterSpec,
 ) -> Result<(), ContractError> {
     for role in &before.roles {
-        if after.role(&role.name).is_none() {
+        let amended = after.role(&role.name);
+        if amended.is_none() {
             end_role(storage, &role.name, moment(env))?;
+        }
+        if amended.is_none_or(|amended| amended.places < role.places)
+            || is_unlimited_role(after, &role.name)
+        {
+            reservations::end(storage, Some(&role.name), None)?;
+        }
+    }
+    let rotates = |role: &Role| role.filling == Filling::Rotation;
+    for role in &after.roles {
+        if rotates(role) && !before.role(&role.name).is_some_and(rotates) {
+            let mut roster = Roster::load(storage, Some(&role.name))?;
+            roster.offered_at = env.block.time.seconds();
+            roster.save(storage, Some(&role.name));
         }
     }
     Ok(())
@@ -315,12 +372,13 @@ pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, Cont
             roster.save(deps.storage, Some(name));
             Ok(Response::new().add_event(RoleEvent::TurnPassed { role: name, seat }))
         }
+        Turn::Reserved => Err(InvitationError::Reserved { role: role.name }.into()),
         Turn::Nobody => Err(RoleError::NobodyInTurn { role: role.name }.into()),
     }
 }
 
-/// Message from a seat: gives up a role, an apprenticeship or a nomination, or passes the seat's turn. Without a role
-/// name, the seat resigns as a representative.
+/// Message from a seat: gives up a role, an apprenticeship, a reservation or a nomination, or passes the seat's turn.
+/// Without a role name, the seat resigns as a representative.
 ///
 /// # Errors
 /// The seat has nothing to give up.
@@ -342,6 +400,12 @@ pub fn resign(
     let Some(name) = name else {
         return Err(not_held(id, name).into());
     };
+    if reservations::end(deps.storage, Some(name), Some(id))? {
+        return Ok(Response::new().add_event(FoundingEvent::OfficeDeclined {
+            role: name,
+            seat: id,
+        }));
+    }
     let mut desk = Desk::load(deps.storage, name)?;
     if nomination(&mut desk, name, id, now).is_ok() {
         desk.nominations.retain(|one| one.seat != id);
@@ -360,6 +424,7 @@ pub fn resign(
         return Err(not_held(id, Some(name)).into());
     }
     roster.last = Some(id);
+    roster.offered_at = now;
     roster.save(deps.storage, Some(name));
     Ok(Response::new().add_event(RoleEvent::TurnPassed {
         role: name,

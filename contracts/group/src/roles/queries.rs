@@ -1,15 +1,20 @@
 //! Queries for roles, their holders and their allowance payments.
 
 use cosmwasm_std::{Coin, Deps, Env};
+use folkmoot_api::founding::FoundingView;
 
-use crate::charter::Role;
+use crate::cells::group::Group;
 use crate::charter::charters::charter_in_force;
+use crate::charter::{Filling, Role};
 use crate::error::ContractError;
 use crate::msg::{
     AllowanceLeft, AllowanceSpendView, NominationObjection, NominationView, RoleHolder, RoleView,
 };
+use crate::roles::founding::{confirmations_needed, expects_members_until};
+use crate::roles::reservations;
 use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, Nomination, Roster, spends};
-use crate::roles::turns::{Turn, turns};
+use crate::roles::turns::{Turn, moves_on_at, turns};
+use crate::seats::{batches, registry};
 use crate::treasury::allowance::used;
 
 pub(crate) fn roles(deps: Deps, env: &Env) -> Result<Vec<RoleView>, ContractError> {
@@ -19,6 +24,38 @@ pub(crate) fn roles(deps: Deps, env: &Env) -> Result<Vec<RoleView>, ContractErro
     let all = roles.iter().zip(turns);
     all.map(|(role, turn)| view(deps, env, role, turn))
         .collect()
+}
+
+pub(crate) fn founding(deps: Deps, env: &Env) -> Result<FoundingView, ContractError> {
+    let storage = deps.storage;
+    let now = env.block.time.seconds();
+    let group = Group::load(storage)?;
+    let mut view = FoundingView::default();
+    view.reserved = reservations::current(storage, now)?;
+    view.voters = group.founding_voters;
+    view.waits_until = group.waits_for_voters(registry::totals(storage)?.all.seats, now);
+    if let Some(batch) = batches::first(storage)? {
+        view.waits_until = view.waits_until.max(batch.waits_until(now));
+    }
+    let mut changes_at = view.waits_until.unwrap_or(u64::MAX);
+    if !view.reserved.is_empty() {
+        view.needed = confirmations_needed(storage, &group, now)?;
+        let expected_until = expects_members_until(&group);
+        if now < expected_until {
+            changes_at = changes_at.min(expected_until);
+        }
+    }
+    for reservation in &view.reserved {
+        changes_at = changes_at.min(reservation.lapses);
+    }
+    let (_, charter) = charter_in_force(storage)?;
+    for role in &charter.spec().roles {
+        if role.filling == Filling::Rotation {
+            changes_at = changes_at.min(moves_on_at(storage, role, now)?);
+        }
+    }
+    view.changes_at = (changes_at < u64::MAX).then_some(changes_at);
+    Ok(view)
 }
 
 fn view(deps: Deps, env: &Env, role: &Role, turn: Turn) -> Result<RoleView, ContractError> {
@@ -36,7 +73,7 @@ fn view(deps: Deps, env: &Env, role: &Role, turn: Turn) -> Result<RoleView, Cont
     let held = u32::try_from(holders.len()).unwrap_or(u32::MAX);
     let next = match turn {
         Turn::Of(seat) => Some(seat),
-        Turn::Behind(_) | Turn::Nobody => None,
+        Turn::Behind(_) | Turn::Reserved | Turn::Nobody => None,
     };
     let open = desk.nominations.into_iter().filter(|one| now < one.lapses);
     Ok(RoleView {

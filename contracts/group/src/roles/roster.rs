@@ -4,12 +4,13 @@
 //! A proposal copies the office holders when it opens, so the only history kept here is that of the current block.
 
 use cosmwasm_std::{Coin, StdResult, Storage, Uint256};
+use folkmoot_api::founding::PROBATION;
 use folkmoot_rules::{Height, Moment};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 use crate::error::RoleError;
-use crate::limits::MAX_NOMINATIONS;
+use crate::limits::{HOLDOVER_SECONDS, MAX_NOMINATIONS};
 use crate::msg::SeatId;
 use crate::storage::{after, page};
 use crate::table::Table;
@@ -32,6 +33,19 @@ pub struct Roster {
     pub last: Option<SeatId>,
     /// The seats that held the office at the start of a block and lost it during that block.
     lost: Vec<(SeatId, Height)>,
+    /// Whether holders stay after their terms until they are replaced.
+    #[serde(default)]
+    holds_over: bool,
+    /// The holders whom the founder named, and whom no decision has appointed since.
+    #[serde(default)]
+    pub(super) founders: Vec<SeatId>,
+    /// When a place was last given up, or a turn started or passed, in Unix seconds. The next member's time to start a turn
+    /// runs from then, or from the end of the term if that is later.
+    #[serde(default)]
+    pub(super) offered_at: u64,
+    /// The holders whom the office itself appointed to a vacancy. They never hold over.
+    #[serde(default)]
+    interim: Vec<SeatId>,
 }
 
 /// One seat's tenure in an office.
@@ -53,6 +67,12 @@ impl Holding {
     fn lasts(&self, now: u64) -> bool {
         self.until.is_none_or(|until| now < until)
     }
+
+    /// Whether the members chose or confirmed the holder, for a term that didn't end too long ago.
+    #[must_use]
+    pub fn is_chosen(&self, now: u64) -> bool {
+        !self.called && self.lasts(now.saturating_sub(HOLDOVER_SECONDS))
+    }
 }
 
 impl Roster {
@@ -68,9 +88,72 @@ impl Roster {
         ROSTERS.save(storage, key(role), self);
     }
 
-    /// Returns the current holders, in the order in which they took office.
+    /// Returns the current holders, in the order in which they took office. This includes those who hold over.
     pub fn holders(&self, now: u64) -> impl Iterator<Item = &Holding> {
-        self.holdings.iter().filter(move |one| one.lasts(now))
+        self.holdings
+            .iter()
+            .filter(move |one| self.is_in_office(one, now))
+    }
+
+    #[inline(never)]
+    fn is_in_office(&self, holding: &Holding, now: u64) -> bool {
+        holding.lasts(now) || (self.holds_over && !self.interim.contains(&holding.seat))
+    }
+
+    /// Counts the holders whom the members chose or confirmed, for a term that didn't end too long ago.
+    #[must_use]
+    pub fn chosen(&self, now: u64) -> usize {
+        self.holders(now)
+            .filter(|holding| holding.is_chosen(now))
+            .count()
+    }
+
+    /// Keeps a seat from holding over, until the members appoint it themselves.
+    pub fn mark_interim(&mut self, seat: SeatId) {
+        remove(&mut self.interim, seat);
+        self.interim.push(seat);
+    }
+
+    /// Returns the holders whose terms last beyond `at`.
+    pub fn in_term(&self, at: u64) -> impl Iterator<Item = &Holding> {
+        self.holdings
+            .iter()
+            .filter(move |holding| holding.lasts(at))
+    }
+
+    /// Whether the seat's term lasts beyond `at`. Holding over doesn't count.
+    #[must_use]
+    pub fn is_in_term(&self, seat: SeatId, at: u64) -> bool {
+        self.in_term(at).any(|holding| holding.seat == seat)
+    }
+
+    /// Whether the seat is a founding officer whom a simple majority can still recall.
+    #[must_use]
+    pub fn is_on_probation(&self, seat: SeatId, now: u64) -> bool {
+        let is_new =
+            |holding: &Holding| holding.seat == seat && now < PROBATION.after(holding.since);
+        self.founders.contains(&seat) && self.holders(now).any(is_new)
+    }
+
+    /// Returns the holder who has held over for the longest.
+    pub(super) fn longest_overdue(&self, now: u64) -> Option<SeatId> {
+        let overdue = self.holders(now).filter(|holding| !holding.lasts(now));
+        overdue
+            .min_by_key(|holding| holding.until)
+            .map(|holding| holding.seat)
+    }
+
+    /// Returns whether the setting has changed. A term that has already expired isn't revived.
+    pub(super) fn set_holdover(&mut self, holds_over: bool, now: u64) -> bool {
+        self.forget_expired(now);
+        std::mem::replace(&mut self.holds_over, holds_over) != holds_over
+    }
+
+    #[inline(never)]
+    fn forget_expired(&mut self, now: u64) {
+        let mut holdings = std::mem::take(&mut self.holdings);
+        holdings.retain(|holding| self.is_in_office(holding, now));
+        self.holdings = holdings;
     }
 
     /// Whether the seat currently holds the office.
@@ -111,12 +194,18 @@ impl Roster {
     /// Gives the office to a seat, or renews its term. `called` is true for rotation and acclamation, and false for a
     /// decision.
     pub fn fill(&mut self, seat: SeatId, now: Moment, until: Option<u64>, called: bool) {
-        self.holdings.retain(|one| one.lasts(now.at));
-        self.apprentices.retain(|one| *one != seat);
+        self.forget_expired(now.at);
+        remove(&mut self.apprentices, seat);
+        if !called {
+            remove(&mut self.interim, seat);
+        }
+        if !called || !self.is_held_by(seat, now.at) {
+            remove(&mut self.founders, seat);
+        }
         match self.holdings.iter_mut().find(|one| one.seat == seat) {
             Some(held) => {
+                held.called = called && (held.called || !held.lasts(now.at));
                 held.until = until;
-                held.called &= called;
             }
             None => self.holdings.push(Holding {
                 seat,
@@ -137,7 +226,8 @@ impl Roster {
 
     /// Removes a seat from the office. Returns whether it was a holder or an apprentice.
     pub fn vacate(&mut self, seat: SeatId, Moment { at, height }: Moment) -> bool {
-        self.holdings.retain(|one| one.lasts(at));
+        let before = self.holdings.len();
+        self.forget_expired(at);
         self.lost.retain(|(_, when)| *when == height);
         let place = self.holdings.iter().position(|one| one.seat == seat);
         if let Some(place) = place {
@@ -146,10 +236,18 @@ impl Roster {
                 self.lost.push((seat, height));
             }
         }
+        if self.holdings.len() < before {
+            self.offered_at = at;
+        }
         let learning = self.apprentices.len();
-        self.apprentices.retain(|one| *one != seat);
+        remove(&mut self.apprentices, seat);
         place.is_some() || self.apprentices.len() < learning
     }
+}
+
+#[inline(never)]
+fn remove(seats: &mut Vec<SeatId>, seat: SeatId) {
+    seats.retain(|other| *other != seat);
 }
 
 /// A role's nominations and its use of the allowance.

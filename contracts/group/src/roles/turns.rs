@@ -1,12 +1,15 @@
-//! Finds whose turn is next in each rotating role, so that different people hold the roles where possible.
+//! Finds whose turn is next in each rotating role, so that different people hold the roles where possible. A turn that
+//! nobody starts moves on to the next member, without a transaction.
 
 use cosmwasm_std::Storage;
 
+use crate::cells::group::Group;
 use crate::charter::charters::charter_in_force;
 use crate::charter::{Filling, Role};
 use crate::error::ContractError;
-use crate::limits::MAX_TURNS_A_CALL;
+use crate::limits::{MAX_TURNS_A_CALL, TURN_SECONDS};
 use crate::msg::SeatId;
+use crate::roles::reservations;
 use crate::roles::roster::Roster;
 use crate::seats::registry;
 
@@ -21,6 +24,8 @@ pub(crate) enum Turn {
     Of(SeatId),
     /// No seat up to this one qualifies. The next call continues after it.
     Behind(SeatId),
+    /// Every free place is reserved for a founding officer.
+    Reserved,
     /// No seat qualifies.
     Nobody,
 }
@@ -56,11 +61,18 @@ pub(crate) fn turns(
     }
     while let Some(first) = (0..waiting.len()).min_by_key(|index| waiting[*index].0) {
         let (free_from, index, role, roster) = waiting.remove(first);
+        let reserved = reservations::count(storage, &role.name, now)?;
+        if reserved > 0 && reserved.saturating_add(roster.others(None, now)) >= role.places as usize
+        {
+            turns[index] = Turn::Reserved;
+            continue;
+        }
         let start = free_from.max(now);
         let overlap = role.term.map_or(0, |term| term.0 / OVERLAP_DIVISOR);
         // Counted from the end of the last term, so the choice stays the same throughout the overlap.
         let free_by = free_from.saturating_add(overlap).max(now);
-        let turn = search(storage, &roster, &terms, free_by, now)?;
+        let missed = now.saturating_sub(offered_since(storage, role, &roster)?) / TURN_SECONDS;
+        let turn = search(storage, &roster, &terms, missed, free_by, now)?;
         if let (Turn::Of(seat), Some(term)) = (turn, role.term) {
             terms.push((seat, term.after(start)));
         }
@@ -69,12 +81,41 @@ pub(crate) fn turns(
     Ok(turns)
 }
 
+/// Returns when the first member in line could or can start the next turn, in Unix seconds.
+fn offered_since(
+    storage: &dyn Storage,
+    role: &Role,
+    roster: &Roster,
+) -> Result<u64, ContractError> {
+    let founded_at = Group::load(storage)?.founded_at.unwrap_or(u64::MAX);
+    Ok(roster
+        .free_from(role.places)
+        .max(roster.offered_at)
+        .max(founded_at))
+}
+
+/// Returns when a rotating role's next turn moves on unless it has started, in Unix seconds.
+pub(super) fn moves_on_at(
+    storage: &dyn Storage,
+    role: &Role,
+    now: u64,
+) -> Result<u64, ContractError> {
+    let since = offered_since(storage, role, &Roster::load(storage, Some(&role.name))?)?;
+    let waited = now.saturating_sub(since) % TURN_SECONDS;
+    Ok(now
+        .max(since)
+        .saturating_sub(waited)
+        .saturating_add(TURN_SECONDS))
+}
+
 /// Finds the first core seat after the previous one that is not a group, doesn't hold the role, and has the fewest
-/// `terms` that last beyond `start`. The previous seat comes last, or it could not pass its turn.
+/// `terms` that last beyond `start`. The previous seat comes last, or it could not pass its turn. The first
+/// `missed` seats in that order have had their chance.
 fn search(
     storage: &dyn Storage,
     roster: &Roster,
     terms: &[(SeatId, u64)],
+    missed: u64,
     start: u64,
     now: u64,
 ) -> Result<Turn, ContractError> {
@@ -92,12 +133,20 @@ fn search(
             .filter(|(seat, until)| *seat == id && *until > start);
         lasting.count()
     };
-    let next = seats
-        .iter()
-        .filter(|(id, seat)| seat.is_core() && !seat.is_group() && !roster.is_held_by(*id, now))
-        .min_by_key(|(id, _)| (Some(*id) == roster.last, count_terms(*id)));
+    let rank = |id: SeatId| (Some(id) == roster.last, count_terms(id));
+    let mut line: Vec<SeatId> = Vec::new();
+    for (id, seat) in &seats {
+        if seat.is_core() && !seat.is_group() && !roster.is_held_by(*id, now) {
+            let place = line.partition_point(|earlier| rank(*earlier) <= rank(*id));
+            line.insert(place, *id);
+        }
+    }
+    let missed = usize::try_from(missed).unwrap_or_default();
+    let next = missed
+        .checked_rem(line.len())
+        .and_then(|place| line.get(place));
     Ok(match (next, seats.last()) {
-        (Some((id, _)), _) => Turn::Of(*id),
+        (Some(id), _) => Turn::Of(*id),
         (None, Some((id, _))) if seats.len() >= most && Some(*id) != roster.last => {
             Turn::Behind(*id)
         }

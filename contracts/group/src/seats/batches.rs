@@ -81,9 +81,20 @@ pub(super) fn mark_claimed(storage: &mut dyn Storage, place: (u32, u32), seat: S
     CLAIMS.save(storage, place, &seat);
 }
 
+/// Returns the first batch, which invites the founding members if the founder approved one.
+pub(crate) fn first(storage: &dyn Storage) -> StdResult<Option<Batch>> {
+    BATCHES.may_load(storage, FIRST)
+}
+
+/// Whether the first batch has this index, and nobody has claimed it.
+pub(crate) fn is_open_to_founder(storage: &dyn Storage, index: u32) -> StdResult<bool> {
+    let exists = first(storage)?.is_some_and(|batch| index < batch.spec.count);
+    Ok(exists && claimed_by(storage, (FIRST, index))?.is_none())
+}
+
 /// Fails while a new group is waiting for its founding members, so that the first to join can't decide for the rest.
 pub(crate) fn check_founders_joined(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
-    let Some(mut batch) = BATCHES.may_load(storage, FIRST)? else {
+    let Some(mut batch) = first(storage)? else {
         return Ok(());
     };
     // A member who joined in this block can't vote on a proposal that opens in it.

@@ -14,7 +14,7 @@ use crate::limits::{BATCH_SECONDS, MAX_INVITATIONS};
 use crate::msg::{SeatId, SeatSpec};
 use crate::permission::{Caller, check_role};
 use crate::recovery::freeze;
-use crate::roles::filling;
+use crate::roles::{filling, reservations};
 use crate::seats::live::{gone, live, still_there};
 use crate::seats::{batches, membership, registry};
 use crate::wallet::Holder;
@@ -252,6 +252,9 @@ pub fn claim(
     }
     let seat = registry::totals(deps.storage)?.next_seat();
     batches::mark_claimed(deps.storage, place, seat);
+    if claim.batch == batches::FIRST {
+        reservations::note_claim(deps.storage, index, seat)?;
+    }
     batch.claimed = batch.claimed.saturating_add(1);
     batches::save(deps.storage, &batch);
     let spec = SeatSpec {

@@ -15,6 +15,7 @@ use crate::msg::{ProposalId, SeatId};
 use crate::permission::{Caller, check_role};
 use crate::proposals::book;
 use crate::proposals::unfinished::unfinished;
+use crate::roles::reservations;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::table::Single;
@@ -127,7 +128,7 @@ pub(crate) fn check_treasurer(
     Ok(seat)
 }
 
-/// Checks that a seat is a treasurer, or a core member while there is none.
+/// Checks that a seat is a treasurer, or a core member while there is none and the office isn't reserved.
 pub(super) fn check_keeps_books(
     storage: &dyn Storage,
     env: &Env,
@@ -135,10 +136,9 @@ pub(super) fn check_keeps_books(
     member: &Seat,
 ) -> Result<(), ContractError> {
     let treasurers = Roster::load(storage, Some(TREASURER_ROLE))?;
-    let is_vacant = treasurers
-        .holders(env.block.time.seconds())
-        .next()
-        .is_none();
+    let now = env.block.time.seconds();
+    let is_vacant = treasurers.others(None, now) == 0
+        && reservations::count(storage, TREASURER_ROLE, now)? == 0;
     if !(is_vacant && member.is_core()) {
         check_role(storage, env, TREASURER_ROLE, seat)?;
     }

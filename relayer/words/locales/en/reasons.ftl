@@ -283,6 +283,8 @@ why-weight = a seat's weight lies between 1 and { $limit }, not { $weight }
 why-total-weight = the weights of all seats add up to more than { $max }
 why-api-too-many = a group has at most { $limit } { $what }
 why-word-houses = houses
+why-word-founding-officers = founding officers
+why-word-founding-voters = the number of founding voters
 why-word-representatives = representatives
 why-too-many-to-weigh = the weighting can't change: { $seats } seats would be weighed anew, at most { $limit } fit one decision
 why-change = seat { $seat }: { $why }
@@ -811,6 +813,12 @@ why-invitation-expired = the invitation expired at { $until_at } (unix seconds)
 why-invitation-not-issued = the invitation was replaced, revoked or never issued
 why-invitation-signature = the invitation's key did not sign this claim
 why-invitation-used = the invitation has been used by seat { $seat }
+why-founding-set-up = a group is set up once, and its only founding document is its purpose
+why-founding-unlimited-role = role '{ $role }' has unlimited powers, so only the members can fill it
+why-founding-officer = role '{ $role }' is reserved twice for one person, or for somebody who isn't invited
+why-founding-first-term = the first term in role '{ $role }' must end in the future, and within one full term
+why-founding-reserved = role '{ $role }' is reserved for a founding officer
+why-founding-nothing-to-confirm = none of these officers is waiting for your confirmation
 why-invitation-waiting = { $claimed } of { $count } founding members have joined: the group waits for most of them until { $until_at } (unix seconds)
 
 ## The books

@@ -283,6 +283,8 @@ why-weight = el peso de un puesto debe estar entre 1 y { $limit }, y es { $weigh
 why-total-weight = los pesos de todos los puestos suman más de { $max }
 why-api-too-many = un grupo tiene como máximo { $limit } { $what }
 why-word-houses = cámaras
+why-word-founding-officers = cargos iniciales
+why-word-founding-voters = el número de miembros fundadores con voto
 why-word-representatives = representantes
 why-too-many-to-weigh = no se puede cambiar cómo pesan los puestos: habría que recalcular { $seats }, y en una decisión caben como máximo { $limit }
 why-change = puesto { $seat }: { $why }
@@ -811,6 +813,12 @@ why-invitation-expired = la invitación caducó el { $until_at }
 why-invitation-not-issued = la invitación se sustituyó, se revocó o nunca se envió
 why-invitation-signature = la clave de la invitación no firmó esta solicitud
 why-invitation-used = el miembro { $seat } ya ha usado la invitación
+why-founding-set-up = un grupo se configura una sola vez, y su único documento fundacional es su propósito
+why-founding-unlimited-role = el cargo «{ $role }» tiene poderes sin límite, así que solo los miembros pueden cubrirlo
+why-founding-officer = el cargo «{ $role }» está reservado dos veces para la misma persona, o para alguien sin invitación
+why-founding-first-term = el primer mandato del cargo «{ $role }» debe terminar en el futuro, y no puede durar más que un mandato completo
+why-founding-reserved = el cargo «{ $role }» está reservado para la persona designada al fundar el grupo
+why-founding-nothing-to-confirm = ninguno de estos cargos está pendiente de tu confirmación
 why-invitation-waiting = se han unido { $claimed } de { $count } miembros fundadores: el grupo espera a la mayoría hasta el { $until_at }
 
 ## The books

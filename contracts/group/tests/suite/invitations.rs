@@ -19,20 +19,20 @@ const FORTNIGHT: Seconds = Seconds::days(14);
 const NOT_ISSUED: &str = "replaced, revoked or never issued";
 
 /// Sue has seat 1, and is the inviter of every batch.
-struct Coop {
-    world: World,
-    group: Group,
-    sue: Person,
+pub struct Coop {
+    pub world: World,
+    pub group: Group,
+    pub sue: Person,
 }
 
 /// The invitations of one root, with their keys.
-struct Links {
+pub struct Links {
     batch: u32,
     invitations: Vec<Invitation>,
     keys: Vec<SigningKey>,
 }
 
-fn places(count: u32) -> BatchSpec {
+pub fn places(count: u32) -> BatchSpec {
     BatchSpec {
         count,
         inviter: SeatId(1),
@@ -63,7 +63,7 @@ impl Coop {
         coop
     }
 
-    fn invite_founders(&self, count: u32, wait: Seconds) -> ExecuteMsg {
+    pub fn invite_founders(&self, count: u32, wait: Seconds) -> ExecuteMsg {
         ExecuteMsg::InviteFounders {
             invitations: places(count),
             wait_until: wait.after(self.world.now()),
@@ -79,7 +79,7 @@ impl Coop {
     }
 
     /// Issues new keys for these places.
-    fn issues(&self, batch: u32, indexes: impl IntoIterator<Item = u32>) -> Links {
+    pub fn issues(&self, batch: u32, indexes: impl IntoIterator<Item = u32>) -> Links {
         let revision = self.batch(batch).revision;
         let (invitations, keys): (Vec<_>, Vec<_>) = (indexes.into_iter())
             .map(|index| {
@@ -132,23 +132,23 @@ impl Coop {
         self.world.cosmos("A relayer").sends(&self.group, &msg)
     }
 
-    fn joins(&self, links: &Links, position: usize, name: &str) -> Attempt {
+    pub fn joins(&self, links: &Links, position: usize, name: &str) -> Attempt {
         self.submits(self.claim(links, position, name))
     }
 
-    fn proposes(&self) -> Attempt {
+    pub fn proposes(&self) -> Attempt {
         self.sue.tries_to_propose(&self.group, spec("Open", vec![]))
     }
 }
 
 #[test]
 fn a_new_group_decides_nothing_until_most_founding_members_have_joined() {
-    let coop = Coop::found(4);
-    let links = coop.issues(1, 0..4);
+    let coop = Coop::found(5);
+    let links = coop.issues(1, 0..5);
     coop.joins(&links, 3, "Ann").ok();
     coop.joins(&links, 0, "Ben").ok();
     coop.proposes()
-        .refused("2 of 4 founding members have joined");
+        .refused("2 of 5 founding members have joined");
     coop.joins(&links, 1, "Cleo").ok();
     coop.proposes().ok();
     assert_eq!(coop.group.view().electorate.seats, 4);

@@ -19,6 +19,7 @@ mod consent;
 mod cost;
 mod delegation;
 mod failures;
+mod founding;
 mod funding;
 mod governance;
 mod houses;

@@ -4,6 +4,7 @@ mod combined;
 mod fairness;
 mod forming;
 mod history;
+mod joining;
 mod money;
 mod parts;
 mod settling;

@@ -10,6 +10,7 @@ mod circle;
 mod cooperative;
 mod coverage;
 mod federation;
+mod founder;
 mod meetings;
 mod minority;
 mod moves;

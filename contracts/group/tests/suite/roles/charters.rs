@@ -82,10 +82,10 @@ fn roles_are_bounded() {
         ),
         (
             Role {
-                term: Some(Seconds::days(400)),
+                term: Some(Seconds::days(2200)),
                 ..role("host")
             },
-            "host: 400 d is longer than 366 d",
+            "host: 2200 d is longer than 2196 d",
         ),
         (
             acclaimed("host", Seconds::ZERO),

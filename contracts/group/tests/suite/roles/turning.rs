@@ -153,3 +153,44 @@ fn a_long_way_to_the_next_seat_takes_several_calls() {
     group.rotates("host").ok();
     assert_eq!(group.holders("host"), [122]);
 }
+
+#[test]
+fn an_unanswered_turn_moves_on_every_fourteen_days() {
+    let trio = Trio::with_role(rotating("host", WEEK));
+    let group = &trio.group;
+    group.rotates("host").ok();
+    let vacant_from = group.role("host").holders[0].until.unwrap();
+    for (days, seat) in [(14, 2), (28, 3), (42, 1), (56, 2)] {
+        let moves_on = Seconds::days(days).after(vacant_from);
+        assert_eq!(group.founding().changes_at, Some(moves_on));
+        trio.world.advance_to(moves_on - 1);
+        assert_eq!(group.role("host").next, Some(SeatId(seat)));
+        trio.world.advance_to(moves_on);
+    }
+    group.rotates("host").ok();
+    assert_eq!(group.holders("host"), [3]);
+}
+
+#[test]
+fn the_next_member_has_fourteen_days_after_a_new_role_a_pass_or_a_resignation() {
+    let trio = Trio::with(&charter());
+    let group = &trio.group;
+    let next_on_day_13 = || {
+        trio.world.advance(Seconds::days(13));
+        group.role("host").next.unwrap()
+    };
+    trio.world.advance(WEEK);
+    let rules = charter().role(rotating("host", Seconds::days(100)));
+    group.decides(
+        &trio.everybody(),
+        "A host",
+        vec![actions::amend(1, rules.spec())],
+    );
+    assert_eq!(next_on_day_13(), 1);
+    trio.ann.resigns(group, "host").ok();
+    assert_eq!(next_on_day_13(), 2);
+    group.rotates("host").ok();
+    trio.world.advance(WEEK);
+    trio.ben.resigns(group, "host").ok();
+    assert_eq!(next_on_day_13(), 3);
+}

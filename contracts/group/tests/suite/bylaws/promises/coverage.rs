@@ -8,7 +8,7 @@ use folkmoot_rules::Status;
 
 use super::arena::Arena;
 use super::cooperative::Defence;
-use super::{cooperative, meetings, minority, moves, search, theft};
+use super::{cooperative, founder, meetings, minority, moves, search, theft};
 use crate::world::Tale;
 
 /// The kinds that can't succeed during an attack, each with the reason.
@@ -42,6 +42,7 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
     reached.extend(search(Preset::all(), 100, &[], minority::attack));
     for attack in [
         meetings::attack,
+        founder::attack,
         theft::stolen_code,
         theft::stolen_wallet,
         theft::hostile_majority,

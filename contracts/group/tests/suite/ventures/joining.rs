@@ -1,0 +1,75 @@
+//! A venture joins a federation or another venture, and its clubs' members still cast its vote.
+
+use folkmoot_api::founding::SetUp;
+use folkmoot_group::msg::GroupMsg;
+use folkmoot_presets::{DUES_FEDERATION, Setting};
+use folkmoot_rules::{Outcome, Status};
+
+use super::*;
+
+const VENTURES_LEAD: Seconds = Seconds::days(45);
+
+/// Founds a group whose members are the venture and a bakery, and has both join it.
+fn join_with_a_bakery(venture: &Venture, terms: impl Fn(&Club) -> GroupMsg) -> (Group, Club) {
+    let world = &venture.world;
+    let bakery = Club::new(world, "Bakery", 2, charter().spec());
+    let rules = DUES_FEDERATION.charter(&Setting {
+        max_lead_time: Some(VENTURES_LEAD),
+        ..Setting::default()
+    });
+    let founding = world
+        .group("Above")
+        .charter_spec(rules)
+        .group_seat(&venture.group, VENTURES_LEAD)
+        .group_seat(&bakery.group, LEAD);
+    let founder = founding.founder();
+    let above = founding.unfinished().found();
+    for msg in [terms(&bakery), ExecuteMsg::Found {}.into()] {
+        world.attempt(&founder, &above.address, &msg).ok();
+    }
+    bakery.decides(joining(&above, 0));
+    venture.decides(vec![actions::join(&above, VENTURES_LEAD)]);
+    (above, bakery)
+}
+
+fn assert_that_the_clubs_members_decide(venture: &Venture, above: &Group, bakery: &Club) {
+    for (supporters, status) in [(2, Status::Passed), (0, Status::Rejected)] {
+        let joint = bakery.people[0].proposes_upstream(&bakery.group, above, "A fair", vec![]);
+        joint.fan_out().ok();
+        let bakerys_vote = bakery.group.mirror_of(&joint);
+        bakerys_vote.is_voted(&bakery.people, []);
+        bakerys_vote.roll_up().ok();
+        let ventures_vote = venture.group.mirror_of(&joint);
+        ventures_vote.fan_out().ok();
+        assert_eq!(joint.view().outcome, Outcome::Undecided);
+        for club in &venture.clubs {
+            let mirror = club.group.mirror_of(&ventures_vote);
+            mirror.is_voted(&club.people[..supporters], &club.people[supporters..]);
+            mirror.roll_up().ok();
+        }
+        ventures_vote.roll_up().ok();
+        joint.moves_on().ok();
+        assert_eq!(joint.status(), status);
+    }
+}
+
+#[test]
+fn a_venture_joins_a_federation() {
+    let venture = Venture::funded(&[100, 200]);
+    let mut settings = SetUp::default();
+    settings.voters = Some(2);
+    let (federation, bakery) = join_with_a_bakery(&venture, |_| settings.clone().into());
+    assert_that_the_clubs_members_decide(&venture, &federation, &bakery);
+}
+
+#[test]
+fn a_venture_joins_another_venture() {
+    let venture = Venture::funded(&[100, 200]);
+    let (above, bakery) = join_with_a_bakery(&venture, |bakery| {
+        GroupMsg::from(ExecuteMsg::SetVentureTerms {
+            terms: BooksTerms::new(USD, bakery.address(), Vec::new()),
+            agree_by: TIME_TO_AGREE.after(venture.world.now()),
+        })
+    });
+    assert_that_the_clubs_members_decide(&venture, &above, &bakery);
+}

@@ -67,6 +67,8 @@ pub(crate) const COMPONENTS: [Component; 4] = [
         tables: &[
             "posts",
             "files",
+            "file_index",
+            "file_usage",
             "answers",
             "subscriptions",
             "mailed",

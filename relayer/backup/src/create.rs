@@ -130,12 +130,7 @@ async fn write(
     let (mut schema, mut unknown_tables) = (None, Vec::new());
     if let Some(url) = &layout.postgres {
         let (saved, unknown) = postgres::dump(&url.reveal()?, work.path()).await?;
-        names.extend(
-            saved
-                .tables
-                .iter()
-                .map(|table| postgres::file_name(&table.name)),
-        );
+        names.extend(saved.tables.iter().map(postgres::file_of));
         (schema, unknown_tables) = (Some(saved), unknown);
     }
     let (layout, file) = (layout.clone(), file.to_owned());

@@ -90,6 +90,9 @@ pub(crate) struct Table {
     pub(crate) name: String,
     pub(crate) columns: Vec<String>,
     pub(crate) rows: i64,
+    /// Whether its file has the binary format of `COPY`, instead of the text format.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_binary: bool,
 }
 
 /// The kinds of files that a backup can hold.
@@ -105,7 +108,7 @@ pub enum Part {
     Pages,
     /// Shared resources.
     Commons,
-    /// A table of the journal or the commons, in the text format of `COPY`.
+    /// A table of the journal or the commons, in a format of `COPY`.
     Postgres,
     /// A file of the keystore, still encrypted.
     Keys,

@@ -27,6 +27,17 @@ pub(crate) fn file_name(table: &str) -> String {
     format!("{POSTGRES}/{table}.tsv")
 }
 
+pub(crate) fn file_of(table: &Table) -> String {
+    match table.is_binary {
+        true => format!("{POSTGRES}/{}.bin", table.name),
+        false => file_name(&table.name),
+    }
+}
+
+const fn format_of(table: &Table) -> &'static str {
+    if table.is_binary { "binary" } else { "text" }
+}
+
 async fn connect(url: &SecretString) -> Result<PgConnection, BackupError> {
     Source::Postgres(url.clone()).check_pooling().await?;
     let mut db = PgConnection::connect(url.expose_secret()).await?;
@@ -136,13 +147,16 @@ async fn dump_table(
         name: name.to_owned(),
         columns: columns.bind(name).fetch_all(&mut *db).await?,
         rows: count(db, name).await?,
+        // The text format has bytes in hexadecimal, which compression only partly undoes.
+        is_binary: name == "files",
     };
-    let path = folder.join(file_name(name));
+    let path = folder.join(file_of(&table));
     let mut file = std::io::BufWriter::new(files::create(&path)?);
     let sql = format!(
-        "COPY {} ({}) TO STDOUT",
+        "COPY {} ({}) TO STDOUT (FORMAT {})",
         quoted(name),
-        column_list(&table.columns)
+        column_list(&table.columns),
+        format_of(&table)
     );
     let mut chunks = db.copy_out_raw(&sql).await?;
     while let Some(chunk) = chunks.try_next().await? {
@@ -195,7 +209,7 @@ impl Loaded {
             if REPLACEABLE.contains(&table.name.as_str()) {
                 execute(&mut db, format!("DELETE FROM {}", table.name)).await?;
             }
-            load_table(&mut db, table, &folder.join(file_name(&table.name))).await?;
+            load_table(&mut db, table, &folder.join(file_of(table))).await?;
         }
         Ok(Self(db))
     }
@@ -251,7 +265,10 @@ async fn load_table(db: &mut PgConnection, table: &Table, path: &Path) -> Result
     .await?;
     let mut file = File::open(path).map_err(BackupError::io(path))?;
     let mut copy = db
-        .copy_in_raw(&format!("COPY restored ({columns}) FROM STDIN"))
+        .copy_in_raw(&format!(
+            "COPY restored ({columns}) FROM STDIN (FORMAT {})",
+            format_of(table)
+        ))
         .await?;
     let mut buffer = vec![0; 1 << 16];
     while let read @ 1.. = file.read(&mut buffer).map_err(BackupError::io(path))? {

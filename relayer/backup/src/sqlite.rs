@@ -113,6 +113,7 @@ pub(crate) fn export(database: &Path, name: &str, to: &Path) -> Result<Table, Ba
             name,
             columns,
             rows,
+            is_binary: false,
         })
     })?;
     (written.and_then(|()| file.flush())).map_err(BackupError::io(to))?;

@@ -4,6 +4,7 @@
 //! passes a [`Report`] to the [`Output`]. Before that, `argv` replaces names with addresses and `parse` parses the
 //! values. `display` formats the results as text.
 
+mod archive_file;
 mod args;
 mod argv;
 mod ballot_box;

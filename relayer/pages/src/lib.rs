@@ -62,9 +62,6 @@ pub use folkmoot_protocol::intake::Call;
 #[doc(hidden)]
 pub use folkmoot_services::founding::links::PARTNERS;
 use folkmoot_services::query;
-/// Internal.
-#[doc(hidden)]
-pub use host_page::describe_size;
 pub use site::ANYBODY;
 pub use site::client_addr::ClientAddr;
 /// Internal.
@@ -74,6 +71,12 @@ pub use site::client_queue::{ClientQueues, ClientTurn, QueueFull};
 pub use site::database::{DatabaseError, schema};
 pub use site::host::{Host, MailSettings};
 pub use site::intake::Intake;
+/// Internal.
+#[doc(hidden)]
+pub use site::transfer_progress::TransferProgress;
 pub use site::{
     ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,
 };
+/// Internal.
+#[doc(hidden)]
+pub use ui::sizes::describe_size;

@@ -39,6 +39,7 @@ pub fn schema() -> Schema {
                 "0024_unread_items.sql",
                 "0025_bank_transfers.sql",
                 "0026_mail_details.sql",
+                "0027_file_store.sql",
                 "0028_moved_keys.sql"
             ]
         ),
@@ -64,6 +65,7 @@ pub fn schema() -> Schema {
                 "0017_unread_items.sql",
                 "0018_bank_transfers.sql",
                 "0019_mail_details.sql",
+                "0020_file_store.sql",
                 "0021_moved_keys.sql"
             ]
         ),

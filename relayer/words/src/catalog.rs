@@ -29,6 +29,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/mail.ftl")),
             include_str!(concat!("../locales/", $code, "/share.ftl")),
             include_str!(concat!("../locales/", $code, "/sites.ftl")),
+            include_str!(concat!("../locales/", $code, "/storage.ftl")),
             include_str!(concat!("../locales/", $code, "/formats.ftl")),
             include_str!(concat!("../locales/", $code, "/forming.ftl")),
             include_str!(concat!("../locales/", $code, "/forms.ftl")),

@@ -31,6 +31,8 @@ const ROWS: &str = r#"
     INSERT INTO blocked_sites VALUES ('spam.example');
     INSERT INTO probe VALUES (1, '');
     INSERT INTO posts VALUES (4, 'g', 'topics', 1, 'w', 1, 'Van?', '{}', 'poll');
+    INSERT INTO file_index VALUES (4, 'g', 4, NULL, 2, 'g/1', 1);
+    INSERT INTO file_usage VALUES ('g', 2, 5000000);
     INSERT INTO files VALUES (4, '\x00ff');
     INSERT INTO answers VALUES (4, 1, 'w', 1, 0);
     INSERT INTO subscriptions VALUES ('token', 'w', 'a@example.org', 'en', 'UTC', 0, NULL);

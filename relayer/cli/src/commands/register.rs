@@ -1,11 +1,10 @@
 //! `folkmoot register`.
 
-use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use folkmoot_rules::visible;
-use folkmoot_services::archive::routes::{self as archive_routes, ArchiveImport};
+use folkmoot_services::archive::routes as archive_routes;
 use folkmoot_services::personal_data::register::{COLUMNS, RegisterEntry};
 use folkmoot_services::personal_data::rfc3339;
 use folkmoot_services::personal_data::routes::{ERASE, EXPORT, Erasure, REGISTER};
@@ -13,6 +12,7 @@ use folkmoot_words::{csv_with_columns, spreadsheet_time};
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::archive_file::{NewArchive, import_body};
 use crate::compat::register as compat;
 use crate::output::{Report, sanitize};
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
@@ -163,22 +163,20 @@ async fn my_data(app: &WebApp) -> Result<Value, CliError> {
 }
 
 async fn archive(app: &WebApp, group: &str, path: &Path) -> Result<Done, CliError> {
-    let text = match app
-        .call_if_supported(&archive_routes::EXPORT, &[group], &())
-        .await?
-    {
-        Some(archive) => archive.to_string(),
-        None => compat::archive(app, group).await?,
-    };
-    // Only its owner can read a temporary file.
-    let write = || {
-        let mut file = tempfile::NamedTempFile::new_in(path.parent().unwrap_or(Path::new(".")))?;
-        file.write_all(text.as_bytes())?;
-        file.persist_noclobber(path)
-            .map(drop)
-            .map_err(|error| error.error)
-    };
-    write().map_err(CliError::file(path))?;
+    let mut file = NewArchive::create(path)?;
+    if app.token().is_some() {
+        let mut response = app
+            .transfer(archive_routes::EXPORT.info, &[group], None)
+            .await?;
+        let interrupted =
+            |error: reqwest::Error| CliError::other("the download was interrupted", error);
+        while let Some(chunk) = response.chunk().await.map_err(interrupted)? {
+            file.write(&chunk)?;
+        }
+    } else {
+        file.write(compat::archive(app, group).await?.as_bytes())?;
+    }
+    file.finish()?;
     Ok(Done::Saved(path.to_owned()))
 }
 
@@ -203,25 +201,13 @@ async fn import(
         )));
     }
     if status.is_some() {
-        let input = ArchiveImport {
-            archive: read_archive(path)?,
-            allow_missing,
-        };
-        app.call(&archive_routes::IMPORT, &[group], &input).await?;
+        let body = import_body(path, allow_missing)?;
+        app.transfer(archive_routes::IMPORT.info, &[group], Some(body))
+            .await?;
     } else {
         compat::import(app, group, path, allow_missing).await?;
     }
     Ok(Done::Imported(path.to_owned()))
-}
-
-fn read_archive(path: &Path) -> Result<Value, CliError> {
-    let file = std::fs::read(path).map_err(CliError::file(path))?;
-    serde_json::from_slice(&file).map_err(|error| {
-        CliError::refused(format!(
-            "{} isn't a complete archive ({error}): download it again from the old site",
-            path.display()
-        ))
-    })
 }
 
 async fn erase(app: &WebApp, group: &str) -> Result<Done, CliError> {

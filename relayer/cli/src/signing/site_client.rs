@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use folkmoot_protocol::intake::{Code, Problem};
-use folkmoot_protocol::site_api::{Method, Route};
+use folkmoot_protocol::site_api::{Method, Route, RouteInfo};
+use reqwest::header::CONTENT_TYPE;
 use reqwest::redirect::Policy;
-use reqwest::{StatusCode, Url};
+use reqwest::{Body, RequestBuilder, Response, StatusCode, Url};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -13,6 +14,8 @@ use crate::{CliError, display};
 
 /// Allows for making the keys of 10,000 invitations.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(120);
+/// Allows for a large archive on a slow connection.
+const TRANSFER_TIMEOUT: Duration = Duration::from_secs(24 * 3_600);
 
 #[derive(Clone)]
 pub struct SiteClient {
@@ -51,24 +54,60 @@ impl SiteClient {
         parameters: &[&str],
         input: &I,
     ) -> Result<Option<O>, CliError> {
+        let request = self.request(token, route.info, parameters)?;
+        let request = match route.info.method {
+            Method::Get => request.query(input),
+            Method::Post => request.json(input),
+        };
+        let Some(response) = self.send(request).await? else {
+            return Ok(None);
+        };
+        parse_json(&response.text().await.map_err(request_failed)?).map(Some)
+    }
+
+    /// Like [`Self::call`], for JSON of any size. The caller reads the response.
+    pub async fn transfer(
+        &self,
+        token: &str,
+        route: RouteInfo,
+        parameters: &[&str],
+        body: Option<Body>,
+    ) -> Result<Option<Response>, CliError> {
+        let mut request = self.request(Some(token), route, parameters)?;
+        if let Some(body) = body {
+            request = request.header(CONTENT_TYPE, "application/json").body(body);
+        }
+        self.send(request.timeout(TRANSFER_TIMEOUT)).await
+    }
+
+    fn request(
+        &self,
+        token: Option<&str>,
+        route: RouteInfo,
+        parameters: &[&str],
+    ) -> Result<RequestBuilder, CliError> {
         let mut url = Url::parse(&self.origin)
             .map_err(|error| CliError::other("the site's address can't be read", error))?;
         if let Ok(mut path) = url.path_segments_mut() {
-            path.clear().extend(route.info.segments(parameters));
+            path.clear().extend(route.segments(parameters));
         }
-        let mut request = match route.info.method {
-            Method::Get => self.http.get(url).query(input),
-            Method::Post => self.http.post(url).json(input),
+        let request = match route.method {
+            Method::Get => self.http.get(url),
+            Method::Post => self.http.post(url),
         };
-        if let Some(token) = token {
-            request = request.bearer_auth(token);
-        }
+        Ok(match token {
+            Some(token) => request.bearer_auth(token),
+            None => request,
+        })
+    }
+
+    async fn send(&self, request: RequestBuilder) -> Result<Option<Response>, CliError> {
         let response = request.send().await.map_err(request_failed)?;
         let status = response.status();
-        let body = response.text().await.map_err(request_failed)?;
         if status.is_success() {
-            return parse_json(&body).map(Some);
+            return Ok(Some(response));
         }
+        let body = response.text().await.map_err(request_failed)?;
         // A proxy in front of the site may have answered with a page of its own.
         let problem: Problem = parse_json(&body).unwrap_or_default();
         let explanation = match &problem.code {

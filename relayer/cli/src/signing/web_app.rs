@@ -5,7 +5,7 @@ use folkmoot_protocol::site_api::paging::{MAX_PAGE_SIZE, PageQuery, Paged};
 use folkmoot_protocol::site_api::sign_in::{
     CHALLENGE, ChallengeRequest, SIGN_IN, SIGN_OUT, SignedChallenge,
 };
-use folkmoot_protocol::site_api::{Done, Route};
+use folkmoot_protocol::site_api::{Done, Route, RouteInfo};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -215,6 +215,18 @@ impl WebApp {
             }
             Credential::Cookies(_) => Ok(None),
         }
+    }
+
+    /// Like [`Self::call`], for JSON of any size. The caller reads the response.
+    pub async fn transfer(
+        &self,
+        route: RouteInfo,
+        parameters: &[&str],
+        body: Option<reqwest::Body>,
+    ) -> Result<reqwest::Response, CliError> {
+        let token = self.token().ok_or_else(|| unsupported(&self.site))?;
+        let response = self.site.transfer(token, route, parameters, body).await?;
+        response.ok_or_else(|| unsupported(&self.site))
     }
 
     /// Like [`Self::call_if_supported`], for all the pages of a list.

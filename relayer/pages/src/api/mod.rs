@@ -16,6 +16,7 @@ mod prepare;
 mod register;
 mod routes;
 mod sign_in;
+mod storage;
 mod texts;
 mod threads;
 mod to_check;

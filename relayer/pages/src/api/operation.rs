@@ -1,7 +1,9 @@
 //! Connects a typed route to its handler.
 
+use axum::Json;
 use axum::body::Bytes;
 use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
 use folkmoot_protocol::site_api::{Method, Route, RouteInfo};
 use folkmoot_services::api_tokens::{Grant, TokenAccess};
 use futures::future::BoxFuture;
@@ -10,13 +12,13 @@ use schemars::r#gen::SchemaGenerator;
 use schemars::schema::Schema;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
 /// All operations share this one type, so the code that routes and runs them is compiled once.
-type Handler = for<'r> fn(&'r RequestContext, Bytes) -> BoxFuture<'r, Result<Value, Refusal>>;
+type Handler = for<'r> fn(&'r RequestContext, Bytes) -> BoxFuture<'r, Result<Response, Refusal>>;
 
 #[derive(Clone, Copy)]
 pub(super) struct Operation {
@@ -124,8 +126,8 @@ impl Operation {
     }
 
     /// Takes the route so that the compiler checks the handler's result against it.
-    pub(super) fn serialize<I, O: Serialize>(_: &Route<I, O>, output: &O) -> Value {
-        json!(output)
+    pub(super) fn serialize<I, O: Serialize>(_: &Route<I, O>, output: &O) -> Response {
+        Json(json!(output)).into_response()
     }
 }
 

@@ -1,8 +1,9 @@
 //! The member register, a member's own data, and a group's archive.
 
+use axum::response::Response;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_services::Error;
-use folkmoot_services::archive::routes::{ArchiveImport, ArchiveStatus};
+use folkmoot_services::archive::routes::{ArchiveStatus, IMPORT};
 use folkmoot_services::archive::{self, Import};
 use folkmoot_services::paging::{PageQuery, Paged};
 use folkmoot_services::personal_data::names::{self, FormerNames, OwnName};
@@ -10,11 +11,10 @@ use folkmoot_services::personal_data::register::{self, RegisterEntry};
 use folkmoot_services::personal_data::routes::{Erased, Erasure};
 use folkmoot_services::personal_data::{self, OwnData};
 use folkmoot_words::say;
-use serde_json::Value;
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
-use crate::register::transfer;
+use crate::register::{archive_stream, transfer};
 use crate::request::RequestContext;
 
 pub(super) fn operations() -> Vec<Operation> {
@@ -25,20 +25,12 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(personal_data::routes::EXPORT, export_own_data),
         operation!(personal_data::routes::ERASE, erase_own_data),
         operation!(personal_data::routes::DISCARD_UNSIGNED, discard_unsigned),
-        operation!(archive::routes::EXPORT, export_archive),
+        Operation::new(&archive::routes::EXPORT, |req, _| {
+            Box::pin(export_archive(req))
+        }),
         operation!(archive::routes::STATUS, archive_status),
-        operation!(archive::routes::IMPORT, import_archive),
+        Operation::new(&IMPORT, |req, _| Box::pin(import_archive(req))),
     ]
-}
-
-/// Returns the body limit in bytes, if the request is an import that the caller may make.
-pub(super) fn archive_limit(req: &RequestContext, path: &str) -> Option<usize> {
-    if path != archive::routes::IMPORT.info.path {
-        return None;
-    }
-    archive::require_importer(req.services(), req.group().ok()?, &req.site.archive_host()).ok()?;
-    // The allowance is for the rest of the body.
-    usize::try_from(archive::MAX_ARCHIVE + 1_000).ok()
 }
 
 async fn member_register(
@@ -75,21 +67,25 @@ async fn discard_unsigned(req: &RequestContext, _: Erasure) -> Result<Done, Refu
     Ok(Done {})
 }
 
-async fn export_archive(req: &RequestContext, (): ()) -> Result<Value, Refusal> {
+async fn export_archive(req: &RequestContext) -> Result<Response, Refusal> {
     let file = archive::export(req.services(), req.group()?, &req.site.archive_host()).await?;
-    serde_json::from_slice(&file).map_err(|error| Refusal::conflict("refused").because(error))
+    Ok(archive_stream::send(req, file))
 }
 
 async fn archive_status(req: &RequestContext, (): ()) -> Result<ArchiveStatus, Refusal> {
     Ok(archive::status(req.services(), req.group()?, &req.site.archive_host()).await?)
 }
 
-async fn import_archive(req: &RequestContext, input: ArchiveImport) -> Result<Done, Refusal> {
+async fn import_archive(req: &RequestContext) -> Result<Response, Refusal> {
     let group = req.group()?;
-    archive::require_importer(req.services(), group, &req.site.archive_host())?;
+    let json = &transfer::uploaded(req, group)?.json;
+    let input = Operation::parse(&IMPORT, req, json).map_err(|refusal| {
+        let detail = format!("this isn't a complete archive: {}", refusal.detail);
+        refusal.because(detail)
+    })?;
     let file = archive::parse_value(req.services(), input.archive)?;
     match transfer::import(req, group, &file, input.allow_missing).await? {
-        Import::Stored => Ok(Done {}),
+        Import::Stored => Ok(Operation::serialize(&IMPORT, &Done {})),
         Import::Incomplete { missing, all } => {
             let advice = say!(
                 req.words,

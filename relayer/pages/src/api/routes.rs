@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use axum::Router;
 use axum::body::Bytes;
 use axum::extract::{MatchedPath, Request, State};
 use axum::http::request::Parts;
@@ -9,16 +10,16 @@ use axum::http::{StatusCode, header};
 use axum::middleware::{Next, from_fn_with_state, map_request_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
-use axum::{Json, Router};
 use folkmoot_http::ApiError;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::site_api::Method;
+use folkmoot_services::archive::routes::IMPORT;
 use folkmoot_services::preflight::WOULD_BE_REFUSED;
-use serde_json::Value;
 
 use super::operation::Operation;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
+use crate::register::archive_stream::Receiver;
 use crate::request::{RequestContext, bearer_of};
 use crate::site::Pages;
 use crate::site::client_addr::KnownMember;
@@ -41,6 +42,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::polls::operations());
     all.extend(super::prepare::operations());
     all.extend(super::register::operations());
+    all.extend(super::storage::operations());
     all.extend(super::books::operations());
     all.extend(super::bank_account::operations());
     all.extend(super::member_accounts::operations());
@@ -73,7 +75,7 @@ async fn run(
     pages: Option<Pages>,
     mut head: Parts,
     body: Bytes,
-) -> Result<Value, Problem> {
+) -> Result<Response, Problem> {
     let no_site = || Problem::new(Code::NoSite, "this relayer doesn't serve the web app");
     let pages = pages.ok_or_else(no_site)?;
     if head.headers.contains_key(header::AUTHORIZATION) {
@@ -140,8 +142,8 @@ fn explain(req: &RequestContext, refusal: Refusal) -> Problem {
     problem
 }
 
-fn respond(result: Result<Value, Problem>) -> Response {
-    let response = result.map(Json).map_err(ApiError::from).into_response();
+fn respond(result: Result<Response, Problem>) -> Response {
+    let response = result.map_err(ApiError::from).into_response();
     let challenge = (response.status() == StatusCode::UNAUTHORIZED)
         .then_some([(header::WWW_AUTHENTICATE, "Bearer")]);
     let headers = [
@@ -178,9 +180,12 @@ async fn raise_limit(
         && let Some(wallet) = req.signed_in()
         && (!req.memberships().is_empty() || super::founding::is_founder(&req, wallet).await)
     {
-        let limit = super::register::archive_limit(&req, path.as_str());
-        head.extensions
-            .insert(Upload(limit.unwrap_or(MAX_LARGE_BODY)));
+        head.extensions.insert(Upload(MAX_LARGE_BODY));
+        if path.as_str() == IMPORT.info.path
+            && let Some(receiver) = Box::pin(Receiver::of_json(req)).await
+        {
+            return Box::pin(receiver.run(head, body, next)).await;
+        }
     }
     next.run(Request::from_parts(head, body)).await
 }

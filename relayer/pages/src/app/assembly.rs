@@ -14,7 +14,7 @@ use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::register::{AllowanceReasons, Registers, unsigned};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::sessions::MemberCredentials;
-use folkmoot_services::{api_tokens, restores};
+use folkmoot_services::{api_tokens, file_store, restores};
 use tokio::sync::{Notify, mpsc, watch};
 
 use crate::site::database::{Database, DatabaseError};
@@ -155,6 +155,8 @@ impl Pages {
             );
         }
         drop(unsigned::delete_expired(&self.0.db, &self.0.registers, &model).await);
+        drop(file_store::discard_abandoned(&self.0.db, now).await);
+        self.0.check_storage().await;
         drop(forget_unclaimed(&self.0.db, &model).await);
         self.0.review_partner_votes().await;
         self.0.db.scrub().await;

@@ -8,6 +8,7 @@ use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::paths;
+use crate::register::archive_stream;
 use crate::request::answer::{Answer, NothingDeleted, Reply};
 use crate::request::compression::{accepts_gzip, gzip};
 use crate::request::context::{CSRF, RequestContext};
@@ -81,6 +82,7 @@ impl RequestContext {
                 )
                     .into_response()
             }
+            Ok(Answer::Archive(archive)) => archive_stream::send(self, *archive),
             Ok(Answer::Download(name, bytes)) => download(&name, bytes),
             Ok(Answer::Redirect(path, more)) => {
                 cookies.extend(more);

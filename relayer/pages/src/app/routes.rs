@@ -27,7 +27,8 @@ use crate::members::{delegations, roles, seats};
 use crate::money::dues;
 use crate::oversight::house;
 use crate::proposals::{partner_votes, record};
-use crate::register::transfer;
+use crate::register::archive_stream::Receiver;
+use crate::register::{storage, transfer};
 use crate::request::answer::{Answer, NothingDeleted, Reply};
 use crate::request::{RequestContext, value};
 use crate::site::Pages;
@@ -177,6 +178,7 @@ fn group_routes() -> Router<Pages> {
         .route("/seats/{id}/restore", page!(recovery::restore::show, await))
         .route("/backup", page!(recovery::backup::show, await))
         .route("/privacy", page!(register::privacy::show, await))
+        .route("/storage", page!(storage::show, await))
         .route("/move", page!(transfer::show, await))
         .merge(books_routes())
         .route("/invitations", page!(invitations::overview::show, await))
@@ -320,7 +322,14 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if let Some(upload) = upload {
         head.extensions.insert(upload);
     }
-    let response = next.run(Request::from_parts(head.clone(), body)).await;
+    let receiver = match upload {
+        Some(_) => Box::pin(Receiver::of_form(&pages, &head)).await,
+        None => None,
+    };
+    let response = match receiver {
+        Some(receiver) => Box::pin(receiver.run(head.clone(), body, next)).await,
+        None => next.run(Request::from_parts(head.clone(), body)).await,
+    };
     // Any form may have deleted personal data, unless it says otherwise.
     if !head.method.is_safe() && response.extensions().get::<NothingDeleted>().is_none() {
         pages.0.db.scrub().await;

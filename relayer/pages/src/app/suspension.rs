@@ -34,6 +34,7 @@ impl Pages {
         loop {
             tokio::time::sleep(REFRESH_INTERVAL).await;
             self.0.refresh_restrictions().await;
+            self.0.check_storage().await;
         }
     }
 }

@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::discussion::comments::readers_of;
 use folkmoot_services::discussion::files::{MAX_FILE, MEGABYTE, download as read_file};
 use folkmoot_services::discussion::{Post, documents, is_own};
+use folkmoot_services::storage;
 use folkmoot_words::say;
 
 use super::comments::handle_delete;
@@ -13,6 +14,7 @@ use crate::describe::authors::Names;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author;
+use crate::ui::sizes::describe_usage;
 use crate::ui::{Chip, EmptyState, Form, Icon, Link, Page, Pager, Tone};
 
 #[derive(Template)]
@@ -24,6 +26,7 @@ struct Screen<'a> {
     empty: EmptyState,
     notes: [String; 2],
     upload: Form<'a>,
+    storage: Option<Link>,
 }
 
 struct Row<'a> {
@@ -50,6 +53,14 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     let rows = shown
         .iter()
         .filter_map(|post| row(req, group, &names, post));
+    let usage = storage::usage(req.services(), group).await?;
+    if usage.is_nearly_full() {
+        page.warning(req.t("storage-nearly-full"));
+    }
+    let storage = group.remote().is_none().then(|| Link {
+        label: describe_usage(&req.words, usage),
+        href: paths::below(group.address(), "storage"),
+    });
     let megabytes = MAX_FILE / MEGABYTE;
     page.screen(&Screen {
         req,
@@ -65,6 +76,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
             readers_of(req.services(), group, ""),
         ],
         upload,
+        storage,
     });
     page.finish()
 }

@@ -6,7 +6,6 @@ use axum::http::request::Parts;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
-use folkmoot_services::archive::MAX_ARCHIVE;
 use folkmoot_services::discussion::files::{
     self, FileDetails, MAX_FILE, MAX_IN_THREAD, MEGABYTE, NewFile,
 };
@@ -50,7 +49,7 @@ impl Upload {
         let group = Self::group(head).or(creates_group.then_some(""))?;
         let mut req = RequestContext::new(pages, head);
         req.load_session().await;
-        let wallet = req.signed_in()?;
+        req.signed_in()?;
         match creates_group {
             true => drop(
                 authorize(req.services(), &req.site.founders(), secret)
@@ -63,10 +62,7 @@ impl Upload {
                 (req.belongs_to(group) || is_overseer).then_some(())?;
             }
         }
-        let is_archive =
-            head.uri.path().ends_with("/move") && req.site.archive_host().lets_import(wallet);
-        let limit = if is_archive { MAX_ARCHIVE } else { MAX_FILE };
-        usize::try_from(limit + FORM_OVERHEAD).ok().map(Self)
+        usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }
 
     /// Explains that a request was too large. The file is nearly all of it, and its size is rounded up.

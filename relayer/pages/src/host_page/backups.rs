@@ -3,9 +3,9 @@
 use askama::Template;
 use folkmoot_services::backups::{BackupFile, BackupState};
 
-use super::sizes::describe_size;
 use crate::paths;
 use crate::request::RequestContext;
+use crate::ui::sizes::describe_size;
 use crate::ui::{Chip, Form, Page, Tone};
 
 /// Older backups are folded away.

@@ -4,23 +4,24 @@ use askama::Template;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_input::clean;
 use folkmoot_journal::Group;
+use folkmoot_services::file_store::quota::{MAX_QUOTA_MEGABYTES, MEGABYTE};
 use folkmoot_services::group_names::host_of;
 use folkmoot_services::hosting::{Admin, GroupState, HostedGroup};
 use folkmoot_services::oversight::overseen_by;
 use folkmoot_words::say;
 
 use super::access::admit;
-use super::sizes::describe_size;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
+use crate::ui::sizes::{describe_size, describe_usage};
 use crate::ui::{Avatar, Chip, Form, Page, Tone};
 
 pub(super) struct GroupRow {
     pub(super) avatar: Avatar,
     pub(super) name: String,
     pub(super) details: String,
-    /// `None` while the group is active.
+    /// `None` while the group is active and has room.
     pub(super) state: Option<Chip>,
     pub(super) path: String,
 }
@@ -36,7 +37,7 @@ impl GroupRow {
             details = format!("{note} · {details}");
         }
         let state = match group.state {
-            GroupState::Active => None,
+            GroupState::Active => group.files.is_nearly_full().then(|| req.t("storage-chip")),
             GroupState::Suspended => Some(req.t("host-group-suspended")),
             GroupState::Dropped => Some(req.t("host-group-dropped")),
         };
@@ -59,6 +60,8 @@ struct Screen<'v> {
     state: GroupState,
     /// Says whose payments would go unreviewed.
     unreviewed: Option<String>,
+    usage: String,
+    quota: Form<'v>,
     suspend: Form<'v>,
     lift: Form<'v>,
     delete: Form<'v>,
@@ -84,6 +87,15 @@ pub(crate) async fn manage(req: &RequestContext) -> Reply {
     let row = GroupRow::new(req, &group);
     page.title.clone_from(&row.name);
 
+    let mut quota = Form::new(req, "set-quota");
+    quota.preset("quota-megabytes", group.files.quota_bytes / MEGABYTE);
+    let megabytes = quota.number("quota-megabytes", 1..=MAX_QUOTA_MEGABYTES);
+    page.check(&quota);
+    if let Some(megabytes) = quota.submitted(megabytes) {
+        let changed = admin.set_quota(address, megabytes).await;
+        req.site.check_storage().await;
+        page.redirect_after(changed.map(|_| row.path.clone()));
+    }
     let suspend = Form::new(req, "suspend-group");
     if suspend.is_sent() {
         page.redirect_after(admin.suspend(address).await.map(|()| row.path.clone()));
@@ -112,6 +124,8 @@ pub(crate) async fn manage(req: &RequestContext) -> Reply {
         address,
         state: group.state,
         unreviewed: unreviewed(req, address),
+        usage: describe_usage(&req.words, group.files),
+        quota,
         suspend,
         lift,
         delete,

@@ -11,11 +11,9 @@ mod mail;
 mod mail_settings;
 mod overview;
 pub(crate) mod setup;
-mod sizes;
 
 pub(crate) use access::use_link;
 pub(crate) use chain::close as close_chain;
 pub(crate) use groups::manage as manage_group;
 pub(crate) use mail::show as mail_settings;
 pub(crate) use overview::show;
-pub use sizes::describe_size;

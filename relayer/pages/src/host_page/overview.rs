@@ -61,6 +61,7 @@ impl CheckRow {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     // A command opens this page after a change, so that the change applies by the time the command ends.
     req.site.refresh_restrictions().await;
+    req.site.check_storage().await;
     let mut page = Page::named(req, "host");
     if !admit(&mut page).await? {
         return page.finish();

@@ -7,6 +7,7 @@ use folkmoot_services::Error;
 use folkmoot_services::archive::{self, Archive, Host, INVALID_ARCHIVE, Import};
 use folkmoot_words::say;
 
+use crate::request::uploaded_archive::UploadedArchive;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::site::Site;
 use crate::ui::{Form, Page};
@@ -40,7 +41,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let host = req.site.archive_host();
     if req.query_param("download") == "archive" {
         let file = archive::export(req.services(), group, &host).await?;
-        return Ok(Answer::File("group-archive.json".to_owned(), file));
+        return Ok(Answer::Archive(Box::new(file)));
     }
     let status = archive::status(req.services(), group, &host).await?;
     // A released `folkmoot register import` checks this before it uploads a large file.
@@ -89,9 +90,20 @@ async fn import_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
 }
 
 async fn import_upload(req: &RequestContext, group: &Group) -> Result<Import, Error> {
-    archive::require_importer(req.services(), group, &req.site.archive_host())?;
-    let file = archive::parse(req.services(), &req.file)?;
+    let file = archive::parse(req.services(), &uploaded(req, group)?.json)?;
     import(req, group, &file, req.form_value("button") == IMPORT_ANYWAY).await
+}
+
+/// Returns the archive that came with the request, or the reason why it wasn't received.
+pub(crate) fn uploaded<'r>(
+    req: &'r RequestContext,
+    group: &Group,
+) -> Result<&'r UploadedArchive, Error> {
+    archive::require_importer(req.services(), group, &req.site.archive_host())?;
+    match req.archive.as_deref() {
+        Some(received) => received.as_ref().map_err(Error::clone),
+        None => Err(Error::conflict("import-interrupted")),
+    }
 }
 
 /// Imports an archive, and loads the logo that came with it.
@@ -107,6 +119,7 @@ pub(crate) async fn import(
         group,
         &site.archive_host(),
         file,
+        &uploaded(req, group)?.files,
         allow_missing,
     )
     .await?;

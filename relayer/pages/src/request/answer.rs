@@ -1,6 +1,7 @@
 //! The responses that a page handler can return.
 
 use axum::http::StatusCode;
+use folkmoot_services::archive::ArchiveDownload;
 use serde::Serialize;
 use serde_json::json;
 
@@ -17,6 +18,8 @@ pub(crate) enum Answer {
     Problem(StatusCode, String),
     /// An export to save under this name, which ends in `.csv` or `.json`.
     File(String, Vec<u8>),
+    /// A group's archive, which is read while it is sent.
+    Archive(Box<ArchiveDownload>),
     /// A file that a member uploaded, with the name that they gave it.
     Download(String, Vec<u8>),
     /// A media type and an image that never changes.

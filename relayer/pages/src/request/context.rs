@@ -17,11 +17,13 @@ use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
+use super::uploaded_archive::UploadResult;
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::site::client_addr::{ClientAddr, KnownMember};
 use crate::site::sessions::Session;
 use crate::site::token::{id_of, random_token};
+use crate::site::transfer_progress::TransferProgress;
 use crate::site::{Pages, Site};
 
 /// The name of the cookie and of the form field that must match in every POST.
@@ -60,6 +62,8 @@ pub(crate) struct RequestContext {
     pub(crate) unsent: Values,
     /// The content of the uploaded file. Its name is in `posted`.
     pub(crate) file: Bytes,
+    pub(crate) archive: Option<UploadResult>,
+    pub(crate) transfer_progress: TransferProgress,
     pub(crate) segments: Values,
     cookies: Values,
     next_deadline: NextDeadline,
@@ -123,6 +127,8 @@ impl RequestContext {
             posted: Values::new(),
             unsent: Values::new(),
             file: Bytes::new(),
+            archive: head.extensions.get().cloned(),
+            transfer_progress: head.extensions.get().cloned().unwrap_or_default(),
             segments: Values::new(),
             site: Arc::clone(site),
             model,

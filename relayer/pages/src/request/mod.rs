@@ -9,6 +9,7 @@ mod cookies;
 mod registers;
 mod renewal;
 mod unsent;
+pub(crate) mod uploaded_archive;
 pub(crate) mod values;
 
 pub(crate) use answer::{Answer, Reply};

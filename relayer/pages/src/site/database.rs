@@ -40,7 +40,9 @@ impl Database {
     pub(crate) async fn open(source: Source) -> Result<Self, DatabaseError> {
         let failed = DatabaseError::at(&source);
         let opened = folkmoot_database::Database::open(source, &schema()).await;
-        opened.map(Self).map_err(failed)
+        let db = opened.map_err(failed)?;
+        Box::pin(folkmoot_services::file_store::migrate(&db)).await;
+        Ok(Self(db))
     }
 }
 

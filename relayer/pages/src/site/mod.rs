@@ -13,6 +13,7 @@ pub(crate) mod seat_summary;
 pub(crate) mod sessions;
 pub(crate) mod stream_limits;
 pub(crate) mod token;
+pub(crate) mod transfer_progress;
 pub(crate) mod user_agent;
 
 use std::path::PathBuf;

@@ -23,6 +23,7 @@ mod payment_details;
 mod picker;
 mod prose;
 mod sentence;
+pub(crate) mod sizes;
 mod suspension;
 mod table;
 mod tabs;

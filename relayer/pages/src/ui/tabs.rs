@@ -16,7 +16,7 @@ const TABS: [(&str, &str, &[&str]); 5] = [
         "books", "funding", "own-money", "payments", "bank-account", "bank-details", "dues", "statement", "report",
     ]),
     ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name"]),
-    ("page-about", "about", &["charter", "documents", "privacy", "former-names", "logo", "health", "move", "sharing", "rename"]),
+    ("page-about", "about", &["charter", "documents", "storage", "privacy", "former-names", "logo", "health", "move", "sharing", "rename"]),
 ];
 
 /// Returns the tabs that the visitor can open, each with whether the current page belongs under it.

@@ -1,30 +1,29 @@
 //! A group's discussion, in the form in which it moves to another host.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
-use cosmwasm_std::Binary;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use serde_json::json;
 use sqlx::AnyConnection;
 
+use super::staged::StagedFiles;
 use crate::context::Context;
-use crate::discussion::files::is_content_of;
+use crate::discussion::files::FileDetails;
 use crate::discussion::polls::{Details, answered_poll, counted_answers};
-use crate::discussion::{Kind, Post, Posts, import_post};
+use crate::discussion::{Kind, Post, import_post};
 use crate::error::Error;
+use crate::file_store::{Owner, staging};
 use crate::meetings::imported_details;
 
 /// Says which posts an archive includes.
 pub(super) type PostFilter = fn(Context<'_>, &Group, &Post) -> bool;
 
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Default, Deserialize)]
 pub(super) struct ArchivedDiscussion {
     /// Oldest first, with the IDs that they had on the old host.
-    posts: Vec<Post>,
-    /// The content of attachments, by post.
-    files: BTreeMap<i64, Binary>,
+    pub(super) posts: Vec<Post>,
 }
 
 /// Returns the round, draft or poll that a post is in.
@@ -70,16 +69,8 @@ impl ArchivedDiscussion {
             if answered_poll(&post.thread).is_some() {
                 continue;
             }
-            match post.kind {
-                _ if post.text.is_empty() => {}
-                Kind::Poll => post.details = closed_poll(cx, group, &post).await?,
-                Kind::File => match Posts(cx.db).content(post.id).await {
-                    Err(error) if error.status == 404 && post.remote_author().is_some() => continue,
-                    content => {
-                        archive.files.insert(post.id, content?.into());
-                    }
-                },
-                Kind::Round | Kind::Draft | Kind::Meeting | Kind::Share | Kind::Remark => {}
+            if post.kind == Kind::Poll && !post.text.is_empty() {
+                post.details = closed_poll(cx, group, &post).await?;
             }
             ids.insert(post.id);
             archive.posts.push(post);
@@ -88,12 +79,16 @@ impl ArchivedDiscussion {
     }
 
     /// Returns the ID of the first post that doesn't fit the chain, is repeated, or has a damaged file.
-    pub(super) fn first_invalid(&self, group: &Group) -> Option<i64> {
+    pub(super) fn first_invalid(&self, group: &Group, files: &StagedFiles) -> Option<i64> {
         let mut ids = HashSet::new();
         let invalid = self.posts.iter().find(|post| {
             let is_file = post.kind == Kind::File && !post.text.is_empty();
-            let is_whole = match self.files.get(&post.id) {
-                Some(content) => is_file && is_content_of(post, content),
+            let is_whole = match files.attachments.get(&post.id) {
+                Some(file) => {
+                    is_file
+                        && FileDetails::of(post)
+                            .is_some_and(|details| details.sha256 == file.sha256)
+                }
                 None => !is_file,
             };
             !(is_whole && fits(post, group, &ids) && ids.insert(post.id))
@@ -102,7 +97,11 @@ impl ArchivedDiscussion {
     }
 
     /// Stores the posts under new IDs, because other groups may have the old ones.
-    pub(super) async fn store(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
+    pub(super) async fn store(
+        &self,
+        db: &mut AnyConnection,
+        files: &StagedFiles,
+    ) -> Result<(), Error> {
         let mut ids = HashMap::<i64, i64>::new();
         for post in &self.posts {
             let topic = topic_of(post).and_then(|old| ids.get(&old));
@@ -125,12 +124,8 @@ impl ArchivedDiscussion {
             )
             .await?;
             ids.insert(post.id, id);
-            if let Some(content) = self.files.get(&post.id) {
-                let file = sqlx::query("INSERT INTO files (post, content) VALUES ($1, $2)");
-                file.bind(id)
-                    .bind(content.as_slice())
-                    .execute(&mut *db)
-                    .await?;
+            if let Some(file) = files.attachments.get(&post.id) {
+                staging::assign(db, file.id, Owner::Post(id)).await?;
             }
         }
         Ok(())

@@ -10,16 +10,24 @@ use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
 use super::discussion::{ArchivedDiscussion, PostFilter};
 use super::endorsements::EndorsementRow;
+use super::staged::StagedFiles;
 use crate::books::transfers::{self, Transfer, TransferKind};
 use crate::books::{Payment, accounts, bank_account};
 use crate::context::Context;
 use crate::database::{Database, insert_rows};
 use crate::error::Error;
-use crate::register::Profile;
+use crate::file_store::{Owner, staging};
+use crate::register::{Profile, TextKind};
 use crate::secret::random_token;
 
 pub(super) const FORMAT: &str = "folkmoot-group/1";
 
+/// The receipts' bodies are empty, and are loaded one at a time.
+const SELECT_TEXTS: &str = "SELECT hash, kind, salt, CASE WHEN kind = 'file' THEN '' ELSE body END AS body, seat, at \
+    FROM private_texts WHERE grp = $1 AND hidden = 0";
+
+/// An archive without the content of its files. The download writes `texts` and `discussion` itself, to add that content.
+///
 /// Members' own bank details are left out, so that the member who carries the file can't read or change them.
 #[derive(Serialize, Deserialize)]
 pub struct Archive {
@@ -29,6 +37,7 @@ pub struct Archive {
     pub(super) privacy: String,
     pub(super) currency: String,
     purpose: String,
+    #[serde(skip_serializing)]
     pub(super) texts: Vec<TextRow>,
     pub(super) invitees: Vec<InviteeRow>,
     /// The payments that are cancelled or fully paid. An archive of release 0.1.1 has only these.
@@ -41,6 +50,7 @@ pub struct Archive {
     endorsements: Vec<EndorsementRow>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     bank_account: Option<String>,
+    #[serde(skip_serializing)]
     pub(super) discussion: ArchivedDiscussion,
 }
 
@@ -62,6 +72,21 @@ from_row!(TextRow {
     seat,
     at
 });
+
+impl TextRow {
+    pub(super) fn is_receipt(&self) -> bool {
+        self.kind == TextKind::File.as_str()
+    }
+
+    /// Returns the ID in the file store, if the upload has taken this row's body.
+    pub(super) fn staged_in(&self, files: &StagedFiles) -> Option<i64> {
+        if !self.is_receipt() || !self.body.is_empty() {
+            return None;
+        }
+        let key = (self.hash.clone(), self.salt.clone());
+        files.receipts.get(&key).copied()
+    }
+}
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct InviteeRow {
@@ -117,15 +142,6 @@ pub(super) async fn has_data(db: impl AnyExecutor<'_>, group: &str) -> Result<bo
     Ok(row.bind(group).fetch_optional(db).await?.is_some())
 }
 
-/// Returns the size of a group's private texts and receipts, in bytes.
-pub(super) async fn size_of_texts(db: &Database, group: &str) -> sqlx::Result<u64> {
-    let size = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1 AND hidden = 0",
-    );
-    let size: i64 = size.bind(group).fetch_one(db.readers()).await?;
-    Ok(size.unsigned_abs())
-}
-
 async fn rows<T>(db: &Database, group: &Group, select: &'static str) -> sqlx::Result<Vec<T>>
 where
     T: for<'r> FromRow<'r, AnyRow> + Send + Unpin,
@@ -166,7 +182,7 @@ impl Archive {
             purpose: profile.purpose,
             // Invitees are read before the texts, which then include the list of each.
             invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
-            texts: without_members_details(rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?),
+            texts: without_members_details(rows(cx.db, group, SELECT_TEXTS).await?),
             payments_made: marks.into_iter().map(PaymentRow::from).collect(),
             transfers,
             books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1 AND name != 'account'").await?,
@@ -177,7 +193,12 @@ impl Archive {
     }
 
     /// Stores all of a verified archive, or nothing.
-    pub(super) async fn store(&self, cx: Context<'_>, awaits_import: bool) -> Result<(), Error> {
+    pub(super) async fn store(
+        &self,
+        cx: Context<'_>,
+        files: &StagedFiles,
+        awaits_import: bool,
+    ) -> Result<(), Error> {
         let mut transaction = cx.db.begin_write().await?;
         let db = transaction.connection();
         let profile = Profile {
@@ -193,21 +214,22 @@ impl Archive {
         if is_blocked || !profile.import(db).await? {
             return Err(Error::conflict("group-has-data"));
         }
+        self.store_texts(db, files).await?;
         self.store_register(db).await?;
         accounts::import_rows(db, &self.group, &self.transfers).await?;
         bank_account::import(db, &self.group, self.bank_account.clone(), cx.now()).await?;
         for row in &self.endorsements {
             row.store(db, &self.group).await?;
         }
-        self.discussion.store(db).await?;
+        self.discussion.store(db, files).await?;
         transaction.commit().await?;
         Ok(cx.registers.refresh(cx.db).await?)
     }
 
-    async fn store_register(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
+    async fn store_texts(&self, db: &mut AnyConnection, files: &StagedFiles) -> Result<(), Error> {
         for row in &self.texts {
             let columns = ["grp", "hash", "kind", "salt", "body", "seat", "at"];
-            sqlx::query(insert_rows("private_texts", &columns, 1))
+            let inserted = sqlx::query(insert_rows("private_texts", &columns, 1))
                 .bind(&self.group)
                 .bind(&row.hash)
                 .bind(&row.kind)
@@ -217,7 +239,16 @@ impl Archive {
                 .bind(row.at)
                 .execute(&mut *db)
                 .await?;
+            if inserted.rows_affected() > 0
+                && let Some(id) = row.staged_in(files)
+            {
+                staging::assign(db, id, Owner::Receipt(&row.hash)).await?;
+            }
         }
+        Ok(())
+    }
+
+    async fn store_register(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
         for row in &self.invitees {
             let columns = [
                 "grp",

@@ -1,16 +1,22 @@
 //! Takes a group's register and discussion to another host of the same chain.
 
 mod discussion;
+mod download;
 mod endorsements;
 mod file;
 pub(crate) mod references;
 pub mod routes;
+mod scanner;
+mod staged;
+mod upload;
 mod verify;
 
-use discussion::PostFilter;
+pub use download::ArchiveDownload;
 pub use file::Archive;
 use folkmoot_journal::Group;
 use routes::ArchiveStatus;
+pub use staged::StagedFiles;
+pub use upload::{ArchiveUpload, MAX_WITHOUT_FILES};
 pub use verify::{INVALID_ARCHIVE, parse, parse_value};
 
 use crate::books::has_dues;
@@ -19,9 +25,6 @@ use crate::discussion::{is_current, is_readable};
 use crate::error::Error;
 use crate::membership::memberships;
 use crate::permissions::Operation;
-
-/// The largest archive, in bytes. It is held in memory.
-pub const MAX_ARCHIVE: u64 = 300_000_000;
 
 /// The settings of the site that exports or imports.
 pub struct Host<'a> {
@@ -91,14 +94,19 @@ pub async fn status(
     })
 }
 
-/// Returns a group's archive as JSON, unless it is too large for another host to import.
-pub async fn export(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Result<Vec<u8>, Error> {
+/// Returns a group's archive as JSON, whatever its size.
+pub async fn export(
+    cx: Context<'_>,
+    group: &Group,
+    host: &Host<'_>,
+) -> Result<ArchiveDownload, Error> {
     require_mover(cx, group)?;
     // An archive must be whole to be verified, and its records name every payer.
     if !cx.may(group, Operation::ReadArrears) && has_dues(cx, group).await? {
         return Err(Error::forbidden("archive-shows-dues"));
     }
-    to_json(cx, group, host.chain_id, is_readable).await
+    let archive = Archive::read(cx, group, host.chain_id, is_readable).await?;
+    ArchiveDownload::new(cx.db, archive)
 }
 
 /// Like [`export`], for the host's command. It checks no permission.
@@ -106,31 +114,22 @@ pub(crate) async fn export_whole(
     cx: Context<'_>,
     group: &Group,
     chain_id: &str,
-) -> Result<Vec<u8>, Error> {
-    to_json(cx, group, chain_id, is_current).await
+) -> Result<ArchiveDownload, Error> {
+    let archive = Archive::read(cx, group, chain_id, is_current).await?;
+    ArchiveDownload::new(cx.db, archive)
 }
 
-async fn to_json(
+/// Starts to receive an archive for [`import`], unless that would refuse any archive.
+pub async fn begin_upload(
     cx: Context<'_>,
     group: &Group,
-    chain_id: &str,
-    includes: PostFilter,
-) -> Result<Vec<u8>, Error> {
-    // Receipts alone can exceed the limit, so they are measured before they are loaded.
-    check_size(file::size_of_texts(cx.db, group.address()).await?)?;
-    let archive = Archive::read(cx, group, chain_id, includes).await?;
-    let json = serde_json::to_vec(&archive);
-    let json = json.map_err(|error| Error::conflict("refused").because(error))?;
-    check_size(json.len() as u64)?;
-    Ok(json)
-}
-
-fn check_size(bytes: u64) -> Result<(), Error> {
-    if bytes <= MAX_ARCHIVE {
-        return Ok(());
+    host: &Host<'_>,
+) -> Result<ArchiveUpload, Error> {
+    require_importer(cx, group, host)?;
+    if !status(cx, group, host).await?.can_import {
+        return Err(Error::conflict("group-has-data"));
     }
-    let detail = format!("the archive has at least {bytes} bytes, and the limit is {MAX_ARCHIVE}");
-    Err(Error::conflict("archive-too-large").because(detail))
+    ArchiveUpload::begin(cx, group).await
 }
 
 /// Checks an archive against the chain, and stores all of it or nothing. `allow_missing` accepts an archive that lacks
@@ -140,14 +139,15 @@ pub async fn import(
     group: &Group,
     host: &Host<'_>,
     archive: &Archive,
+    files: &StagedFiles,
     allow_missing: bool,
 ) -> Result<Import, Error> {
     require_importer(cx, group, host)?;
-    verify::check(cx, group, host.chain_id, archive)?;
+    verify::check(cx, group, host.chain_id, archive, files)?;
     let (missing, all) = verify::count_missing(cx, group, archive);
     if missing > 0 && !allow_missing {
         return Ok(Import::Incomplete { missing, all });
     }
-    archive.store(cx, awaits_import(cx, group)).await?;
+    archive.store(cx, files, awaits_import(cx, group)).await?;
     Ok(Import::Stored)
 }

@@ -1,12 +1,12 @@
 //! Lists the private texts that the chain refers to.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, mpsc};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
-use folkmoot_journal::{Group, Model, PrivateTexts};
-use folkmoot_rules::SeatId;
+use folkmoot_journal::{Group, Model, PrivateTexts, Proposal};
+use folkmoot_rules::{SeatId, Status};
 
 use crate::register::Reference;
 
@@ -54,6 +54,31 @@ fn payees(group: &Group) -> Vec<&String> {
         }
     }
     payees
+}
+
+/// Returns the records of payments that were proposed, but were never made and no longer can be. Each has its proposal.
+pub(crate) fn failed_requests(group: &Group) -> HashMap<Reference, &Proposal> {
+    let movements = group.on_chain().history.movements.iter();
+    let paid = movements.filter_map(|movement| Reference::from_address(&movement.other));
+    let mut needed: HashSet<Reference> = paid.collect();
+    let mut failed = HashMap::new();
+    for proposal in group.on_chain().proposals() {
+        let status = proposal.view.status;
+        let records = proposal
+            .content
+            .actions
+            .iter()
+            .filter_map(|action| match action {
+                Action::Spend { to, .. } => Reference::from_address(to),
+                _ => None,
+            });
+        match status.is_final() && status != Status::Executed {
+            true => failed.extend(records.map(|record| (record, proposal))),
+            false => needed.extend(records),
+        }
+    }
+    failed.retain(|record, _| !needed.contains(record));
+    failed
 }
 
 /// Reports each reference that it is asked to resolve, and resolves none.

@@ -39,7 +39,7 @@ pub struct ArchiveStatus {
 #[derive(Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ArchiveImport {
-    /// The archive as the old site exported it, of at most 300 MB.
+    /// The archive as the old site exported it. Its files must fit into the group's quota on this site.
     pub archive: Value,
     /// Accept an archive that lacks some private texts, as it does after a member has erased their data.
     #[serde(default)]

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::file::{Archive, FORMAT, InviteeRow, TextRow};
 use super::references;
+use super::staged::StagedFiles;
 use crate::books::{self, Payment};
 use crate::context::Context;
 use crate::error::Error;
@@ -35,7 +36,11 @@ pub fn parse_value(cx: Context<'_>, json: Value) -> Result<Archive, Error> {
 
 fn check_format(cx: Context<'_>, archive: Option<Archive>) -> Result<Archive, Error> {
     let archive = archive.filter(|archive| archive.format == FORMAT);
-    archive.ok_or_else(|| invalid(say!(cx.words, "fault-archive-format", format = FORMAT)))
+    archive.ok_or_else(|| unreadable(cx))
+}
+
+pub(super) fn unreadable(cx: Context<'_>) -> Error {
+    invalid(say!(cx.words, "fault-archive-format", format = FORMAT))
 }
 
 pub(super) fn check(
@@ -43,6 +48,7 @@ pub(super) fn check(
     group: &Group,
     chain_id: &str,
     archive: &Archive,
+    files: &StagedFiles,
 ) -> Result<(), Error> {
     let words = cx.words;
     if archive.group != group.address() || archive.chain_id != chain_id {
@@ -55,7 +61,8 @@ pub(super) fn check(
             chain = chain
         )));
     }
-    if let Some(text) = archive.texts.iter().find(|text| !is_intact(text)) {
+    let is_changed = |text: &&TextRow| text.staged_in(files).is_none() && !is_intact(text);
+    if let Some(text) = archive.texts.iter().find(is_changed) {
         let hash = words.foreign(&text.hash);
         return Err(invalid(say!(words, "fault-archive-text", hash = hash)));
     }
@@ -63,7 +70,7 @@ pub(super) fn check(
         let name = words.quoted(&invitee.name);
         return Err(invalid(say!(words, "fault-archive-invitee", name = name)));
     }
-    if let Some(id) = archive.discussion.first_invalid(group) {
+    if let Some(id) = archive.discussion.first_invalid(group, files) {
         return Err(invalid(say!(
             words,
             "fault-archive-post",
@@ -76,7 +83,7 @@ pub(super) fn check(
     }
 }
 
-fn is_intact(text: &TextRow) -> bool {
+pub(super) fn is_intact(text: &TextRow) -> bool {
     text.salt.len() == SALT_DIGITS
         && TextKind::parse(&text.kind).as_str() == text.kind
         && Reference::of(&text.salt, &text.body).hex() == text.hash
@@ -116,7 +123,12 @@ pub(super) fn count_missing(cx: Context<'_>, group: &Group, archive: &Archive) -
         .filter_map(|text| Some((Reference::from_hex(&text.hash)?, &text.body)))
         .collect();
     let mut wanted = references::all_in(cx.chain, group);
-    let receipts = wanted.iter().filter_map(|reference| {
+    // The group may have deleted the receipts of requests that failed.
+    let failed = references::failed_requests(group);
+    let needed = wanted
+        .iter()
+        .filter(|reference| !failed.contains_key(reference));
+    let receipts = needed.filter_map(|reference| {
         let payment: Payment = serde_json::from_str(texts.get(reference)?).ok()?;
         Some(payment.receipt?.1)
     });

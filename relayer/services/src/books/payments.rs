@@ -2,8 +2,6 @@
 
 use std::collections::HashMap;
 
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use cosmwasm_std::Uint256;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
@@ -327,8 +325,7 @@ pub async fn receipt(cx: Context<'_>, group: &str, id: &str) -> Result<Vec<u8>, 
     if !cx.readable.contains_key(group) && !must_pay(cx, group, id).await? {
         return Err(Error::members_only());
     }
-    let stored = store::receipt(cx.db, group, id, wallet).await?;
-    let content = stored.and_then(|body| BASE64_STANDARD.decode(body).ok());
+    let content = store::receipt(cx.db, group, id, wallet).await?;
     content.ok_or_else(|| match cx.chain.group(group) {
         Some(joint) if crate::remote::spans_sites(cx.chain, joint) => {
             Error::missing("receipt-not-arrived")

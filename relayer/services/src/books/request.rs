@@ -27,9 +27,6 @@ use crate::preflight::require_proposer;
 use crate::register::{PrivateText, TextKind, add_texts};
 use crate::remote::require_room;
 
-/// The most that a group's receipts can take together, in bytes of base64.
-const MAX_RECEIPTS: i64 = 500_000_000;
-
 /// Whether a payment to another group would appear in that group's books as a debt, or as its budget.
 pub fn can_pay_group(cx: Context<'_>, payer: &Group, address: &str) -> bool {
     let payee = cx.chain.group(address);
@@ -237,15 +234,7 @@ async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> 
             "the receipt has {bytes} bytes, and must have from 1 to {MAX_RECEIPT}"
         )));
     }
-    match store::size_of_receipts(cx.db, group.address()).await? {
-        used @ ..MAX_RECEIPTS => {
-            let encoded = (bytes as u64).div_ceil(3).cast_signed() * 4;
-            require_room(cx, group, used + encoded).await
-        }
-        used => {
-            Err(Error::conflict("receipts-of-group").because(format!("{used} > {MAX_RECEIPTS}")))
-        }
-    }
+    require_room(cx, group, bytes as u64, "receipts-of-old-site").await
 }
 
 /// Deletes the copies of a member's name and bank details that joint groups have received since a Unix time.

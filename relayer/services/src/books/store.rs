@@ -6,32 +6,25 @@ use serde_json::Value;
 use sqlx::{AnyConnection, AnyExecutor};
 
 use crate::database::Database;
+use crate::file_store::receipts::Body;
 use crate::register::Reference;
 
-/// Returns the size of a group's signed receipts, in bytes of base64.
-pub(super) async fn size_of_receipts(db: &Database, group: &str) -> sqlx::Result<i64> {
-    let query = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1 AND kind = 'file' AND hidden = 0",
-    );
-    query.bind(group).fetch_one(db.readers()).await
-}
-
-/// Returns a receipt in base64. Until it is signed, only the `wallet` that uploaded it gets it.
+/// Returns a receipt. Until it is signed, only the `wallet` that uploaded it gets it.
 pub(super) async fn receipt(
     db: &Database,
     group: &str,
     hash: &str,
     wallet: &str,
-) -> sqlx::Result<Option<String>> {
-    let query = sqlx::query_scalar(
-        "SELECT body FROM private_texts WHERE grp = $1 AND hash = $2 AND kind = 'file' AND (hidden = 0 OR author = $3)",
+) -> sqlx::Result<Option<Vec<u8>>> {
+    let query = sqlx::query(
+        "SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2 AND kind = 'file' AND (hidden = 0 OR author = $3)",
     );
-    query
-        .bind(group)
-        .bind(hash)
-        .bind(wallet)
-        .fetch_optional(db.readers())
-        .await
+    let query = query.bind(group).bind(hash).bind(wallet);
+    if query.fetch_optional(db.readers()).await?.is_none() {
+        return Ok(None);
+    }
+    let body = Body::load(db, group, hash).await?;
+    Ok(body.and_then(Body::into_bytes))
 }
 
 /// Returns the group and the JSON of each record since a Unix time that contains an address.

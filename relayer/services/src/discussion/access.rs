@@ -14,7 +14,7 @@ use crate::group_names::founded_at;
 use crate::membership::{Membership, has_partners, last_membership};
 use crate::permissions::Operation;
 
-pub(super) const LOGO_THREAD: &str = "logo";
+pub(crate) const LOGO_THREAD: &str = "logo";
 
 /// Checks the caller's permission, and returns the membership through which they take part. The last partners of a
 /// closed joint group keep its discussion, for example to arrange their refunds.

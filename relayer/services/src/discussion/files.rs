@@ -10,28 +10,22 @@ use sha2::{Digest, Sha256};
 use super::access::{is_own, new_post, read_post};
 use super::comments::proposal_thread;
 use super::post::{Kind, Post};
-use super::store::{FileUsage, Posts};
+use super::store::Posts;
 use super::text::{self, malformed};
 use super::threads;
 use crate::context::Context;
 use crate::error::Error;
+pub use crate::file_store::quota::MEGABYTE;
 use crate::photos::without_location;
-use crate::remote::spans_sites;
+use crate::remote::require_room;
 
-/// The thread that holds a group's shared documents. Only the quotas in bytes apply there.
+/// The thread that holds a group's shared documents. It takes any number of files.
 pub(super) const DOCUMENTS: &str = "documents";
 
-pub const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
 pub const MAX_FILE: u64 = 2 * MEGABYTE;
 /// The most files that one seat can attach to one proposal.
 pub const MAX_IN_THREAD: u64 = 5;
-/// A seat's quota in bytes, so that one member can't use up the group's.
-const MAX_OF_SEAT: u64 = 20 * MEGABYTE;
-/// A group's quota in bytes, so that one group can't fill the disk.
-const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
-/// The quota of a joint group with partners on other sites, in bytes. Each of those sites stores the files too.
-const MAX_ACROSS_SITES: u64 = 25 * MEGABYTE;
 
 #[derive(Clone, Copy)]
 pub struct NewFile<'a> {
@@ -124,19 +118,14 @@ pub(super) async fn store(
             "a file must have 1 to {MAX_FILE} bytes, and this one has {bytes}"
         )));
     }
-    let is_copied = spans_sites(cx.chain, group);
-    let check = |usage: FileUsage| match thread {
-        _ if is_copied && usage.of_group > MAX_ACROSS_SITES => {
-            let detail = format!("{} > {MAX_ACROSS_SITES}", usage.of_group);
-            Err(Error::conflict("files-of-group").because(detail))
-        }
-        DOCUMENTS => check_quota(FileUsage {
-            in_thread: 0,
-            ..usage
-        }),
-        _ => check_quota(usage),
+    require_room(cx, group, bytes, "files-of-old-site").await?;
+    let most_in_thread = match thread {
+        DOCUMENTS => u64::MAX,
+        _ => MAX_IN_THREAD,
     };
-    Posts(cx.db).attach(&post, file.content, check).await
+    Posts(cx.db)
+        .attach(&post, file.content, most_in_thread)
+        .await
 }
 
 /// Returns a file to the members of its group, and to its author even after they have left.
@@ -159,38 +148,5 @@ pub(crate) async fn content_of(cx: Context<'_>, file: &Post) -> Result<Vec<u8>, 
     match Posts(cx.db).content(file.id).await {
         Err(error) if error.status == 404 && is_received => Err(Error::missing("file-not-arrived")),
         found => found,
-    }
-}
-
-fn check_quota(usage: FileUsage) -> Result<(), Error> {
-    let limits = [
-        ("files-of-thread", usage.in_thread, MAX_IN_THREAD),
-        ("files-of-seat", usage.of_seat, MAX_OF_SEAT),
-        ("files-of-group", usage.of_group, MAX_OF_GROUP),
-    ];
-    match limits.into_iter().find(|(_, found, limit)| found > limit) {
-        Some((slug, found, limit)) => {
-            Err(Error::conflict(slug).because(format!("{found} > {limit}")))
-        }
-        None => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn seats_and_groups_have_storage_quotas() {
-        let with = |of_seat, of_group| {
-            check_quota(FileUsage {
-                in_thread: 1,
-                of_seat,
-                of_group,
-            })
-            .is_ok()
-        };
-        assert!(with(MAX_OF_SEAT, MAX_OF_GROUP));
-        assert!(!with(MAX_OF_SEAT + 1, MAX_OF_GROUP) && !with(1, MAX_OF_GROUP + 1));
     }
 }

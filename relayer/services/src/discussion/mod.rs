@@ -21,7 +21,7 @@ pub(crate) mod text;
 pub mod threads;
 pub mod topics;
 
-pub(crate) use access::add_post;
+pub(crate) use access::{LOGO_THREAD, add_post};
 pub use access::{
     attendee, author_in, is_current, is_own, is_readable, new_post, participant, participant_in,
     read_post, read_thread, require_own,
@@ -30,4 +30,4 @@ pub use authors::{PartnerAuthor, PartnerAuthors};
 pub use post::{Author, Kind, Post};
 pub(crate) use sharing::as_overseer;
 pub use sharing::{SHARED_MEETINGS, sharing_groups};
-pub use store::{FileUsage, PollAnswer, Posts, REPEAT_SECONDS, import_post};
+pub use store::{PollAnswer, Posts, REPEAT_SECONDS, import_post};

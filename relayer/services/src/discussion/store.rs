@@ -1,6 +1,5 @@
 //! The SQL for posts, files and poll answers.
 
-use folkmoot_database::internal::from_row;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use serde_json::json;
@@ -10,24 +9,13 @@ use super::anchors;
 use super::post::{Author, Post};
 use crate::database::Database;
 use crate::error::Error;
+use crate::file_store::{self, FileEntry, Owner, quota};
 use crate::membership::Membership;
 
 /// The most posts that one seat can make in 24 hours.
 const MAX_POSTS_PER_DAY: i64 = 100;
 /// An identical post within this time counts as the same form, sent again.
 pub const REPEAT_SECONDS: i64 = 600;
-
-/// The storage that a group's files use.
-pub struct FileUsage {
-    /// The number of files from this seat in this thread.
-    pub in_thread: u64,
-    /// The size of this seat's files, in bytes.
-    pub of_seat: u64,
-    /// The size of all the group's files, in bytes.
-    pub of_group: u64,
-}
-
-from_row!(FileUsage { in_thread as i64, of_seat as i64, of_group as i64 });
 
 #[derive(Default)]
 pub struct PollAnswer {
@@ -109,49 +97,46 @@ impl Posts<'_> {
         }
     }
 
-    /// Stores a file if `check_quota` accepts the usage that would result.
+    /// Stores a file within the quota. `most_in_thread` limits the number of its author's files in its thread.
     pub async fn attach(
         self,
         post: &Post,
         content: &[u8],
-        check_quota: impl FnOnce(FileUsage) -> Result<(), Error>,
+        most_in_thread: u64,
     ) -> Result<(), Error> {
         let mut db = self.0.begin_write().await?;
         if Self::twin(db.connection(), post).await?.is_some() {
             return Ok(db.commit().await?);
         }
         let id = Self::insert(db.connection(), post).await?;
-        let usage = sqlx::query_as(
-            "SELECT 1 + count(*) FILTER (WHERE seat = $2 AND home = $7 AND seat_since IN (0, $5) AND thread = $3 AND opening IN ('', $6)) AS in_thread, \
-             $4 + coalesce(sum(length(content)) FILTER (WHERE seat = $2 AND home = $7 AND seat_since IN (0, $5)), 0) AS of_seat, \
-             $4 + coalesce(sum(length(content)), 0) AS of_group FROM posts JOIN files ON post = id WHERE grp = $1",
-        );
-        let usage = usage
-            .bind(&post.group)
-            .bind(i64::from(post.seat))
-            .bind(&post.thread);
-        check_quota(
-            usage
-                .bind((content.len() as u64).cast_signed())
-                .bind(post.seat_since)
-                .bind(&post.opening)
-                .bind(&post.home)
-                .fetch_one(db.connection())
-                .await?,
-        )?;
-        sqlx::query("INSERT INTO files (post, content) VALUES ($1, $2)")
-            .bind(id)
-            .bind(content)
-            .execute(db.connection())
-            .await?;
+        let in_thread: i64 = sqlx::query_scalar(
+            "SELECT count(*) FROM posts WHERE grp = $1 AND thread = $2 AND kind = 'file' AND text != '' \
+             AND seat = $3 AND home = $4 AND seat_since IN (0, $5) AND opening IN ('', $6)",
+        )
+        .bind(&post.group).bind(&post.thread).bind(i64::from(post.seat)).bind(&post.home).bind(post.seat_since).bind(&post.opening)
+        .fetch_one(db.connection()).await?;
+        if in_thread.unsigned_abs() > most_in_thread {
+            let detail = format!("{in_thread} > {most_in_thread}");
+            return Err(Error::conflict("files-of-thread").because(detail));
+        }
+        let home = match post.home.is_empty() {
+            true => &post.group,
+            false => &post.home,
+        };
+        let uploader = file_store::uploader(home, post.seat);
+        let entry = FileEntry {
+            group: &post.group,
+            owner: Owner::Post(id),
+            uploader: &uploader,
+            at: post.at,
+        };
+        entry.insert(db.connection(), content).await?;
+        quota::check(db.connection(), entry).await?;
         Ok(db.commit().await?)
     }
 
     pub async fn content(self, file: i64) -> Result<Vec<u8>, Error> {
-        let found = sqlx::query_scalar("SELECT content FROM files WHERE post = $1")
-            .bind(file)
-            .fetch_optional(self.0.readers())
-            .await?;
+        let found = file_store::of_post(self.0.readers(), file).await?;
         found.ok_or_else(|| Error::missing("no-such-path"))
     }
 

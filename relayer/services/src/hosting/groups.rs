@@ -7,20 +7,21 @@ use folkmoot_words::Words;
 use serde::Serialize;
 
 use super::admin::Admin;
-use crate::archive;
+use crate::archive::{self, ArchiveDownload};
 use crate::context::{Caller, Context};
 use crate::error::Error;
+use crate::file_store::quota::{self, MAX_QUOTA_MEGABYTES, MEGABYTE, Usage};
 use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
 use crate::personal_data::tokens;
 use crate::register::{Readable, add_texts};
-use crate::remote::delete_link_data;
+use crate::remote::{delete_link_data, retry_over_quota};
 
 /// Both databases know a value's length in bytes without reading the value.
 const STORAGE: &str = "SELECT grp, CAST(sum(bytes) AS BIGINT) FROM ( \
     SELECT grp, octet_length(body) AS bytes FROM private_texts \
     UNION ALL SELECT grp, octet_length(text) + octet_length(details) FROM posts \
-    UNION ALL SELECT posts.grp, octet_length(content) FROM files JOIN posts ON posts.id = files.post \
+    UNION ALL SELECT grp, bytes FROM file_usage \
     UNION ALL SELECT grp, octet_length(name) + octet_length(email) FROM invitees \
     UNION ALL SELECT grp, octet_length(leaves) FROM invitation_keys \
     UNION ALL SELECT grp, octet_length(lines) + octet_length(file) FROM bank_statements \
@@ -32,6 +33,7 @@ const DELETIONS: &[&str] = &[
     // Triggers then delete the attachments, the answers to polls and the search terms.
     "UPDATE posts SET text = '', details = '', wallet = '' WHERE grp = $1",
     "DELETE FROM private_texts WHERE grp = $1",
+    "DELETE FROM file_index WHERE grp = $1",
     "DELETE FROM invitees WHERE grp = $1",
     "DELETE FROM invitation_keys WHERE grp = $1",
     "DELETE FROM invitation_lists WHERE grp = $1",
@@ -71,6 +73,7 @@ pub struct HostedGroup {
     pub members: usize,
     /// The size of its names, texts and files. Its share of the chain isn't counted.
     pub bytes: u64,
+    pub files: Usage,
     pub state: GroupState,
 }
 
@@ -80,6 +83,7 @@ impl Admin<'_> {
         let sizes: Vec<(String, i64)> =
             sqlx::query_as(STORAGE).fetch_all(self.db.readers()).await?;
         let sizes = BTreeMap::from_iter(sizes);
+        let files = Usage::by_group(self.db.readers()).await?;
         let mut groups = Vec::new();
         for (address, group) in &self.chain.groups {
             groups.push(HostedGroup {
@@ -87,11 +91,28 @@ impl Admin<'_> {
                 name: group.name().to_owned(),
                 members: group.state.seats.held_count(),
                 bytes: sizes.get(address).map_or(0, |size| size.unsigned_abs()),
+                files: files.get(address).copied().unwrap_or_default(),
                 state: self.state_of(group),
             });
         }
         groups.sort_by_cached_key(|group| group.name.to_lowercase());
         Ok(groups)
+    }
+
+    /// Sets the room for a group's files. A quota below their size deletes nothing, and refuses new files.
+    pub async fn set_quota(self, address: &str, megabytes: u64) -> Result<Usage, Error> {
+        self.group(address)?;
+        if !(1..=MAX_QUOTA_MEGABYTES).contains(&megabytes) {
+            let detail = format!(
+                "the quota must be from 1 to {MAX_QUOTA_MEGABYTES} MB, but is {megabytes} MB"
+            );
+            return Err(Error::invalid("refused").because(detail));
+        }
+        let mut transaction = self.db.begin_write().await?;
+        quota::set(transaction.connection(), address, megabytes * MEGABYTE).await?;
+        retry_over_quota(transaction.connection()).await?;
+        transaction.commit().await?;
+        Ok(Usage::of(self.db.readers(), address).await?)
     }
 
     fn state_of(self, group: &Group) -> GroupState {
@@ -134,7 +155,7 @@ impl Admin<'_> {
 
     /// Returns the archive that the group's secretary could download. Only a command may call this: the host's passkey
     /// must open no private text.
-    pub async fn archive(self, address: &str, chain_id: &str) -> Result<Vec<u8>, Error> {
+    pub async fn archive(self, address: &str, chain_id: &str) -> Result<ArchiveDownload, Error> {
         let group = self.group(address)?;
         // Publishes the texts that were signed just before the site stopped.
         self.registers

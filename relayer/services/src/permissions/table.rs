@@ -137,7 +137,8 @@ table! {
     CorrectOwnName => anyone_of(&[Observer, Member, Officer]),
     ReadFormerNames => only(Office::Any),
     DownloadRegister => SECRETARY,
-    /// Export or import the archive. A joint group without people is moved by those who may move a partner.
+    /// Export or import the archive, and delete former members' unused files. A joint group without people is moved by
+    /// those who may move a partner.
     MoveGroup => SECRETARY,
     EraseOwnData => anyone_of(&[Observer, Member, Officer, Former]),
 }

@@ -11,6 +11,7 @@ use super::{expiry, mentions, store};
 use crate::context::Context;
 use crate::database::Database;
 use crate::discussion::{Kind, Post};
+use crate::file_store::receipts::TEXT_LENGTH;
 
 /// A published payment record, or its receipt or its payee's name.
 struct Part {
@@ -41,7 +42,7 @@ async fn parts(
         };
         // A description can quote any reference, so only the rows that were stored with the record count.
         let sql = format!(
-            "SELECT hash, CAST(CASE WHEN kind = 'file' THEN octet_length(body) + {ROW_OVERHEAD} ELSE 0 END AS BIGINT) \
+            "SELECT hash, CAST(CASE WHEN kind = 'file' THEN {TEXT_LENGTH} + {ROW_OVERHEAD} ELSE 0 END AS BIGINT) \
              FROM private_texts WHERE grp = $1 AND version = $2 AND at = $3 AND hidden = 0 \
              AND hash IN (SELECT value FROM {})",
             db.dialect().json_strings(4)

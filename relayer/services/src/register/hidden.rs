@@ -9,6 +9,7 @@ use super::author::Author;
 use super::corrections::MARK;
 use super::store;
 use crate::database::Database;
+use crate::file_store::receipts::{Body, TEXT_LENGTH};
 
 /// What a row takes besides its body, roughly, in bytes.
 pub(super) const ROW_OVERHEAD: i64 = 200;
@@ -165,7 +166,7 @@ pub(super) async fn size(
 ) -> sqlx::Result<i64> {
     let comparison = if of_files { "=" } else { "!=" };
     let sql = format!(
-        "SELECT CAST(coalesce(sum(octet_length(body) + {ROW_OVERHEAD}), 0) AS BIGINT) FROM private_texts \
+        "SELECT CAST(coalesce(sum({TEXT_LENGTH} + {ROW_OVERHEAD}), 0) AS BIGINT) FROM private_texts \
          WHERE hidden = 1 AND author_group = $1 AND author_seat = $2 AND kind {comparison} 'file'"
     );
     let query = sqlx::query_scalar(AssertSqlSafe(sql)).bind(&author.group);
@@ -183,10 +184,20 @@ pub(super) async fn of_member(
     seat: u32,
     since: i64,
 ) -> sqlx::Result<Vec<(String, String)>> {
-    let sql = format!("SELECT kind, body {OF_MEMBER} ORDER BY at, hash");
+    let sql = format!("SELECT grp, hash, kind, body {OF_MEMBER} ORDER BY at, hash");
     let query = sqlx::query_as(AssertSqlSafe(sql)).bind(group);
     let query = query.bind(i64::from(seat)).bind(since);
-    query.fetch_all(db.readers()).await
+    let rows: Vec<(String, String, String, String)> = query.fetch_all(db.readers()).await?;
+    let mut texts = Vec::new();
+    for (register, hash, kind, mut body) in rows {
+        if body.is_empty()
+            && let Some(receipt) = Body::load(db, &register, &hash).await?
+        {
+            body = receipt.into_text();
+        }
+        texts.push((kind, body));
+    }
+    Ok(texts)
 }
 
 /// A text that was submitted has no expiry. The record of a joint group's deleted draft has no author's key, and a

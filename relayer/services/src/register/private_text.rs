@@ -16,7 +16,7 @@ pub enum TextKind {
     Text,
     /// JSON, such as a list of invitees or a request for payment.
     Record,
-    /// A receipt, in base64.
+    /// A receipt, in base64. The file store keeps its bytes.
     File,
 }
 

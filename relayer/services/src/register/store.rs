@@ -13,6 +13,7 @@ use super::privacy::Privacy;
 use super::private_text::{PrivateText, TextKind};
 use super::snapshot::StoredText;
 use crate::database::{Database, Flag, ROWS_PER_INSERT, insert_rows};
+use crate::file_store::{self, FileEntry, Owner, receipts};
 
 const COLUMNS: [&str; 13] = [
     "grp",
@@ -99,16 +100,33 @@ pub(super) async fn insert(
     let version = next_addition(db, group).await?;
     let nobody = Author::default();
     let author = hiding.map_or(&nobody, |hiding| hiding.author);
+    let uploader = match hiding {
+        Some(_) => file_store::uploader(&author.group, author.seat),
+        None => String::new(),
+    };
     for chunk in texts.chunks(ROWS_PER_INSERT) {
         let mut insert = sqlx::query(insert_rows("private_texts", &COLUMNS, chunk.len()));
         for text in chunk {
             let expiry = hiding.filter(|_| text.expires);
+            let hash = text.reference().hex();
+            let body = match text.kind {
+                TextKind::File => {
+                    let entry = FileEntry {
+                        group,
+                        owner: Owner::Receipt(&hash),
+                        uploader: &uploader,
+                        at: now,
+                    };
+                    store_receipt(db, entry, &text.body).await?
+                }
+                _ => text.body.as_str(),
+            };
             insert = insert
                 .bind(group)
-                .bind(text.reference().hex())
+                .bind(hash)
                 .bind(text.kind.as_str())
                 .bind(&text.salt)
-                .bind(&text.body)
+                .bind(body)
                 .bind(i64::from(text.seat))
                 .bind(now.cast_signed())
                 .bind(version)
@@ -121,6 +139,19 @@ pub(super) async fn insert(
         insert.execute(&mut *db).await?;
     }
     Ok(())
+}
+
+/// Puts a receipt's bytes into the file store, and returns the body for its row in the register.
+async fn store_receipt<'t>(
+    db: &mut AnyConnection,
+    entry: FileEntry<'_>,
+    text: &'t str,
+) -> sqlx::Result<&'t str> {
+    let Some(content) = receipts::decode(text) else {
+        return Ok(text);
+    };
+    entry.insert(db, &content).await?;
+    Ok("")
 }
 
 impl Profile {

@@ -20,6 +20,7 @@ use super::{drafts, mentions, publishing};
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
+use crate::file_store::{self, FileEntry, Owner, quota};
 use crate::membership::{last_membership, proposer};
 
 /// The most bytes of unsigned texts and records that a member can have. A list of 10,000 invitations takes 3 MB.
@@ -32,7 +33,8 @@ impl Context<'_> {
     /// the caller may.
     pub async fn keep_private(self, group: &str, texts: &[PrivateText]) -> Result<(), Error> {
         let author = Author::new(self.wallet()?, home(self, group)?);
-        let in_drafts = match texts.iter().any(|text| text.kind == TextKind::File) {
+        let receipt = texts.iter().find(|text| text.kind == TextKind::File);
+        let in_drafts = match receipt.is_some() {
             true => drafts::size_of_receipts(self, group, &author.group, author.seat).await?,
             false => 0,
         };
@@ -40,6 +42,17 @@ impl Context<'_> {
         let db = transaction.connection();
         check_quota(db, &author, texts, in_drafts).await?;
         insert(self, db, &author, group, texts).await?;
+        if let Some(receipt) = receipt {
+            let hash = receipt.reference().hex();
+            let uploader = file_store::uploader(&author.group, author.seat);
+            let entry = FileEntry {
+                group,
+                owner: Owner::Receipt(&hash),
+                uploader: &uploader,
+                at: self.now(),
+            };
+            quota::check(db, entry).await?;
+        }
         Ok(transaction.commit().await?)
     }
 }

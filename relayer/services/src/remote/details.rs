@@ -13,7 +13,7 @@ use crate::database::Database;
 use crate::discussion::files::{FileDetails, MAX_FILE};
 use crate::discussion::polls::{Choice, Details, MAX_CHOICES, SharedAnswers, answered_poll};
 use crate::discussion::{Kind, Post};
-use crate::meetings;
+use crate::{file_store, meetings};
 
 /// In hexadecimal digits.
 const HASH_LENGTH: usize = 64;
@@ -44,8 +44,7 @@ pub(super) async fn with_file(db: &Database, json: &str, id: i64) -> sqlx::Resul
     let Some(Item::Post(mut post)) = from_json(json) else {
         return Ok(None);
     };
-    let query = sqlx::query_scalar("SELECT content FROM files WHERE post = $1");
-    let content: Option<Vec<u8>> = query.bind(id).fetch_optional(db.readers()).await?;
+    let content = file_store::of_post(db.readers(), id).await?;
     post.content = content.map(|bytes| BASE64_STANDARD.encode(bytes));
     Ok(Some(to_json(&Item::Post(post))))
 }

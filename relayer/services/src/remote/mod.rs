@@ -46,3 +46,4 @@ pub use status::{
     is_overseen_copy, is_relayed, is_unreachable, last_heard, news, require_content, sendings,
     site_of, spans_sites,
 };
+pub(crate) use unread::retry_over_quota;

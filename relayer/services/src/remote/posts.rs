@@ -21,6 +21,7 @@ use crate::database::Database;
 use crate::discussion::files::FileDetails;
 use crate::discussion::polls::{answered_poll, answers_thread};
 use crate::discussion::{Kind, Post, SHARED_MEETINGS, anchors, documents};
+use crate::file_store::{FileEntry, Owner};
 use crate::secret::id_of;
 
 /// The threads whose posts start a thread of their own, each with the kind of post that is shared.
@@ -372,12 +373,25 @@ pub(super) async fn store(
             update.execute(&mut *db).await?;
             known
         }
-        None => insert(db, scope, post, [group, thread, home], details.to_string()).await?,
+        None => {
+            insert(
+                db,
+                scope,
+                post,
+                [group.clone(), thread, home],
+                details.to_string(),
+            )
+            .await?
+        }
     };
     if let Some((id, file)) = id.zip(file) {
-        let insert =
-            sqlx::query("INSERT INTO files (post, content) VALUES ($1, $2) ON CONFLICT DO NOTHING");
-        insert.bind(id).bind(file).execute(db).await?;
+        let entry = FileEntry {
+            group: &group,
+            owner: Owner::Post(id),
+            uploader: "",
+            at: scope.chain.now.at,
+        };
+        entry.insert(db, &file).await?;
     }
     Ok(id)
 }

@@ -147,7 +147,7 @@ pub(super) async fn page(
 
 impl<'a> Receiver<'a> {
     async fn new(db: &'a mut AnyConnection, scope: &'a Scope<'a>) -> sqlx::Result<Self> {
-        let usage = Usage::load(db, scope.proxy.address()).await?;
+        let usage = Usage::load(db, scope).await?;
         Ok(Self {
             db,
             scope,

@@ -7,13 +7,14 @@ use folkmoot_words::{Words, say};
 use super::status::NOTICE_PERIOD;
 use crate::context::Context;
 use crate::error::Error;
+use crate::file_store::quota::Usage;
 use crate::membership::with_partners_at;
 use crate::notices::Notice;
 use crate::paths;
 
 /// The files and receipts that a site of release 0.1.1 takes, in bytes of base64. It skips them once a link has 40 MB,
 /// which includes proposals and comments.
-const OLD_FILE_LIMIT: i64 = 35_000_000;
+const OLD_FILE_LIMIT: u64 = 35_000_000;
 
 fn link_of(cx: Context<'_>, copy: &Group) -> Option<LinkStatus> {
     cx.links?.status(&copy.remote()?.proxy)
@@ -24,27 +25,22 @@ pub fn runs_old_release(cx: Context<'_>, group: &Group) -> bool {
     link_of(cx, group).is_some_and(|link| link.has_old_partner())
 }
 
-/// Refuses a receipt that a partner's site would skip. `receipts` is the size of all of them with it, in base64.
+/// Refuses a file of `bytes` that a partner's site would skip, with the error `code`.
 pub(crate) async fn require_room(
     cx: Context<'_>,
     group: &Group,
-    receipts: i64,
+    bytes: u64,
+    code: &'static str,
 ) -> Result<(), Error> {
     let groups = with_partners_at(cx.chain, group, cx.now());
     if !groups.iter().any(|partner| runs_old_release(cx, partner)) {
         return Ok(());
     }
-    let query = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(length(content)), 0) AS BIGINT) FROM files JOIN posts ON id = post WHERE grp = $1",
-    );
-    let files: i64 = query
-        .bind(group.address())
-        .fetch_one(cx.db.readers())
-        .await?;
-    let total = receipts + files / 3 * 4;
+    let usage = Usage::of(cx.db.readers(), group.address()).await?;
+    let total = (usage.used_bytes + bytes).div_ceil(3) * 4;
     if total > OLD_FILE_LIMIT {
         let detail = format!("{total} > {OLD_FILE_LIMIT}");
-        return Err(Error::conflict("receipts-of-old-site").because(detail));
+        return Err(Error::conflict(code).because(detail));
     }
     Ok(())
 }

@@ -11,6 +11,7 @@ use super::scope::Scope;
 use super::summary::Summary;
 use crate::books::{is_payee_seat, names_payer};
 use crate::database::Database;
+use crate::file_store::receipts::Body;
 use crate::register::{PrivateText, Reference, TextKind, add_texts, references_in};
 
 /// In characters.
@@ -37,16 +38,17 @@ impl TextToSend {
     /// Returns the item's JSON, or `None` if the text has just been erased.
     pub(super) async fn load(&self, db: &Database) -> sqlx::Result<Option<String>> {
         let query = sqlx::query_as(
-            "SELECT kind, salt, body, at FROM private_texts WHERE grp = $1 AND hash = $2 AND hidden = 0",
+            "SELECT kind, salt, at FROM private_texts WHERE grp = $1 AND hash = $2 AND hidden = 0",
         );
         let query = query.bind(&self.register).bind(&self.hash);
-        let row: Option<(String, String, String, i64)> = query.fetch_optional(db.readers()).await?;
-        Ok(row.map(|(kind, salt, body, at)| {
+        let row: Option<(String, String, i64)> = query.fetch_optional(db.readers()).await?;
+        let body = Body::load(db, &self.register, &self.hash).await?;
+        Ok(row.zip(body).map(|((kind, salt, at), body)| {
             to_json(&Item::Text(SharedText {
                 group: self.place.clone(),
                 kind,
                 salt,
-                body,
+                body: body.into_text(),
                 at: at.cast_unsigned(),
             }))
         }))

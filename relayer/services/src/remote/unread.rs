@@ -58,6 +58,14 @@ pub(super) async fn note(
     upsert.execute(db).await.map(drop)
 }
 
+/// Makes each link that has lacked room ask for all its items again, as it does after an upgrade.
+pub(crate) async fn retry_over_quota(db: &mut AnyConnection) -> sqlx::Result<()> {
+    let update = sqlx::query(
+        "UPDATE link_cursors SET read_by = '' WHERE proxy IN (SELECT proxy FROM unread_items WHERE reason = $1)",
+    );
+    update.bind(OVER_QUOTA).execute(db).await.map(drop)
+}
+
 pub(super) const fn size(json: &str) -> i64 {
     (json.len() as u64).cast_signed()
 }

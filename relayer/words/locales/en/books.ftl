@@ -137,7 +137,6 @@ hint-receipt = A photo, or a PDF of up to 2 MB. A photo loses its location. Only
 field-pay-from = Pay without a vote
 from-allowance = From the allowance of { $role }: { $left } left
 receipt-file = Receipt: { $name }
-problem-receipts-of-group = This group has no room for more receipts. Send the request without one.
 photo-shrinking = The photo is being made smaller. Try again in a moment.
 problem-photo-format = This kind of photo can't be shown, and its location can't be removed. Save it as a JPEG, and attach that.
 problem-photo-damaged = This photo is damaged, so its location can't be removed. Take it again.

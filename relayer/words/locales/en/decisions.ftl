@@ -187,7 +187,6 @@ remote-money-in = Money in
 remote-money-out = Money out
 remote-money-without-names = The team's site sends amounts and dates. Names and descriptions stay there, except in decisions that your group reviews.
 problem-meeting-elsewhere = This meeting was called on another site. Attendance and minutes name people, so they stay there. Ask the organiser for a copy.
-problem-file-not-arrived = This file comes from another site, and this site had no room for it. Ask its author to send it another way.
 problem-on-other-site = This group is on another site, so this isn't available here.
 plain-why-proxy-too-long = This is too long to send to a group on another site. Shorten it, or split it into several proposals.
 plain-why-proxy-not-carried = This can't be done with a group on another site.

@@ -445,4 +445,3 @@ fault-archive-invitee = The archive has been changed: { $name } isn't on the lis
 fault-archive-post = Post { $id } in the archive doesn't match its author, its proposal or its attached file.
 fault-archive-settings = The archive's privacy setting or currency doesn't match this group.
 fault-archive-missing = The archive lacks { $missing } of the { $all } private texts that the chain refers to. This is expected if members have erased their data. Otherwise the archive is out of date or has been changed. Choose a fresh archive, or choose this one again to import it without those texts.
-problem-archive-too-large = This group has too much data for an archive. Ask your host about moving the whole site.

@@ -29,7 +29,6 @@ link-health-old-release = The other site runs release 0.1.1, which skips newer k
 link-health-unreadable = Items that this release can't read: { $count }.
 link-health-unreadable-remedy = Upgrade this site. It then reads those items.
 link-health-over-quota = Items that exceed this connection's storage limits: { $count }.
-link-health-over-quota-remedy = The groups must exchange those items another way. If proposals are missing, they need a new connection.
 link-health-refused-items = Items that were refused as invalid or late: { $count }.
 link-health-unknown-statement = A signed message couldn't be read in full: { $at }.
 link-health-unknown-statement-remedy = Upgrade this site, which then reads the message again. A refused share or request for a vote must be sent again.

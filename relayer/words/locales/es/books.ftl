@@ -137,7 +137,6 @@ hint-receipt = Una foto, o un PDF de hasta 2 MB. A la foto se le quita la ubicac
 field-pay-from = Pagar sin votación
 from-allowance = De la asignación de { $role }: quedan { $left }
 receipt-file = Recibo: { $name }
-problem-receipts-of-group = Este grupo no tiene espacio para más recibos. Envía la solicitud sin él.
 photo-shrinking = Se está reduciendo la foto. Vuelve a intentarlo en un momento.
 problem-photo-format = Este tipo de foto no se puede mostrar, ni se le puede quitar la ubicación. Guárdala como JPEG y adjunta ese archivo.
 problem-photo-damaged = Esta foto está dañada, así que no se le puede quitar la ubicación. Hazla de nuevo.

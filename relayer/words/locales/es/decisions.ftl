@@ -187,7 +187,6 @@ remote-money-in = Ingreso
 remote-money-out = Pago
 remote-money-without-names = El sitio del equipo envía importes y fechas. Los nombres y las descripciones se quedan allí, salvo en las decisiones que revisa tu grupo.
 problem-meeting-elsewhere = Esta reunión se convocó en otro sitio. La asistencia y el acta nombran a personas, así que se quedan allí. Pide una copia a quien la organiza.
-problem-file-not-arrived = Este archivo viene de otro sitio, y este sitio no tenía espacio para guardarlo. Pide a su autor que lo envíe de otra forma.
 problem-on-other-site = Este grupo está en otro sitio, así que esto no está disponible aquí.
 plain-why-proxy-too-long = Esto es demasiado largo para enviarlo a un grupo de otro sitio. Acórtalo o divídelo en varias propuestas.
 plain-why-proxy-not-carried = Esto no se puede hacer con un grupo de otro sitio.

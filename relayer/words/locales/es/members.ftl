@@ -445,4 +445,3 @@ fault-archive-invitee = El archivo se ha modificado: { $name } no está en la li
 fault-archive-post = La publicación { $id } del archivo no coincide con su autor, su propuesta o su adjunto.
 fault-archive-settings = La privacidad o la moneda del archivo no coinciden con este grupo.
 fault-archive-missing = Al archivo le faltan { $missing } de los { $all } textos privados a los que remite la cadena. Es normal si algún miembro ha borrado sus datos. Si no, el archivo está desactualizado o se ha modificado. Elige un archivo reciente, o vuelve a elegir este para importarlo sin esos textos.
-problem-archive-too-large = Este grupo tiene demasiados datos para un archivo. Pregunta a quien gestiona el sitio cómo trasladarlo entero.

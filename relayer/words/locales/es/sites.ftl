@@ -29,7 +29,6 @@ link-health-old-release = El otro sitio usa la versión 0.1.1, que omite los tip
 link-health-unreadable = Elementos que esta versión no puede leer: { $count }.
 link-health-unreadable-remedy = Actualiza este sitio. Entonces leerá esos elementos.
 link-health-over-quota = Elementos que superan los límites de almacenamiento de esta conexión: { $count }.
-link-health-over-quota-remedy = Los grupos deben intercambiar esos elementos de otra forma. Si faltan propuestas, necesitan una conexión nueva.
 link-health-refused-items = Elementos rechazados por no ser válidos o llegar tarde: { $count }.
 link-health-unknown-statement = Un mensaje firmado no se pudo leer por completo: { $at }.
 link-health-unknown-statement-remedy = Actualiza este sitio, que entonces volverá a leer el mensaje. Una aportación o una petición de voto rechazada debe enviarse de nuevo.

@@ -3,16 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use folkmoot_chain::private_files;
+use folkmoot_services::file_store::quota::MEGABYTE;
 use folkmoot_services::hosting::{Admin, GroupState, HostedGroup};
 use serde::Serialize;
 
 use super::local_site::{LocalSite, refused};
+use crate::archive_file::NewArchive;
 use crate::commands::relay::ConfigArgs;
 use crate::output::Report;
 use crate::{CliError, Output, display};
 
-/// List the site's groups, suspend one, or hand over or delete its data
+/// List the site's groups, suspend one, set its quota, or hand over or delete its data
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot site group list")]
 pub struct GroupArgs {
@@ -31,6 +32,14 @@ enum Command {
     /// Lift a group's suspension
     #[command(after_help = "Example:\n  folkmoot site group resume 'Swim Buddies'")]
     Resume(Target),
+    /// Set the room for a group's receipts, documents and attachments
+    #[command(after_help = "Example:\n  folkmoot site group quota 'Swim Buddies' 2000")]
+    Quota {
+        #[command(flatten)]
+        target: Target,
+        /// The quota in MB. A group starts with 1000
+        megabytes: u64,
+    },
     /// Write a group's archive, to hand it to the group. It has members' names and private texts, unencrypted
     #[command(after_help = "Example:\n  folkmoot site group export 'Swim Buddies' archive.json")]
     Export {
@@ -65,6 +74,7 @@ impl Command {
             Self::List(site) => site,
             Self::Suspend(target)
             | Self::Resume(target)
+            | Self::Quota { target, .. }
             | Self::Export { target, .. }
             | Self::DeleteData { target, .. } => &target.site,
         }
@@ -91,6 +101,11 @@ pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Resume(target) => {
             let address = find(admin, &target.hosted_group).await?.address;
             (address.clone(), admin.lift_suspension(&address).await)
+        }
+        Command::Quota { target, megabytes } => {
+            let address = find(admin, &target.hosted_group).await?.address;
+            let changed = admin.set_quota(&address, *megabytes).await;
+            (address, changed.map(drop))
         }
         Command::DeleteData { target, yes } => {
             let group = find(admin, &target.hosted_group).await?;
@@ -130,13 +145,13 @@ async fn export(
     group: HostedGroup,
     file: &Path,
 ) -> Result<Exported, CliError> {
-    if file.exists() {
-        let file = file.display();
-        return Err(CliError::refused(format!("{file} already exists")));
-    }
+    let mut output = NewArchive::create(file)?;
     let archive = admin.archive(&group.address, &site.chain_id().await?).await;
-    let archive = archive.map_err(refused)?;
-    private_files::replace(file, &archive).map_err(CliError::file(file))?;
+    let mut archive = archive.map_err(refused)?;
+    while let Some(chunk) = archive.next_chunk().await.map_err(refused)? {
+        output.write(&chunk)?;
+    }
+    output.finish()?;
     Ok(Exported {
         address: group.address,
         name: group.name,
@@ -151,10 +166,12 @@ fn describe(group: &HostedGroup) -> String {
         GroupState::Dropped => "dropped",
     };
     format!(
-        "{}: {state}, {}, {} kB\n  {}",
+        "{}: {state}, {}, {} kB, files take {}% of {} MB\n  {}",
         display::line(&group.name),
         display::count(group.members as u64, "member"),
         group.bytes.div_ceil(1_000),
+        group.files.percent(),
+        group.files.quota_bytes / MEGABYTE,
         group.address
     )
 }

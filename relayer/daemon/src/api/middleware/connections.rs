@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use axum::Router;
 use folkmoot_engine::metrics::Metrics;
+use folkmoot_pages::TransferProgress;
 use hyper::Request;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
@@ -119,8 +120,11 @@ async fn serve_connection(
     stop: CancellationToken,
 ) {
     let routes = TowerToHyperService::new(routes);
+    let progress = TransferProgress::default();
+    let shared_progress = progress.clone();
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(from);
+        request.extensions_mut().insert(shared_progress.clone());
         routes.call(request)
     });
     let mut connection = pin!(http.serve_connection(TokioIo::new(stream), service));
@@ -131,7 +135,12 @@ async fn serve_connection(
         () = sleep(LIFETIME) => {}
     }
     connection.as_mut().graceful_shutdown();
-    drop(timeout(GRACE_PERIOD, connection).await);
+    while timeout(GRACE_PERIOD, connection.as_mut()).await.is_err() {
+        // A large archive may take any time, as long as it keeps moving.
+        if stop.is_cancelled() || !progress.is_recent() {
+            return;
+        }
+    }
 }
 
 /// Counts connections by address. Each connection holds a clone of its address's token.

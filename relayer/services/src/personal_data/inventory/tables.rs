@@ -21,7 +21,7 @@ const COPY_OF_THE_CHAIN: Treatment =
 
 pub const WEB_APP: &[Class<&str>] = &[
     (
-        &["private_texts", "posts", "files"],
+        &["private_texts", "posts", "files", "file_index"],
         Treatment {
             erasure: Partly("it depends on the kind"),
             ..EVERYWHERE
@@ -36,6 +36,14 @@ pub const WEB_APP: &[Class<&str>] = &[
         },
     ),
     (&["invitees"], EVERYWHERE),
+    (
+        &["file_usage"],
+        Treatment {
+            export: No("it has only the size of the group's files"),
+            archive: Partly("the new site counts the files again, and its host sets the quota"),
+            ..EVERYWHERE
+        },
+    ),
     (
         &["answers"],
         Treatment {

@@ -1,5 +1,6 @@
-//! Formats the sizes of groups and backups for the host.
+//! Formats the sizes of files, groups and backups.
 
+use folkmoot_services::file_store::quota::Usage;
 use folkmoot_words::{Words, say};
 
 /// Formats a size in kB or MB. It rounds up, so that only 0 bytes appear as 0 kB. Internal.
@@ -9,4 +10,10 @@ pub fn describe_size(words: &Words, bytes: u64) -> String {
         ..1_000_000 => say!(words, "host-kilobytes", count = bytes.div_ceil(1_000)),
         _ => say!(words, "host-megabytes", count = bytes.div_ceil(1_000_000)),
     }
+}
+
+pub(crate) fn describe_usage(words: &Words, usage: Usage) -> String {
+    let used = describe_size(words, usage.used_bytes);
+    let quota = describe_size(words, usage.quota_bytes);
+    say!(words, "storage-used", used = used, quota = quota)
 }

@@ -1,0 +1,32 @@
+## A group's room for files
+
+page-storage = Storage
+storage-used = Files take { $used } of { $quota }
+storage-about = Receipts, documents and attachments share this room. The site's host can give the group more.
+storage-monthly-limit = Each member can add up to { $limit } in 30 days.
+storage-nearly-full = The group is running out of room for files. Ask the site's host for more, or delete files that nobody needs.
+storage-task = Make room for files: storage is { $percent }% full
+storage-unused = Files of former members
+storage-unused-about = Open a file before you delete it, because the group may still need it. Adopted documents and the receipts of approved payments always stay, and aren't listed.
+storage-none-unused = There are no files to delete.
+storage-delete-shown = Delete all files on this page
+submit-delete-shown-files = Delete these files permanently
+storage-chip = Low on storage
+field-quota-megabytes = Quota in MB
+hint-quota-megabytes = Each backup has a copy of the files, so check the server's free space first. A lower quota deletes nothing.
+submit-set-quota = Save quota
+checkup-storage = Groups' storage
+storage-health-ok = Every group has room for more files.
+storage-health-full = Files take at least 80% of the quota in { $groups }.
+storage-health-remedy = Choose the group on the host's page, and raise its quota.
+problem-files-of-group = The group has no room for this file. Ask the site's host for more storage, or delete some files. The size with this file, and the limit:
+problem-receipts-of-group = The group has no room for this receipt. Ask the site's host for more storage, or send the request without it. The size with this receipt, and the limit:
+problem-files-of-seat = The rest of the group's storage is kept for other members. Ask the site's host for more, or delete some of your files. Your files with this one, and the limit:
+problem-files-of-month = You have added too many files in the last 30 days. Delete some, try again later, or ask the site's host for more storage. Your recent files with this one, and the limit:
+problem-files-of-old-site = A partner's site has no room for more files until its host upgrades it.
+problem-file-in-use = Nothing was deleted, because a file is in use or is already gone. Open the list again. The file's number:
+problem-archive-over-quota = The archive's files don't fit, so nothing was imported. Ask this site's host to raise the group's quota to the size of the archive. The size read so far, and the quota:
+problem-archive-too-large = The archive has too much text besides its files. Ask your host about moving the whole site. Its bytes, and the limit:
+problem-import-interrupted = The upload was interrupted or replaced by a newer one, so nothing was imported. Try again.
+problem-file-not-arrived = This file comes from another site, and this site had no room for it. Ask this site's host for more storage.
+link-health-over-quota-remedy = If files or receipts are missing, the receiving site's host can raise the group's quota, and they are sent again. If proposals are missing, the groups need a new connection.

@@ -1,0 +1,32 @@
+## A group's room for files
+
+page-storage = Almacenamiento
+storage-used = Los archivos ocupan { $used } de { $quota }
+storage-about = Los recibos, los documentos y los adjuntos comparten este espacio. Quien administra el sitio puede ampliarlo.
+storage-monthly-limit = Cada miembro puede añadir hasta { $limit } en 30 días.
+storage-nearly-full = El grupo se está quedando sin espacio para archivos. Pide más a quien administra el sitio, o elimina archivos que nadie necesite.
+storage-task = Haz sitio para archivos: el almacenamiento está al { $percent } %
+storage-unused = Archivos de antiguos miembros
+storage-unused-about = Abre cada archivo antes de eliminarlo, porque el grupo aún podría necesitarlo. Los documentos adoptados y los recibos de pagos aprobados se conservan siempre y no aparecen aquí.
+storage-none-unused = No hay archivos que eliminar.
+storage-delete-shown = Eliminar todos los archivos de esta página
+submit-delete-shown-files = Eliminar estos archivos definitivamente
+storage-chip = Poco espacio
+field-quota-megabytes = Límite en MB
+hint-quota-megabytes = Cada copia de seguridad incluye los archivos, así que comprueba antes el espacio libre del servidor. Un límite menor no elimina nada.
+submit-set-quota = Guardar el límite
+checkup-storage = Almacenamiento de los grupos
+storage-health-ok = Todos los grupos tienen espacio para más archivos.
+storage-health-full = Los archivos ocupan al menos el 80 % del límite en { $groups }.
+storage-health-remedy = Elige el grupo en la página de administración y aumenta su límite.
+problem-files-of-group = El grupo no tiene espacio para este archivo. Pide más a quien administra el sitio, o elimina algún archivo. El tamaño con este archivo, y el límite:
+problem-receipts-of-group = El grupo no tiene espacio para este recibo. Pide más a quien administra el sitio, o envía la solicitud sin él. El tamaño con este recibo, y el límite:
+problem-files-of-seat = El resto del espacio del grupo está reservado para otros miembros. Pide más a quien administra el sitio, o elimina algún archivo tuyo. Tus archivos con este, y el límite:
+problem-files-of-month = Has añadido demasiados archivos en los últimos 30 días. Elimina alguno, inténtalo más adelante o pide más espacio a quien administra el sitio. Tus archivos recientes con este, y el límite:
+problem-files-of-old-site = El sitio de un grupo socio no tiene espacio para más archivos hasta que quien lo administra lo actualice.
+problem-file-in-use = No se ha eliminado nada, porque un archivo está en uso o ya no existe. Vuelve a abrir la lista. El número del archivo:
+problem-archive-over-quota = Los ficheros del archivo no caben, así que no se ha importado nada. Pide a quien administra este sitio que aumente el límite del grupo hasta el tamaño del archivo. El tamaño leído hasta ahora, y el límite:
+problem-archive-too-large = El archivo tiene demasiado texto además de sus ficheros. Pregunta a quien gestiona el sitio cómo trasladarlo entero. Sus bytes, y el límite:
+problem-import-interrupted = La subida se interrumpió o fue sustituida por otra más reciente, así que no se ha importado nada. Inténtalo de nuevo.
+problem-file-not-arrived = Este archivo viene de otro sitio, y este no tenía espacio para él. Pide más espacio a quien administra este sitio.
+link-health-over-quota-remedy = Si faltan archivos o recibos, quien administra el sitio que los recibe puede aumentar el límite del grupo, y se envían de nuevo. Si faltan propuestas, los grupos necesitan una conexión nueva.

@@ -113,6 +113,8 @@ impl Https {
             .map(|address| SocketAddr::new(*address, 0))
             .collect();
         reqwest::Client::builder()
+            // Common firewall rules refuse a request without one.
+            .user_agent(concat!("folkmoot/", env!("CARGO_PKG_VERSION")))
             .no_proxy()
             .redirect(reqwest::redirect::Policy::none())
             .pool_idle_timeout(IDLE_TIMEOUT)

@@ -177,7 +177,10 @@ async fn serve() -> String {
         let chunks = futures::stream::repeat(Ok::<_, Infallible>("x".repeat(8_192)));
         Body::from_stream(chunks)
     };
+    let agent =
+        |headers: axum::http::HeaderMap| async move { headers["user-agent"].as_bytes().to_vec() };
     let router = axum::Router::new()
+        .route("/agent", get(agent))
         .route("/echo", post(|body: String| async { body }))
         .route("/moved", get(|| async { Redirect::temporary("/endless") }))
         .route("/endless", get(endless))
@@ -186,6 +189,14 @@ async fn serve() -> String {
     let port = listener.local_addr().unwrap().port();
     tokio::spawn(async move { axum::serve(listener, router).await });
     format!("http://localhost:{port}")
+}
+
+#[tokio::test]
+async fn a_request_names_the_program() {
+    let site = serve().await;
+    let client = GuardedClient::new(Policy::of_site(&site));
+    let agent = client.get(&format!("{site}/agent")).await.unwrap();
+    assert!(agent.body.starts_with(b"folkmoot/"));
 }
 
 #[tokio::test]

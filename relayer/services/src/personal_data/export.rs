@@ -114,6 +114,7 @@ async fn membership(
     }
     let join_requests = contact::join_requests(db, subject, email.as_deref().unwrap_or_default());
     let join_requests = join_requests.await?;
+    let stakes = subject.group.state.treasury.stakes.get(&subject.seat.seat);
     Ok(MembershipData {
         group: subject.group.name().to_owned(),
         address: subject.address().to_owned(),
@@ -128,7 +129,9 @@ async fn membership(
         proposals: texts::proposals(db, subject).await?,
         posts: exported(&posts::posts(db, subject).await?, origin),
         poll_answers: exported(&posts::answers(db, subject).await?, origin),
-        books: books::mentions(db, subject).await?,
+        books: books::mentions(cx, subject).await?,
+        money: books::money(cx, subject).await?,
+        stakes: stakes.map(|stakes| stakes.to_vec()).unwrap_or_default(),
         account: accounts::export_lines(cx, subject.group, subject.seat.seat).await?,
         join_requests,
         founder_links: contact::founder_links(db, subject).await?,

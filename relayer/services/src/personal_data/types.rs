@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::msg::StakeView;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::api_tokens::routes::ApiToken;
 use crate::books::accounts::AccountLine;
+use crate::books::funding::OwnMoney;
 use crate::register::unsigned::UnsignedText;
 
 /// Formats a Unix timestamp in seconds as RFC 3339.
@@ -53,6 +55,12 @@ pub struct MembershipData {
     pub poll_answers: Vec<OwnPost>,
     /// The payments, the income and the lines of the bank statement that name the member.
     pub books: Vec<BooksMention>,
+    /// The member's stake in the books, and the amount that the group owes them. It is left out without books.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub money: Option<OwnMoney>,
+    /// The member's stakes in every denomination, as the chain has them. It is left out if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stakes: Vec<StakeView>,
     /// The member's dues and share capital. It is left out if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub account: Vec<AccountLine>,
@@ -111,7 +119,7 @@ pub struct BooksMention {
     /// The day of the income or the transaction, or of the request for payment, such as `2027-01-04`.
     pub date: String,
     pub description: String,
-    /// In the currency's smallest unit. A payment's amount is in its proposal.
+    /// In the currency's smallest unit. It is `null` for a request that is only a draft.
     pub amount: Option<i64>,
 }
 

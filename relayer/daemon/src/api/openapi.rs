@@ -60,7 +60,25 @@ pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
         "bearer": { "type": "http", "scheme": "bearer", "description": "A session from /api/v1/sign-in." },
         "token": { "type": "http", "scheme": "bearer", "description": "A member's token for one group, with `read` or `write` access." },
     });
+    convert_tuples(&mut document);
     document
+}
+
+/// OpenAPI 3.1 uses JSON Schema 2020-12, which lists a tuple's types under `prefixItems`. Schemars writes an older draft.
+fn convert_tuples(value: &mut Value) {
+    match value {
+        Value::Object(schema) => {
+            if schema.contains_key("type")
+                && schema.get("items").is_some_and(Value::is_array)
+                && let Some(types) = schema.remove("items")
+            {
+                schema.insert("prefixItems".to_owned(), types);
+            }
+            schema.values_mut().for_each(convert_tuples);
+        }
+        Value::Array(values) => values.iter_mut().for_each(convert_tuples),
+        _ => {}
+    }
 }
 
 fn info() -> Info {

@@ -222,7 +222,7 @@ impl<'a> Walk<'a> {
         for (name, field) in members(&schema["properties"]) {
             self.visit(&format!("{path}.{name}"), field, false);
         }
-        for key in ["items", "additionalProperties"] {
+        for key in ["items", "prefixItems", "additionalProperties"] {
             let inner = &schema[key];
             for inner in items(inner).chain(inner.is_object().then_some(inner)) {
                 self.visit(&format!("{path}[]"), inner, false);

@@ -33,7 +33,7 @@ use crate::proposals::{amend, decide, perform, propose};
 use crate::recovery::{announcing, freeze, plan, settling};
 use crate::reviews::{concerns, linking, notices, refer, veto};
 use crate::roles::{self, filling, nominating};
-use crate::seats::{delegating, invitations, membership, wallets, weights};
+use crate::seats::{delegates, delegating, invitations, membership, wallets, weights};
 use crate::treasury::{allowance, books, budgets, deposits, funds, paying_in, paying_out, staking};
 use crate::ventures::{self, entries, partner, shares};
 use crate::{migrations, query};
@@ -88,6 +88,7 @@ pub(crate) fn dispatch(
         GroupMsg::Base(msg) => dispatch_base(deps, env, info, caller, msg),
         GroupMsg::SetUp(settings) => setting_up::set_up(deps, env, *settings),
         GroupMsg::ConfirmOfficers(msg) => roles::founding::confirm(deps, env, info, caller, &msg),
+        GroupMsg::OfferSeat(seat) => delegates::offer(deps, env, info, caller, seat),
         GroupMsg::CarryOrders { orders } => carrying::carry(deps, env, orders, dispatch),
         GroupMsg::PerformOrder { order } => carrying::perform(deps, env, order, dispatch),
         GroupMsg::RetryOrder { index, order } => carrying::retry(deps, env, index, order, dispatch),

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::orders::{Envelope, proposed_payments};
 use super::{
-    ConfirmOfficers, ExecuteMsg, OrderPlace, Ordered, ProposalSpec, SeatId, SetUp, SignedOrder,
-    Subject, WalletSignature,
+    ConfirmOfficers, ExecuteMsg, OrderPlace, Ordered, ProposalSpec, SeatId, SeatSpec, SetUp,
+    SignedOrder, Subject, WalletSignature,
 };
 use crate::meetings::MeetingSpec;
 use crate::permission::Permission;
@@ -28,6 +28,9 @@ pub enum GroupMsg {
     ConfirmOfficers(ConfirmOfficers),
     /// Needs contract 0.4.2 or later.
     ProposeUnder(ProposeUnder),
+    /// From a delegate in a federation: offers a group the sender's vote. The sender's seat ends when that group joins.
+    /// The new seat gets the sender's standing and weight. Needs contract 0.4.2 or later.
+    OfferSeat(SeatSpec),
     /// Like [`ExecuteMsg::CarryOrders`]. A contract refuses the whole batch if it doesn't know one order's message.
     CarryOrders {
         /// At most 100 per message.
@@ -83,6 +86,7 @@ impl GroupMsg {
         ("set_up", Permission::Founder),
         ("confirm_officers", Permission::OwnSeat),
         ("propose_under", Permission::Proposer),
+        ("offer_seat", Permission::OwnSeat),
     ];
 
     /// Returns the senders that this message allows.
@@ -90,7 +94,7 @@ impl GroupMsg {
     pub const fn permission(&self) -> Permission {
         match self {
             Self::SetUp(_) => Permission::Founder,
-            Self::ConfirmOfficers(_) => Permission::OwnSeat,
+            Self::ConfirmOfficers(_) | Self::OfferSeat(_) => Permission::OwnSeat,
             Self::ProposeUnder(_) => Permission::Proposer,
             Self::CarryOrders { .. } => Permission::Anybody,
             Self::PerformOrder { .. } | Self::RetryOrder { .. } => Permission::Itself,
@@ -135,6 +139,7 @@ impl GroupMsg {
         let (words, subject) = match self {
             Self::Base(msg) => return msg.ordered(),
             Self::ConfirmOfficers(_) => ("confirm the founding officers", Subject::None),
+            Self::OfferSeat(_) => ("offer this seat to a group", Subject::None),
             Self::ProposeUnder(under) => (
                 "open a proposal under a special rule",
                 Subject::New(&under.proposal.title),

@@ -18,7 +18,7 @@ use crate::limits::MAX_UPLINKS;
 use crate::msg::{Awaited, Handshake, HandshakeAnswer, Height, LinkSide, SeatId};
 use crate::reviews::linking;
 use crate::seats::registry::{self, find_seat};
-use crate::seats::{live, membership, weights};
+use crate::seats::{delegates, live, membership, weights};
 use crate::ventures::{settling, shares, venture};
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
@@ -89,11 +89,13 @@ pub fn link(
     let answer = HandshakeAnswer::Linked {
         members: registry::totals(deps.storage)?.core,
     };
-    let response = Response::new()
+    let group = info.sender.as_str();
+    let mut response = Response::new()
         .set_data(binary(&answer))
-        .add_event(Event::GroupsLinked {
-            group: info.sender.as_str(),
-        });
+        .add_event(Event::GroupsLinked { group });
+    if word.sender == LinkSide::Below {
+        response = delegates::retire(deps.storage, env, response, group)?;
+    }
     shares::welcome(&mut deps, env, response)
 }
 
@@ -209,6 +211,7 @@ pub(crate) fn admit_answered(
     let seat = registry::load(deps.storage, seat)?;
     let group = seat.keys().concat();
     let response = Response::new().add_event(Event::GroupsLinked { group: &group });
+    let response = delegates::retire(deps.storage, env, response, &group)?;
     shares::welcome(&mut deps, env, response)
 }
 

@@ -16,12 +16,12 @@ use crate::msg::{Claimant, Height, LinkSide, SeatId, SeatSpec, Standing};
 use crate::permission::Caller;
 use crate::proposals::decision::moment;
 use crate::roles::filling;
-use crate::seats::delegations;
 use crate::seats::keys::SeatKeys;
 use crate::seats::live::{gone, live, still_there};
 use crate::seats::registry::{self, Totals};
 use crate::seats::seat::{Occupant, Seat};
 use crate::seats::weights::{self, rewrite};
+use crate::seats::{delegations, offers};
 use crate::treasury::clock::clock;
 use crate::treasury::{ledger, payouts, pending_stakes, stakes};
 use crate::wallet::{Holder, Wallet, compact};
@@ -189,6 +189,19 @@ pub(crate) fn admit(
     }
 }
 
+/// Removes the seat that a delegate has offered to a group, if there is one.
+pub(super) fn remove_offered(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    delegate: SeatId,
+) -> Result<Response, ContractError> {
+    match offers::offered_by(deps.storage, delegate)? {
+        Some(offered) => remove(deps, env, response, offered),
+        None => Ok(response),
+    }
+}
+
 /// Action: removes a seat.
 pub(crate) fn remove(
     deps: &mut DepsMut,
@@ -196,6 +209,8 @@ pub(crate) fn remove(
     response: Response,
     id: SeatId,
 ) -> Result<Response, ContractError> {
+    // A delegate must not escape a removal by passing the vote to a group.
+    let response = remove_offered(deps, env, response, id)?;
     let Some(seat) = still_there(deps.storage, id)? else {
         return Ok(gone(response, id));
     };

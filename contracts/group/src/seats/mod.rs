@@ -7,12 +7,14 @@
 
 pub(crate) mod batches;
 pub(crate) mod cw4;
+pub(crate) mod delegates;
 pub(crate) mod delegating;
 pub(crate) mod delegations;
 pub(crate) mod invitations;
 pub(crate) mod keys;
 pub(crate) mod live;
 pub(crate) mod membership;
+mod offers;
 pub(crate) mod own_wallets;
 pub(crate) mod pending;
 pub(crate) mod queries;

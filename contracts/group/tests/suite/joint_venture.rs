@@ -1,5 +1,6 @@
 //! The joint venture scenario (S1) with its exact figures, and its variations a to m.
 
+mod delegates;
 mod relaying;
 mod story;
 mod three_levels;

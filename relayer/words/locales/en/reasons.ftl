@@ -588,6 +588,7 @@ why-not-on-this-chain = is not on this chain
 
 ## contracts/group/src/proposals/foresight/seats.rs
 
+why-only-voting-delegate-in-federation = only a voting delegate in a federation can offer its seat, and only to a group
 why-group-joins-leaves-by-its = a group joins and leaves by its link: remove the seat and admit another
 
 ## contracts/group/src/proposals/proposer.rs

@@ -588,6 +588,7 @@ why-not-on-this-chain = no está en esta cadena
 
 ## contracts/group/src/proposals/foresight/seats.rs
 
+why-only-voting-delegate-in-federation = solo un delegado con voto en una federación puede ofrecer su puesto, y solo a un grupo
 why-group-joins-leaves-by-its = un grupo entra y sale por su vínculo: suprime el puesto y admite otro
 
 ## contracts/group/src/proposals/proposer.rs

@@ -21,6 +21,7 @@ const NAMES: Names = &[
     "carry_orders",
     "perform_order",
     "retry_order",
+    "offer_seat",
 ];
 
 impl Decode for GroupMsg {
@@ -42,12 +43,13 @@ impl Decode for GroupMsg {
                 let order = Decode::decode(source);
                 Self::PerformOrder { order }
             }
-            _ => {
+            5 => {
                 source.fields(&["index", "order"]);
                 let index = Decode::decode(source);
                 let order = Decode::decode(source);
                 Self::RetryOrder { index, order }
             }
+            _ => Self::OfferSeat(Decode::decode(source)),
         }
     }
 }
@@ -86,6 +88,10 @@ impl Encode for GroupMsg {
                 index.encode(sink);
                 order.encode(sink);
                 sink.end_fields();
+            }
+            Self::OfferSeat(seat) => {
+                sink.variant(NAMES, 6);
+                seat.encode(sink);
             }
         }
         sink.end_variant();

@@ -10,7 +10,7 @@ use schemars::r#gen::SchemaGenerator;
 use schemars::schema::{InstanceType, Schema, SchemaObject};
 
 use super::{GroupMsg, Order, ProposeUnder};
-use crate::msg::{ConfirmOfficers, ExecuteMsg, SetUp, SignedOrder};
+use crate::msg::{ConfirmOfficers, ExecuteMsg, SeatSpec, SetUp, SignedOrder};
 
 impl JsonSchema for GroupMsg {
     fn schema_name() -> String {
@@ -29,6 +29,7 @@ impl JsonSchema for GroupMsg {
             variant("set_up", SetUp::json_schema(generator)),
             variant("confirm_officers", ConfirmOfficers::json_schema(generator)),
             variant("propose_under", ProposeUnder::json_schema(generator)),
+            variant("offer_seat", SeatSpec::json_schema(generator)),
         ]);
         schema.into()
     }

@@ -19,6 +19,7 @@ mod describe;
 mod discussion;
 mod elections;
 mod error;
+mod federation;
 mod founding;
 mod groups;
 mod home;

@@ -20,6 +20,7 @@ pub mod deletion;
 pub mod discussion;
 pub mod dues_cache;
 mod error;
+pub mod federation;
 pub mod file_store;
 pub mod founding;
 pub mod group_names;

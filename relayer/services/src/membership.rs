@@ -160,6 +160,14 @@ pub fn has_joined(seat: &SeatView) -> bool {
     seat.link == Some(LinkState::Linked)
 }
 
+/// Whether a seat in a federation is, or was, a member co-op's. The other seats are officers' and open offers.
+pub fn stands_for_coop(seat: &SeatView) -> bool {
+    match seat.holder.is_group() {
+        true => has_joined(seat),
+        false => seat.standing.is_core(),
+    }
+}
+
 /// Whether a partner was among the last in a joint group that has closed. Its members go on reading that group.
 pub fn stayed_to_the_end(joint: &Group, seat: &SeatView) -> bool {
     let mut seats = joint.state.seats.iter();

@@ -1,7 +1,7 @@
 //! Resolves references for a program that reads a group from the chain, and lists the texts behind them.
 
 use folkmoot_api::msg::DocumentView;
-use folkmoot_api::reserved::{is_name, is_payment_limit};
+use folkmoot_api::reserved::{is_about_federation, is_name, is_payment_limit};
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::Route;
 use folkmoot_protocol::site_api::texts::{MAX_REFERENCES, References, Texts};
@@ -70,6 +70,7 @@ pub fn documents(cx: Context<'_>, group: &Group) -> Vec<DocumentView> {
     let mut documents = group.state.about.documents.clone();
     documents.retain(|document| {
         !is_payment_limit(&document.kind)
+            && !is_about_federation(&document.kind)
             && !is_name(&document.kind, &document.title, &document.uri)
     });
     for document in &mut documents {

@@ -126,6 +126,15 @@ impl Words {
         if reserved::is_name(kind, title, uri) {
             return say!(self, "do-rename", name = self.foreign(title));
         }
+        if reserved::is_federation(kind) {
+            return match uri == reserved::FEDERATION_LINK {
+                true => say!(self, "do-become-federation"),
+                false => say!(self, "do-end-federation"),
+            };
+        }
+        if reserved::is_same_member(kind) {
+            return say!(self, "do-keep-account", account = self.foreign(uri));
+        }
         if reserved::is_payment_limit(kind) {
             return match reserved::payment_limit(uri) {
                 Some(limit) => say!(

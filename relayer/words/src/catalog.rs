@@ -23,6 +23,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/names.ftl")),
             include_str!(concat!("../locales/", $code, "/second-member.ftl")),
             include_str!(concat!("../locales/", $code, "/dues.ftl")),
+            include_str!(concat!("../locales/", $code, "/federation.ftl")),
             include_str!(concat!("../locales/", $code, "/bylaws.ftl")),
             include_str!(concat!("../locales/", $code, "/elections.ftl")),
             include_str!(concat!("../locales/", $code, "/meetings.ftl")),

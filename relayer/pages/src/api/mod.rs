@@ -4,6 +4,7 @@ mod api_tokens;
 mod bank_account;
 mod books;
 mod comments;
+mod federation;
 mod founding;
 mod groups;
 mod invitations;

@@ -45,6 +45,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::storage::operations());
     all.extend(super::books::operations());
     all.extend(super::bank_account::operations());
+    all.extend(super::federation::operations());
     all.extend(super::member_accounts::operations());
     all.extend(super::to_check::operations());
     all.extend(super::ventures::operations());

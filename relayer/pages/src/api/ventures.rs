@@ -46,7 +46,7 @@ fn report(req: &RequestContext, plan: &Plan) -> VenturePlan {
     ventures::report(&req.words, &chain, plan)
 }
 
-fn report_links(req: &RequestContext, Issued { plan, links }: Issued) -> VenturePlan {
+pub(super) fn report_links(req: &RequestContext, Issued { plan, links }: Issued) -> VenturePlan {
     VenturePlan {
         links,
         ..report(req, &plan)

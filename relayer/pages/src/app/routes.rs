@@ -35,8 +35,8 @@ use crate::site::Pages;
 use crate::site::client_addr::KnownMember;
 use crate::site::renderer::poll_on_blocking_threads;
 use crate::{
-    assets, books, discussion, elections, founding, groups, home, invitations, members, money,
-    notifications, paths, proposals, propose, recovery, register, rules, signing,
+    assets, books, discussion, elections, federation, founding, groups, home, invitations, members,
+    money, notifications, paths, proposals, propose, recovery, register, rules, signing,
 };
 
 /// The largest problem details body that is read, in bytes.
@@ -167,6 +167,8 @@ fn group_routes() -> Router<Pages> {
         .merge(meeting_routes())
         .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::screen::show, await))
+        .route("/federation", page!(federation::screen::show, await))
+        .route("/federation/{id}", page!(federation::forms::show, await))
         .route("/rename", page!(groups::rename::show, await))
         .route("/my-name", page!(members::names::correct, await))
         .route("/former-names", page!(members::names::former, await))

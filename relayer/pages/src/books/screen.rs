@@ -115,7 +115,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         lead: lead(req, group, &status),
         base: paths::group(group.address()),
         former: super::former::links(req, group),
-        has_account: status.joint.is_none() && group.budget().is_none(),
+        has_account: status.joint.is_none() && group.budget().is_none() && group.remote().is_none(),
         has_dues: books::has_dues(req.services(), group).await?,
         held: held(req, &status.held),
         forms: status

@@ -10,7 +10,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_api::reserved::{is_name, is_payment_limit};
+use folkmoot_api::reserved::{is_about_federation, is_name, is_payment_limit};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
@@ -225,7 +225,10 @@ impl<'a> Effect<'a> {
 
     fn describe_document(&mut self, req: &RequestContext, group: &str, document: &DocumentSpec) {
         let kind = &document.kind;
-        if is_payment_limit(kind) || is_name(kind, &document.title, &document.uri) {
+        if is_payment_limit(kind)
+            || is_about_federation(kind)
+            || is_name(kind, &document.title, &document.uri)
+        {
             return;
         }
         let words = &req.words;

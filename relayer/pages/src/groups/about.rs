@@ -10,7 +10,7 @@ use crate::commons::start::Invitation;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Buttons, Icon, Link, Page, ProposalCard, Text};
-use crate::ventures::federation;
+use crate::ventures::linked_groups;
 
 #[derive(Template)]
 #[template(path = "screens/about.html")]
@@ -38,7 +38,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let unused = features::unused(req, group).await?;
     let advanced = features::advanced(req, group).await;
     let mut page = Page::named(req, "about");
-    let related = federation::related(&mut page, group);
+    let related = linked_groups::related(&mut page, group);
     export_documents(&mut page, group);
     let charter = &group.state.about.charter.charter;
     let usual = charter.procedures.last().and_then(|last| last.round());

@@ -113,5 +113,6 @@ pub(super) async fn advanced(req: &RequestContext, group: &Group) -> Buttons {
     let forms = kinds
         .into_iter()
         .filter_map(|kind| req.offer(group, kind, &[]));
+    let forms = forms.chain(crate::federation::forms::conversion_link(req, group));
     Buttons::new(req.page_link(group, "health").into_iter().chain(forms))
 }

@@ -13,7 +13,7 @@ use crate::describe::other_sites;
 use crate::describe::status::is_open;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
-use crate::ventures::federation::MapNode;
+use crate::ventures::linked_groups::MapNode;
 use crate::{committees, meetings, paths, proposals, ventures};
 
 /// The tables of the About tab that released programs export from this address.

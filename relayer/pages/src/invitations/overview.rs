@@ -56,7 +56,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     super::order::warn(&mut page, group).await?;
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
     let has_people = group.state.seats.held().any(|seat| seat.link.is_none());
-    let newcomer = req.wallet.as_ref().filter(|_| own.is_none() && has_people);
+    let newcomer = req
+        .wallet
+        .as_ref()
+        .filter(|_| own.is_none() && has_people && !req.belongs_to(group));
     let admission = newcomer.and_then(|wallet| {
         let admits = |action: &Action| matches!(action, Action::AdmitSeat { seat } if seat.holder.keys().contains(&wallet.key()));
         pending_proposal(req, group, admits)

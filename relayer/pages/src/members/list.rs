@@ -89,6 +89,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
 }
 
 fn invitations(req: &RequestContext, group: &Group) -> Buttons {
+    if group.is_federation() && req.belongs_to(group) {
+        return Buttons::new(req.page_link(group, "federation"));
+    }
     let mut links = Vec::new();
     // A partner's member has no seat from which to send invitations.
     let is_through_partner = req.seat_in(group).is_none() && req.belongs_to(group);

@@ -189,8 +189,11 @@ fn other_actions(
         let href = paths::below(group.address(), "funding/record");
         let record = may_record.then(|| req.link("page-funding-record", href));
         let report = cx.may(group, Operation::ReadBooks) && req.books_denom(group).is_some();
-        let has_account = report && group.budget().is_none();
-        return [page("bank-details")]
+        let has_account = report && group.budget().is_none() && group.remote().is_none();
+        // A co-op's member is repaid through the details in their own group.
+        let is_through_partner = req.seat_in(group).is_none() && req.belongs_to(group);
+        return (!is_through_partner)
+            .then(|| page("bank-details"))
             .into_iter()
             .chain(has_dues.then(|| page("dues")))
             .chain(has_account.then(|| page("bank-account")))

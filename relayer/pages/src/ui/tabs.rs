@@ -15,7 +15,7 @@ const TABS: [(&str, &str, &[&str]); 5] = [
     ("page-treasury", "treasury", &[
         "books", "funding", "own-money", "payments", "bank-account", "bank-details", "dues", "statement", "report",
     ]),
-    ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name"]),
+    ("page-people", "seats", &["invitations", "roles", "elections", "delegations", "backup", "my-name", "federation"]),
     ("page-about", "about", &["charter", "documents", "storage", "privacy", "former-names", "logo", "health", "move", "sharing", "rename"]),
 ];
 

@@ -238,6 +238,13 @@ impl RequestContext {
 
     /// Counts a group's members, or its partners if it has no others.
     pub(crate) fn size_of(&self, group: &Group) -> String {
+        if group.is_federation() {
+            return say!(
+                self.words,
+                "count-coops",
+                count = group.state.about.group.core_seats
+            );
+        }
         let seats = &group.state.seats;
         let count = match group.remote() {
             Some(_) => group.state.about.group.core_seats as usize,

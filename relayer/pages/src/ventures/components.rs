@@ -1,6 +1,7 @@
 //! The parts that several of these pages share.
 
 use askama::Template;
+use folkmoot_api::msg::GroupMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::PlanStage;
 use folkmoot_rules::SeatId;
@@ -8,6 +9,7 @@ use folkmoot_services::ventures::{self, Plan, PlanKind, Topic};
 use folkmoot_words::say;
 
 use crate::commons::start::add_to_joining;
+use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
     Chip, Form, Icon, Layout, Link, Live, Page, Progress, ProposalCard, Timeline, Tone,
@@ -66,6 +68,17 @@ pub(super) fn steps(req: &RequestContext, kind: PlanKind, stage: PlanStage) -> T
         PlanKind::Admission => ["link", "admit", "joined"],
         PlanKind::Oversight => ["invite", "agree", "reviews"],
     };
+    timeline(req, names, stage)
+}
+
+pub(super) fn steps_of(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Timeline {
+    match plan.replaces_delegate() {
+        true => timeline(req, ["answer", "offer", "takeover"], stage),
+        false => steps(req, plan.kind(), stage),
+    }
+}
+
+fn timeline(req: &RequestContext, names: [&str; 3], stage: PlanStage) -> Timeline {
     let progress = match stage {
         PlanStage::Inviting => [Progress::Now, Progress::Later, Progress::Later],
         PlanStage::Voting => [Progress::Done, Progress::Now, Progress::Later],
@@ -101,16 +114,30 @@ pub(super) fn group_choice(req: &RequestContext, group: &Group) -> ProposalCard 
     }
 }
 
+/// Whether the visitor is a delegate who can offer their seat in this group now, which needs no vote.
+pub(super) fn is_offer(req: &RequestContext, plan: &Plan, group: &Group) -> bool {
+    matches!(
+        ventures::seat_offer(req.services(), group, plan),
+        Ok(Some(_))
+    )
+}
+
 /// Makes a form ask a group to vote, and returns the chosen representative if the group can have one.
 pub(super) fn ask_to_vote(form: &mut Form<'_>, plan: &Plan, group: &Group) -> Option<SeatId> {
     let req = form.req;
+    if is_offer(req, plan, group) {
+        form.relabel(req.t("act-offer-seat"));
+        return None;
+    }
     form.relabel(say!(
         req.words,
         "forming-ask-to-vote",
         group = req.words.foreign(group.name())
     ));
     let own = req.member_of(group).ok();
-    let own = own.filter(|_| plan.kind() != PlanKind::Oversight)?;
+    let is_joining =
+        plan.kind() != PlanKind::Oversight && plan.venture.as_deref() != Some(group.address());
+    let own = own.filter(|own| is_joining && ventures::can_represent(own))?;
     form.preset(REPRESENTATIVE, own.seat);
     let chosen = form.seat_in(REPRESENTATIVE, group, ventures::can_represent);
     form.lay_out(Layout::Plain);
@@ -124,6 +151,23 @@ pub(super) async fn propose(
     plan: &Plan,
     representative: Option<SeatId>,
 ) -> Reply {
+    if let Some(seat) = ventures::seat_offer(req.services(), group, plan)? {
+        let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
+        let summary = vec![
+            ("coop-name", req.words.foreign(&seat.name)),
+            ("seat-offer", req.t("federation-terms-delegate")),
+        ];
+        let offer = GroupMsg::OfferSeat(seat);
+        return signing::order(
+            req,
+            group,
+            wallet,
+            offer,
+            "act-offer-seat".to_owned(),
+            summary,
+        )
+        .await;
+    }
     let mut spec =
         ventures::proposal(req.services(), &*req.site, group, &plan.id, representative).await?;
     add_to_joining(req, group, plan, representative, &mut spec).await?;

@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::committees;
 use folkmoot_services::remote::{self, LinkNews};
 
+use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Buttons;
 
@@ -27,7 +28,18 @@ pub(super) fn of(req: &RequestContext, group: &Group, other: &str) -> Buttons {
         kinds.push("end-review");
     }
     let kinds = kinds.into_iter();
-    Buttons::new(kinds.filter_map(|kind| req.offer(group, kind, &[("group", other)])))
+    let proposals = kinds.filter_map(|kind| req.offer(group, kind, &[("group", other)]));
+    let federation = req
+        .model
+        .group(other)
+        .filter(|other| other.is_federation() && req.belongs_to(other));
+    let membership = federation.map(|_| {
+        req.link(
+            "federation-our-membership",
+            paths::below(other, "federation"),
+        )
+    });
+    Buttons::new(membership.into_iter().chain(proposals))
 }
 
 /// A team can withdraw a request, but can't dismiss an oversight group that is still able to decide.

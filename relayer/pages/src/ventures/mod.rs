@@ -1,10 +1,10 @@
 //! The pages that form a joint venture or start oversight: the terms, a partner's invitation, and the plan's progress.
 
 mod components;
-pub(crate) mod federation;
 mod host;
 pub(crate) mod invitation;
 mod link_offers;
+pub(crate) mod linked_groups;
 pub(crate) mod new;
 pub(crate) mod other_site;
 pub(crate) mod oversight;

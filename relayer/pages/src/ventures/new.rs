@@ -103,7 +103,7 @@ async fn show(mut page: Page<'_>, kind: PlanKind) -> Reply {
 }
 
 /// Mails the links, and shows them. A redirect would lose them, because they aren't stored.
-pub(super) async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&str]) -> Reply {
+pub(crate) async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&str]) -> Reply {
     let Issued { plan, links } = issued;
     if links.is_empty() {
         return Ok(Answer::redirect(components::path(plan)));

@@ -12,7 +12,7 @@ use folkmoot_services::oversight::ReviewState;
 use folkmoot_services::ventures::{self, INVITER, Issued, Plan, PlanKind, Progress, Sides};
 use folkmoot_words::say;
 
-use super::components::{self, Terms, ask_to_vote, propose, stage_chip, steps};
+use super::components::{self, Terms, ask_to_vote, is_offer, propose, stage_chip, steps_of};
 use super::other_site::site_field;
 use crate::error::Refusal;
 use crate::paths;
@@ -164,7 +164,7 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
         waiting: is_waiting.then(|| req.t("pairing-cannot-vote-yet")),
         terms: Terms::of(req, plan),
         proposals,
-        steps: steps(req, plan.kind(), progress.stage),
+        steps: steps_of(req, plan, progress.stage),
         venture: started.map(|venture| Link {
             label: say!(words, "forming-open", group = words.foreign(venture.name())),
             href: paths::group(venture.address()),
@@ -191,7 +191,7 @@ async fn proposal_forms<'a>(
         else {
             continue;
         };
-        if let Some(notice) = waiting_notice(req, group) {
+        if let Some(notice) = waiting_notice(req, group).filter(|_| !is_offer(req, plan, group)) {
             page.warning(notice);
             continue;
         }
@@ -340,6 +340,9 @@ impl<'a> Partner<'a> {
         let local = plan.group_of(&req.chain, number);
         let latest = local.and_then(|group| group.proposal(own_progress.proposal?));
         let label = match (state, latest.map(|proposal| proposal.view.outcome)) {
+            (PartnerState::ToPropose, _) if number == INVITER && plan.replaces_delegate() => {
+                req.t("federation-awaits-delegate")
+            }
             (PartnerState::ToPropose, Some(Outcome::NoQuorum)) => req.t("forming-too-few-voted"),
             // Another site reports the same state before a vote, and after one that too few took part in.
             (PartnerState::ToPropose, _) if plan.remote(number).is_some() => {

@@ -4,7 +4,9 @@ use folkmoot_api::accounts::Period;
 use folkmoot_api::books::{self, Entry};
 use folkmoot_api::joint_books::{EntryStep, VentureStage};
 use folkmoot_api::msg::{ExecuteMsg, SeatView};
+use folkmoot_api::reserved::is_federation;
 use folkmoot_journal::Group;
+use folkmoot_words::Denomination;
 
 use super::custody::{self, NOW};
 use super::types::Order;
@@ -25,6 +27,13 @@ pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
     let chosen = cx.profile(group).currency;
     if !chosen.is_empty() {
         return Some(books::denom(&chosen));
+    }
+    // A group that had no books names its currency when it becomes a federation.
+    let mut documents = group.state.about.documents.iter();
+    let marker = documents.rfind(|document| is_federation(&document.kind));
+    let named = marker.map(|document| books::denom(&document.title));
+    if let Some(denom) = named.filter(|denom| Denomination::of_books(denom).is_some()) {
+        return Some(denom);
     }
     let mut held = group.state.treasury.sums.iter().map(|sum| &sum.balance);
     Some(held.find(|coin| books::is_booked(coin))?.denom.clone())

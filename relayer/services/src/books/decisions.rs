@@ -29,7 +29,7 @@ pub(super) fn proposal_of(title: &str, action: Action) -> ProposalSpec {
     titled((title.to_owned(), vec![action]))
 }
 
-pub(super) fn titled((title, actions): (String, Vec<Action>)) -> ProposalSpec {
+pub(crate) fn titled((title, actions): (String, Vec<Action>)) -> ProposalSpec {
     let title = clean(&title).replace(['\u{2068}', '\u{2069}'], "");
     let mut title = title.replace(char::is_whitespace, " ");
     title.truncate(title.floor_char_boundary(MAX_TITLE));
@@ -43,7 +43,7 @@ pub(super) fn titled((title, actions): (String, Vec<Action>)) -> ProposalSpec {
 
 /// Returns the denomination in which a joint group could start books: the one that all its partners use.
 pub fn partners_denom(cx: Context<'_>, joint: &Group) -> Result<String, Error> {
-    if joint.joint_books().is_some() {
+    if joint.joint_books().is_some() || joint.is_federation() {
         return Err(Error::conflict("books-started"));
     }
     let partners = partners(cx, joint).into_iter();

@@ -4,6 +4,8 @@ use folkmoot_api::limits::MAX_INVITATIONS;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
+use crate::federation::succession::Succession;
+
 /// Stored records and references depend on it, and on `MAX_INVITATIONS`.
 pub(super) const FIRST: SeatId = SeatId(4_000_000_000);
 
@@ -13,15 +15,20 @@ pub(super) fn number(batch: u32, place: u32) -> Option<SeatId> {
 }
 
 /// Returns the batch and the place in it, unless the number is a member's.
-pub(super) fn invitation(number: SeatId) -> Option<(u32, u32)> {
+pub(crate) fn invitation(number: SeatId) -> Option<(u32, u32)> {
     let offset = number.0.checked_sub(FIRST.0)?;
     Some((offset / MAX_INVITATIONS, offset % MAX_INVITATIONS))
 }
 
 /// Returns the member's number of an invited person who has joined. Any other number stays as it is.
-pub(super) fn resolve(group: &Group, number: SeatId) -> SeatId {
+pub(super) fn seat_of(group: &Group, number: SeatId) -> SeatId {
     let seat = invitation(number).and_then(|(batch, place)| group.claimed_by(batch, place));
     seat.unwrap_or(number)
+}
+
+/// Returns an account's current number. A co-op's account follows the co-op to its next seat.
+pub(super) fn resolve(group: &Group, number: SeatId) -> SeatId {
+    Succession::of(group).latest(seat_of(group, number))
 }
 
 /// Whether a number belongs to a member, a former member or an invited person.

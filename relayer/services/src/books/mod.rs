@@ -42,7 +42,7 @@ mod iban;
 mod import;
 mod income;
 mod input;
-mod invited;
+pub(crate) mod invited;
 pub(crate) mod key;
 mod late_gains;
 pub(crate) mod late_money;
@@ -100,6 +100,7 @@ pub use accounts::{
 pub use announcements::announcements;
 pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
 pub use debts::{record_debt, unconfirmed_payments};
+pub(crate) use decisions::titled;
 pub use decisions::{decision, partners_denom, propose};
 pub use differences::{enter_difference, propose_paying_claim, propose_write_off};
 pub use discards::discard_with_reason;

@@ -13,7 +13,7 @@ use crate::register::Reference;
 
 /// Returns a member's name, with their number only if another member's name could be mistaken for it.
 pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
-    let seat = invited::resolve(group, seat);
+    let seat = invited::seat_of(group, seat);
     if seat >= invited::FIRST && group.remote().is_none() {
         return say!(words, "dues-name-unknown");
     }

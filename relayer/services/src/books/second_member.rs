@@ -10,7 +10,7 @@ use folkmoot_rules::{SeatId, Seconds};
 use crate::context::{Caller, Context};
 use crate::database::{Database, Flag};
 use crate::error::Error;
-use crate::permissions::{Office, Operation};
+use crate::permissions::{Office, Operation, acts_as_member};
 
 /// How long the other member of a group of two has to object.
 const SILENCE: Seconds = Seconds::days(14);
@@ -148,7 +148,7 @@ fn suffices_at(group: &Group, endorser: SeatId, now: u64) -> Option<u64> {
         .seats
         .held()
         .filter(|seat| !seat.holder.is_group());
-    let voters = people.filter(|seat| seat.standing.is_core() || seat.seat == endorser);
+    let voters = people.filter(|seat| acts_as_member(group, seat, now) || seat.seat == endorser);
     match voters.take(3).count() {
         1 => Some(now),
         2 => Some(SILENCE.after(now)),

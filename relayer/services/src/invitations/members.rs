@@ -84,3 +84,21 @@ pub(super) fn retain_invited(cx: Context<'_>, group: &Group, invitees: &mut Vec<
         }
     });
 }
+
+/// Returns the batch and the place of each invitation with a vote, in the batches that aren't used up.
+pub(crate) async fn voting_places(
+    db: &Database,
+    group: &Group,
+) -> Result<HashSet<(u32, u32)>, sqlx::Error> {
+    let mut places = HashSet::new();
+    for batch in group.batches() {
+        if batch.spec.voting && batch.claimed < batch.spec.count {
+            let invitees = Invitee::of_list(db, group.address(), &batch.spec.list.to_hex()).await?;
+            let voters = invitees
+                .iter()
+                .filter(|invitee| invitee.standing().is_core());
+            places.extend(voters.map(|invitee| (batch.batch, invitee.place)));
+        }
+    }
+    Ok(places)
+}

@@ -31,6 +31,7 @@ pub use lists::{
     order_may_reveal_names, own_list, propose_list,
 };
 pub use mailings::{Mailings, Registration};
+pub(crate) use members::voting_places;
 pub use retention::forget_unclaimed;
 pub use review::{leave_out_invited, review_list};
 pub use roster::SIGNING_TIMEOUT;

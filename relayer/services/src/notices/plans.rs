@@ -24,6 +24,7 @@ pub(super) fn notices(cx: Context<'_>, group: &Group, plans: &[Plan]) -> Vec<Not
 
 fn request(plan: &Plan, own: usize) -> &'static str {
     match plan.side_of(own) {
+        None if own == INVITER && plan.delegate().is_some() => "offer-seat",
         None => "plan-propose",
         Some(OversightSide::Team) => "oversight-appoint",
         Some(OversightSide::Overseer) => "oversight-oversee",

@@ -96,6 +96,7 @@ async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> 
     all.extend(money(cx, crate::books::announcements(cx, group).await?));
     all.extend(crate::storage::notice(cx, group).await?);
     all.extend(silence::notices(cx, group));
+    all.extend(crate::federation::notices(cx, group));
     all.extend(crate::remote::gap_notices(cx, group));
     Ok(all)
 }

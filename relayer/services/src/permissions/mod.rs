@@ -9,6 +9,7 @@ mod table;
 
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
+pub(crate) use role::acts_as_member;
 pub use role::{Office, Role, register_passes_to_inviter};
 pub use table::{Operation, Permission};
 

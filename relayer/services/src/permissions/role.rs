@@ -93,12 +93,18 @@ impl Role {
             Self::Frozen
         } else if office.is_some_and(|office| office.is_held_by(group, seat, now)) {
             Self::Officer
-        } else if seat.standing.is_core() {
+        } else if acts_as_member(group, seat, now) {
             Self::Member
         } else {
             Self::Observer
         }
     }
+}
+
+/// Whether a seat has a voting member's permissions. A federation's officers do, although only its co-ops vote.
+pub(crate) fn acts_as_member(group: &Group, seat: &SeatView, now: u64) -> bool {
+    seat.standing.is_core()
+        || group.is_federation() && Office::Any.holders(group, now).contains(&seat.seat)
 }
 
 fn has_vote(membership: &Membership<'_>) -> bool {

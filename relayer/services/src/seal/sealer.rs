@@ -29,7 +29,7 @@ pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut GroupMsg)
             rewrite_actions(cx.chain, &mut under.proposal.actions);
             sealer
         }
-        // The others have no text, or can't be in an order. A test fails until a new message has been considered here.
+        // The others have no private text, or can't be in an order. A test fails until a new message has been considered here.
         _ => Sealer::new(cx, group),
     }
 }

@@ -296,7 +296,7 @@ fn document(visitor: &mut dyn Visitor, group: &str, spec: &mut DocumentSpec) {
     }
     rules::document_kind(visitor, kind);
     // The contract and other groups' servers read these from the chain.
-    let is_public = reserved::is_about_sharing(kind);
+    let is_public = reserved::is_about_sharing(kind) || reserved::is_about_federation(kind);
     match kind {
         DocumentKind::Other(_) if is_public => {
             visitor.public(Field::DocumentTitle, title);

@@ -3,7 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 
-use super::plan::Plan;
+use super::plan::{INVITER, Plan};
 use super::store;
 use crate::context::Context;
 use crate::error::Error;
@@ -28,11 +28,28 @@ pub(super) fn require_in_inviter(
     plan: &Plan,
     operation: Operation,
 ) -> Result<(), Error> {
+    if !acts_for_inviter(cx, plan) {
+        return Err(Error::forbidden("delegate-only"));
+    }
     let inviter = cx.model.group(plan.inviter());
     match plan.original.is_none() && inviter.is_some_and(|group| cx.may(group, operation)) {
         true => Ok(()),
         false => Err(Error::forbidden("plan-inviter-only")),
     }
+}
+
+/// False if the plan passes on the vote of a delegate other than the caller.
+fn acts_for_inviter(cx: Context<'_>, plan: &Plan) -> bool {
+    plan.delegate().is_none_or(|delegate| {
+        let federation = cx.chain.group(plan.inviter());
+        federation.is_some_and(|group| cx.member_of(group).is_ok_and(|own| own.seat == delegate))
+    })
+}
+
+/// A delegate's plan has the co-op's own dues, so the other co-ops can't read it.
+fn is_party(cx: Context<'_>, plan: &Plan, group: &Group) -> bool {
+    let number = plan.number_of(group.address());
+    number.is_some_and(|number| number != INVITER || acts_for_inviter(cx, plan))
 }
 
 /// Returns the groups in which the caller's role allows an operation, nearest first.
@@ -74,6 +91,7 @@ pub fn own_numbers(cx: Context<'_>, plan: &Plan) -> Vec<usize> {
     groups
         .into_iter()
         .filter_map(|group| plan.number_of(group.address()))
+        .filter(|number| *number != INVITER || acts_for_inviter(cx, plan))
         .collect()
 }
 
@@ -82,10 +100,9 @@ pub async fn plan(cx: Context<'_>, id: &str) -> Result<Plan, Error> {
     cx.wallet()?;
     let plan = store::by_id(cx.db, id).await?;
     let plan = plan.ok_or_else(|| Error::missing("plan-unknown"))?;
-    let is_party = |group: &Group| plan.number_of(group.address()).is_some();
     match groups_for(cx, Operation::ReadPlans)
         .into_iter()
-        .any(is_party)
+        .any(|group| is_party(cx, &plan, group))
     {
         true => Ok(plan),
         false => Err(Error::members_only()),
@@ -106,7 +123,8 @@ async fn plans_since(cx: Context<'_>, since: u64) -> Result<Vec<Plan>, Error> {
     cx.wallet()?;
     let mut plans = Vec::new();
     for group in groups_for(cx, Operation::ReadPlans) {
-        plans.extend(store::of_group(cx.db, group.address(), since).await?);
+        let stored = store::of_group(cx.db, group.address(), since).await?;
+        plans.extend(stored.into_iter().filter(|plan| is_party(cx, plan, group)));
     }
     plans.sort_by_cached_key(|plan| (std::cmp::Reverse(plan.created_at), plan.id.clone()));
     plans.dedup();

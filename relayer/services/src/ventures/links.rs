@@ -161,7 +161,7 @@ pub fn check_ready(group: &Group) -> Result<(), Error> {
 pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), Error> {
     let is_related = plan.venture_in(cx.chain).is_some_and(|joint| {
         let below = with_partners_at(cx.chain, group, cx.now());
-        joint.state.seats.of(group.address()).is_some()
+        plan.has_seated(joint, group.address())
             || below
                 .iter()
                 .any(|partner| partner.address() == joint.address())

@@ -7,7 +7,7 @@ use folkmoot_protocol::links::{Party, Terms, fingerprint};
 use folkmoot_protocol::site_api::ventures::{
     OversightSide, PartnerLink, PartnerState, PlanStage, SharingTerms, VentureVotes,
 };
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use serde::{Deserialize, Serialize};
 
 /// The inviting group's number among the partners.
@@ -43,6 +43,25 @@ pub struct Plan {
     pub original: Option<Original>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sharing: Option<SharingTerms>,
+    /// Set if the inviting group is a federation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub federation: Option<FederationTerms>,
+}
+
+/// Other sites read these terms, so they can only gain optional fields.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FederationTerms {
+    /// The co-op's dues when the plan was made.
+    pub dues: Option<Dues>,
+    /// The delegate whose vote the invited group takes over. That delegate acts alone for the federation.
+    pub delegate: Option<SeatId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dues {
+    pub amount: Coin,
+    /// Such as `month` or `half-year`.
+    pub every: String,
 }
 
 /// The inviting site's last report about its plan.
@@ -192,6 +211,27 @@ impl Plan {
             Some(original) => original.kind == PlanKind::Admission,
             None => self.venture.as_deref() == Some(self.inviter()),
         }
+    }
+
+    /// Returns the delegate who is passing a vote on, if the federation is on this site.
+    pub fn delegate(&self) -> Option<SeatId> {
+        let delegate = self.federation.as_ref()?.delegate;
+        delegate.filter(|_| self.original.is_none())
+    }
+
+    /// Whether the invited group takes over a delegate's vote, on any site.
+    pub fn replaces_delegate(&self) -> bool {
+        self.federation
+            .as_ref()
+            .is_some_and(|terms| terms.delegate.is_some())
+    }
+
+    /// Whether a group has a seat in the joint group already. A delegate can repeat an offer that wasn't accepted.
+    pub(super) fn has_seated(&self, joint: &Group, address: &str) -> bool {
+        joint.state.seats.of(address).is_some_and(|seat| {
+            let own_offer = self.delegate().map(|delegate| (delegate, seat.seat));
+            !own_offer.is_some_and(|offer| joint.seat_offers().contains(&offer))
+        })
     }
 
     pub fn forwarded(&self) -> Option<&Forwarded> {

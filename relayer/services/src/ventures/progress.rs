@@ -3,6 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::changes::RuleChange;
 use folkmoot_api::joint_books::VentureStage;
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
 use folkmoot_rules::{ProposalId, Status};
@@ -132,7 +133,27 @@ pub(super) fn outstanding(plan: &Plan, chain: &Model, number: usize, group: &Gro
     if let Some(sides) = Sides::of(plan, chain) {
         steps.retain(|step| !step.is_in_effect(sides));
     }
+    steps.retain(|step| *step != Step::Admit || offered_seat(plan, chain).is_none());
     steps
+}
+
+/// Returns the seat that the plan's delegate has offered to the invited group.
+fn offered_seat<'m>(plan: &Plan, chain: &'m Model) -> Option<&'m SeatView> {
+    let delegate = plan.delegate()?;
+    let federation = plan.venture_in(chain)?;
+    let seat = federation.state.seats.last_of(plan.address_of(NEWCOMER)?)?;
+    let is_offer = federation.seat_offers().contains(&(delegate, seat.seat));
+    (is_offer && seat.since >= plan.created_at).then_some(seat)
+}
+
+/// Whether the plan's delegate has gone, or has made another offer, before the group joined.
+fn has_offer_lapsed(plan: &Plan, chain: &Model) -> bool {
+    let delegate = plan
+        .delegate()
+        .and_then(|seat| plan.venture_in(chain)?.state.seats.get(seat));
+    let offered = offered_seat(plan, chain);
+    let mut both = delegate.into_iter().chain(offered);
+    !offered.is_some_and(has_joined) && both.any(|seat| seat.left_at.is_some())
 }
 
 impl PartnerProgress {
@@ -293,7 +314,7 @@ impl Progress {
                 .count()
         };
         let is_refused = count(PartnerState::Refused) > 0;
-        let is_expired = chain.now.at >= plan.deadline;
+        let is_expired = chain.now.at >= plan.deadline || has_offer_lapsed(plan, chain);
         let created = plan.venture_in(chain).filter(|_| !plan.is_admission());
         let reported = plan.original.as_ref();
         let reported = reported

@@ -4,7 +4,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::charter::{CharterSpec, Round};
 use folkmoot_api::joint_books::ShareRequest;
-use folkmoot_api::msg::{ProposalSpec, SeatView, Text};
+use folkmoot_api::msg::{ProposalSpec, SeatSpec, SeatView, Text};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Model};
 use folkmoot_presets::deciding;
@@ -69,8 +69,11 @@ pub async fn proposal<H: Host>(
     } else if plan.is_admission() && number == INVITER {
         let newcomer = Member::of(&plan, &chain, NEWCOMER).ok_or_else(Error::try_later)?;
         let charter = rules_for(&plan, group, &newcomer);
+        // Admitting the group by a decision would leave its delegate with a second vote.
+        actions.retain(|_| plan.delegate().is_none());
         actions = next_admission_actions(group, charter, untrusted.as_ref(), actions);
         let key = match actions.as_slice() {
+            [] => return Err(Error::conflict("plan-needs-offer").into()),
             [Action::AmendCharter { .. }] => "forming-title-more-time",
             [Action::RequestShares { .. }] => "forming-title-request",
             _ => "forming-title-admit",
@@ -96,6 +99,20 @@ pub async fn proposal<H: Host>(
         actions,
         parties: Vec::new(),
     })
+}
+
+/// Returns the seat that the plan's delegate offers in `group`. Returns `None` if the next step is a [`proposal`], as when
+/// the federation must first allow longer votes.
+pub fn seat_offer(cx: Context<'_>, group: &Group, plan: &Plan) -> Result<Option<SeatSpec>, Error> {
+    if plan.delegate().is_none() || plan.inviter() != group.address() {
+        return Ok(None);
+    }
+    access::require_inviter(cx, plan)?;
+    check_turn(&Progress::of(plan, cx.chain), INVITER)?;
+    let coop = Member::of(plan, cx.chain, NEWCOMER).ok_or_else(Error::try_later)?;
+    let has_time = rules_for(plan, group, &coop) == group.state.about.charter.charter;
+    let is_trusted = untrusted_proxy(cx, plan, group)?.is_none();
+    Ok((has_time && is_trusted).then(|| coop.seat()))
 }
 
 fn actions_for(
@@ -250,8 +267,8 @@ fn appointment(
     group: &Group,
     chosen: Option<SeatId>,
 ) -> Result<Option<Action>, Error> {
-    let own = cx.member_of(group).ok().map(|own| own.seat);
-    let Some(seat) = chosen.or(own) else {
+    let own = cx.member_of(group).ok().filter(|own| can_represent(own));
+    let Some(seat) = chosen.or(own.map(|own| own.seat)) else {
         return Ok(None);
     };
     if !group.state.seats.get(seat).is_some_and(can_represent) {

@@ -2,25 +2,26 @@
 
 use std::ops::RangeInclusive;
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::charter::{Basis, Procedure};
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT, RELAY_TIME};
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     NewOversight, NewPartner, NewVenture, OversightSide, SharingTerms, VentureVotes,
 };
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::Words;
 
 use super::host::Host;
 use super::links::{check_ready, issue};
 use super::names::name_fault;
 use super::oversight::check_overseer;
-use super::plan::{INVITER, Issued, MAX_INVITED, Oversight, Partner, Plan};
+use super::plan::{Dues, FederationTerms, INVITER, Issued, MAX_INVITED, Oversight, Partner, Plan};
 use super::{store, voting_time};
 use crate::books;
 use crate::context::Context;
 use crate::error::Error;
+use crate::federation::coops;
 use crate::membership::has_partners;
 use crate::permissions::Operation;
 use crate::register::Privacy;
@@ -98,14 +99,67 @@ pub async fn invite(
     key: Option<&str>,
 ) -> Result<Issued, Error> {
     cx.require(joint, Operation::PlanVenture)?;
-    if !has_partners(joint) {
+    let mut terms = None;
+    if joint.is_federation() {
+        coops::require_new_name(cx, joint, &partner.name).await?;
+        terms = Some(federation_terms(cx, joint, None).await?);
+    } else if !has_partners(joint) {
         return Err(Error::conflict("plan-not-joint"));
     }
+    plan_admission(cx, host, joint, partner, terms, key).await
+}
+
+/// Plans that a co-op's own group takes over the caller's vote in a federation.
+pub async fn pass_vote(
+    cx: Context<'_>,
+    host: &impl Host,
+    federation: &Group,
+    key: Option<&str>,
+) -> Result<Issued, Error> {
+    cx.require(federation, Operation::PlanVenture)?;
+    let own =
+        coops::own_delegate(cx, federation).ok_or_else(|| Error::forbidden("delegate-only"))?;
+    let coop = NewPartner {
+        name: own.name.clone(),
+        share: Uint128::zero(),
+    };
+    let terms = federation_terms(cx, federation, Some(own.seat)).await?;
+    plan_admission(cx, host, federation, coop, Some(terms), key).await
+}
+
+async fn federation_terms(
+    cx: Context<'_>,
+    federation: &Group,
+    delegate: Option<SeatId>,
+) -> Result<FederationTerms, Error> {
+    let rate = books::accounts::latest_rate(cx, federation, delegate).await?;
+    let dues = rate
+        .zip(books::denom(cx, federation))
+        .map(|(rate, denom)| Dues {
+            amount: Coin::new(rate.amount, denom),
+            every: rate.every.as_str().to_owned(),
+        });
+    Ok(FederationTerms { dues, delegate })
+}
+
+async fn plan_admission(
+    cx: Context<'_>,
+    host: &impl Host,
+    joint: &Group,
+    partner: NewPartner,
+    federation: Option<FederationTerms>,
+    key: Option<&str>,
+) -> Result<Issued, Error> {
     if joint.joint_books().is_none() && !partner.share.is_zero() {
         return Err(Error::conflict("plan-needs-books"));
     }
     let basis = &joint.state.about.charter.charter.weighting.basis;
-    let weight = (*basis == Basis::Fixed).then(|| newcomer_weight(joint, partner.share));
+    let delegate = federation
+        .as_ref()
+        .and_then(|terms| joint.state.seats.get(terms.delegate?));
+    let weight = (*basis == Basis::Fixed).then(|| {
+        delegate.map_or_else(|| newcomer_weight(joint, partner.share), |seat| seat.weight)
+    });
     let mut plan = Plan {
         denom: joint.joint_books().map(|books| books.denom.clone()),
         votes: match basis {
@@ -115,6 +169,7 @@ pub async fn invite(
         },
         is_public: cx.profile(joint).privacy != Privacy::Members,
         venture: Some(joint.address().to_owned()),
+        federation,
         deadline: TIME_TO_ADMIT.after(cx.now()),
         ..new_plan(cx, joint, Uint128::zero(), vec![partner], key)?
     };
@@ -239,6 +294,7 @@ fn new_plan(
         oversight: None,
         original: None,
         sharing: None,
+        federation: None,
     })
 }
 
@@ -261,6 +317,8 @@ async fn create(
     let since = cx.now().saturating_sub(QUOTA_PERIOD.0);
     let mut recent = store::of_group(cx.db, group.address(), since).await?;
     recent.retain(|earlier| earlier.inviter() == group.address() && earlier.created_at >= since);
+    // One delegate must not use up the quota of the other co-ops.
+    recent.retain(|earlier| earlier.delegate() == plan.delegate());
     if recent.len() >= MAX_PLANS {
         let detail = format!(
             "a group can make {MAX_PLANS} plans in {QUOTA_PERIOD}, and has made {}",

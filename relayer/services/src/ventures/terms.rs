@@ -9,7 +9,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
 use super::oversight::Sides;
-use super::plan::{INVITER, Oversight, Plan, PlanKind};
+use super::plan::{FederationTerms, INVITER, Oversight, Plan, PlanKind};
 use super::progress::{NEWCOMER, Progress};
 use super::voting_time;
 use crate::group_names;
@@ -41,6 +41,7 @@ pub fn title(words: &Words, chain: &Model, plan: &Plan) -> String {
 /// Returns the heading of a link's page, and the subject of its mail.
 pub fn invitation_line(words: &Words, chain: &Model, plan: &Plan, invited: &str) -> String {
     let key = match plan.oversight {
+        None if plan.replaces_delegate() => "federation-passes-vote",
         None => "forming-invites",
         Some(oversight) if oversight.is_asked_by_team() => "oversight-asks",
         Some(_) => "oversight-offers",
@@ -91,7 +92,10 @@ fn oversight_terms(
 pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> {
     let mut terms = Vec::from(match plan.oversight {
         Some(oversight) => oversight_terms(words, chain, plan, oversight),
-        None => venture_terms(words, chain, plan),
+        None => match &plan.federation {
+            Some(terms) => federation_terms(words, chain, plan, terms),
+            None => venture_terms(words, chain, plan),
+        },
     });
     terms.extend(sharing_terms(words, plan));
     if plan.crosses_sites() {
@@ -163,6 +167,45 @@ fn venture_terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String);
         (Topic::Money, money(words, chain, plan)),
         (Topic::Privacy, say!(words, privacy)),
         (Topic::Leaving, say!(words, leaving)),
+    ]
+}
+
+fn federation_terms(
+    words: &Words,
+    chain: &Model,
+    plan: &Plan,
+    terms: &FederationTerms,
+) -> [(Topic, String); 4] {
+    let mut voting = vec![
+        votes(words, chain, plan),
+        say!(words, "forming-terms-own-rule"),
+    ];
+    voting.extend(
+        terms
+            .delegate
+            .map(|_| say!(words, "federation-terms-delegate")),
+    );
+    let dues = match &terms.dues {
+        Some(dues) => {
+            let every = say!(words, "dues-per", every = dues.every.as_str());
+            say!(
+                words,
+                "federation-terms-dues",
+                amount = words.money(&dues.amount),
+                every = every
+            )
+        }
+        None => say!(words, "federation-terms-no-dues"),
+    };
+    let privacy = match plan.is_public {
+        true => "federation-terms-public",
+        false => "federation-terms-private",
+    };
+    [
+        (Topic::Votes, voting.join(" ")),
+        (Topic::Money, dues),
+        (Topic::Privacy, say!(words, privacy)),
+        (Topic::Leaving, say!(words, "federation-terms-leaving")),
     ]
 }
 

@@ -35,6 +35,7 @@ const PARTS: &[&str] = &[
     "committees",
     "commons",
     "ventures",
+    "federation",
     "members",
     "founding",
     // Pages that combine features

@@ -11,6 +11,7 @@ use folkmoot_services::permissions::Operation;
 use super::card::AccountCard;
 use super::corrections::{Corrections, Folds, report_outcome};
 use super::fields;
+use super::group_payment::GroupPayment;
 use crate::books::orders;
 use crate::error::Refusal;
 use crate::paths;
@@ -178,6 +179,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         let mut card = AccountCard::new(req, group, view);
         screen.heading = std::mem::replace(&mut card.heading, req.t("dues-how-to-pay"));
         card.link = None;
+        card.payment = GroupPayment::of(req, group, view).await?;
         screen.card = Some(card);
         screen.tables = [Fund::Dues, Fund::Capital]
             .map(|fund| table(&mut page, group, view, fund))

@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::{self, Fund, MemberAccount};
 use folkmoot_words::say;
 
+use super::group_payment::GroupPayment;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
@@ -28,6 +29,8 @@ pub(crate) struct AccountCard<'a> {
     warning: Option<String>,
     bank_account: Text,
     pub(crate) link: Option<Text>,
+    /// Set if the visitor's group owes the amount.
+    pub(super) payment: Option<GroupPayment>,
 }
 
 impl askama::filters::HtmlSafe for AccountCard<'_> {}
@@ -39,6 +42,7 @@ impl<'a> AccountCard<'a> {
             let is_first = cards.is_empty();
             cards.push(Self {
                 is_first,
+                payment: GroupPayment::of(req, group, &view).await?,
                 ..Self::new(req, group, &view)
             });
         }
@@ -52,7 +56,7 @@ impl<'a> AccountCard<'a> {
             .caller
             .wallet()
             .and_then(|wallet| group.state.seats.last_of(wallet));
-        let is_own = own.is_some_and(|seat| seat.seat == view.account);
+        let is_own = own.is_some_and(|seat| seat.seat == view.account) && !group.is_federation();
         let key = match (is_own, view.owed > 0) {
             (true, true) => "dues-you-owe",
             (true, false) => "dues-up-to-date",
@@ -85,6 +89,7 @@ impl<'a> AccountCard<'a> {
             amount,
             plain_amount,
             is_first: true,
+            payment: None,
             details: details.into_iter().flatten().collect(),
             bank_details: view.bank_details.clone(),
             reference: if has_dues || view.capital == 0 {

@@ -4,6 +4,7 @@ pub(crate) mod account;
 pub(crate) mod card;
 mod corrections;
 mod fields;
+mod group_payment;
 pub(crate) mod lists;
 pub(crate) mod overview;
 pub(crate) mod payments;

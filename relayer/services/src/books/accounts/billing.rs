@@ -15,7 +15,7 @@ use super::line::{Batch, Event, Line};
 use super::period::{Offset, Period};
 use super::rates::{Rates, Stretch};
 use crate::books::invited;
-use crate::membership::has_joined;
+use crate::membership::{has_joined, stands_for_coop};
 
 /// Each stretch that has begun, with those of its periods that may be uncharged.
 type Schedule<'a> = Vec<(Stretch<'a>, Vec<(Period, i64)>)>;
@@ -134,6 +134,7 @@ impl<'a> Billing<'a> {
         if first == SeatId(0) {
             all.extend(self.rates.with_own());
         }
+        all.retain(|account| !self.ledger.succession.has_moved(*account));
         all
     }
 
@@ -168,6 +169,7 @@ impl<'a> Billing<'a> {
         let mut accounts = BTreeSet::from_iter(only);
         if only.is_none() {
             accounts.extend(self.group.state.seats.iter().map(|seat| seat.seat));
+            accounts.retain(|account| !self.ledger.succession.has_moved(*account));
         }
         for account in accounts {
             let key = self.rates.key(account);
@@ -296,6 +298,10 @@ impl<'a> Billing<'a> {
 
     /// Returns the Unix time at which a membership or an invitation ends.
     fn left_at(&self, account: SeatId) -> u64 {
+        // A co-op stays a member while it waits for its next delegate.
+        if let Some(batch) = self.ledger.succession.invitation(account) {
+            return batch.until;
+        }
         if let Some((number, _)) = invited::invitation(account) {
             let batch = self
                 .group
@@ -322,6 +328,14 @@ impl<'a> Billing<'a> {
         let Some((seat, rate)) = self.group.state.seats.get(account).zip(stretch.rate) else {
             return false;
         };
+        if self.group.is_federation() {
+            let first = self
+                .group
+                .state
+                .seats
+                .get(self.ledger.succession.first(account));
+            return first.unwrap_or(seat).since < time.end && stands_for_coop(seat);
+        }
         seat.since < time.end
             && (!seat.holder.is_group() || rate.groups_too && has_joined(seat))
             && (!rate.voters_only || self.has_voted(seat, &time, was_charged))

@@ -8,11 +8,13 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use crate::books::access::{belongs_to, denom, has_own_account};
+use crate::books::custody::{bank_of, is_same, joint_groups};
 use crate::books::names::member_name;
 use crate::books::payer::Payers;
 use crate::books::{dues_reference, invited};
 use crate::context::Context;
 use crate::error::Error;
+use crate::federation::succession::Succession;
 use crate::membership::{group_in_seat, has_joined};
 use crate::permissions::Operation;
 use crate::query::simplified;
@@ -36,7 +38,11 @@ pub fn own_accounts(cx: Context<'_>, group: &Group) -> Vec<SeatId> {
         .into_iter()
         .rev()
         .chain(through_groups);
-    all.map(|seat| seat.seat).collect()
+    let succession = Succession::of(group);
+    let accounts = all.map(|seat| seat.seat);
+    accounts
+        .filter(|account| !succession.is_replaced(*account))
+        .collect()
 }
 
 /// Whether a group can have members' accounts, here or on another site, and the caller's token covers them.
@@ -49,6 +55,12 @@ pub(super) fn accounts_of_group<'a>(cx: Context<'a>, member: &Group) -> Vec<(&'a
     let seats = cx.chain.seats_of(member.address());
     let joined = seats.filter(|(parent, seat)| has_joined(seat) && has_accounts(cx, parent));
     joined.map(|(parent, seat)| (parent, seat.seat)).collect()
+}
+
+/// Returns a group, and the ventures whose money is in its bank account. Its treasurer pays their dues.
+pub(super) fn with_ventures<'a>(cx: Context<'a>, home: &'a Group) -> Vec<&'a Group> {
+    let ventures = joint_groups(cx.model).filter(|joint| is_same(bank_of(cx.chain, joint), home));
+    std::iter::once(home).chain(ventures).collect()
 }
 
 /// Returns the account with a number, if it is the caller's own or the caller is an officer.
@@ -129,7 +141,22 @@ impl<'a> Directory<'a> {
             .invited()
             .iter()
             .map(|(number, name)| (*number, name.as_str()));
-        members.chain(invited).collect()
+        let succession = Succession::of(self.group);
+        let mut all = Vec::from_iter(members.chain(invited));
+        all.retain(|(number, _)| self.has_own_account(&succession, *number));
+        all
+    }
+
+    /// False for a co-op's earlier seats, and for the invitation or the offer that will be its next one.
+    fn has_own_account(&self, succession: &Succession, number: SeatId) -> bool {
+        let is_next = match invited::invitation(number) {
+            Some((batch, _)) => succession.is_replacement(batch),
+            None => {
+                let mut offers = self.group.seat_offers().iter();
+                offers.any(|(_, offered)| *offered == number) && succession.first(number) == number
+            }
+        };
+        !is_next && !succession.has_moved(number)
     }
 
     /// Returns the name as it was written. It is empty if an invited person's has been deleted.
@@ -154,7 +181,9 @@ impl<'a> Directory<'a> {
             self.group.state.seats.get(account),
             self.plain_name(account),
         ) {
-            (Some(seat), _) if seat.left_at.is_some() => {
+            (Some(seat), _)
+                if seat.left_at.is_some() && !Succession::of(self.group).is_replaced(account) =>
+            {
                 say!(words, "dues-name-former", name = name)
             }
             (Some(_), _) | (None, "") => name,

@@ -8,6 +8,7 @@ use folkmoot_api::books::currency;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
+use jiff::civil::Date;
 
 use super::corrections::correct;
 use super::directory::Directory;
@@ -17,7 +18,8 @@ use super::line::Event;
 use super::load::{Purpose, load};
 use super::review::open_questions;
 use super::types::{
-    AccountChange, Corrected, DuesAccount, DuesTerms, Fund, NewCorrection, NewDues, OwnDues,
+    AccountChange, Corrected, DuesAccount, DuesRate, DuesTerms, Fund, NewCorrection, NewDues,
+    OwnDues,
 };
 use super::{store, unconfirmed, wording};
 use crate::books::access::{require_books, require_statement};
@@ -25,6 +27,7 @@ use crate::books::names::member_name;
 use crate::books::{bank_account, dues_reference, invited, transfers};
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::stands_for_coop;
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::permissions::Operation;
 use crate::query::Query;
@@ -45,6 +48,17 @@ pub async fn unused_funds(cx: Context<'_>, group: &Group) -> Result<Vec<Fund>, E
     unused.extend((!ledger.has_dues()).then_some(Fund::Dues));
     unused.extend((!ledger.has_capital).then_some(Fund::Capital));
     Ok(unused)
+}
+
+/// Returns an account's own latest rate, or else the group's. It checks no permission.
+pub(crate) async fn latest_rate(
+    cx: Context<'_>,
+    group: &Group,
+    account: Option<SeatId>,
+) -> Result<Option<DuesRate>, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let usual = ledger.rates.set_for(None, Date::MAX);
+    Ok(ledger.rates.set_for(account, Date::MAX).or(usual).cloned())
 }
 
 /// Sets the dues from a day on. Every member is then reminded whenever they owe anything.
@@ -169,6 +183,10 @@ impl<'a> DuesAccounts<'a> {
     pub fn count(&self) -> usize {
         let (behind, _) = self.behind();
         let seats = &self.group.state.seats;
+        if self.group.is_federation() {
+            let coops = seats.held().filter(|seat| stands_for_coop(seat));
+            return behind.len() + coops.filter(|seat| !behind.contains(&seat.seat)).count();
+        }
         let others = seats.ended_since(0).chain(seats.held_by_groups());
         let others = others.filter(|seat| behind.contains(&seat.seat));
         let invited = behind.range(invited::FIRST..).count();
@@ -206,7 +224,10 @@ impl<'a> DuesAccounts<'a> {
         DuesAccount {
             member: number,
             name: self.directory.plain_name(number).to_owned(),
-            reference: dues_reference::of(self.group.address(), number),
+            reference: dues_reference::of(
+                self.group.address(),
+                self.ledger.succession.first(number),
+            ),
             due: unsigned(balance.due),
             paid: unsigned(balance.paid),
             owed: unsigned(balance.owed()),

@@ -17,6 +17,7 @@ use crate::books::balance::Balance;
 use crate::books::invited;
 use crate::books::transfers::TransferKind;
 use crate::dues_cache::RunningReport;
+use crate::federation::succession::Succession;
 use crate::secret::id_of;
 
 /// A line with more accounts than this isn't listed in each of them, to save memory.
@@ -88,6 +89,8 @@ pub(super) struct Ledger {
     pub(super) version: u32,
     /// The account of each invited person's number that occurs.
     pub(super) aliases: BTreeMap<SeatId, SeatId>,
+    /// The accounts that have moved to another seat. A change builds the ledger again.
+    pub(super) succession: Succession,
     shared_lines: Vec<usize>,
     item_by_id: HashMap<String, usize>,
     /// The indices of the lines about each item, which the books may not have at present.
@@ -209,7 +212,8 @@ impl Ledger {
         let mut sums = BTreeMap::from_iter(item.payer.zip(fund).map(|key| (key, item.amount)));
         for line in lines {
             for number in line.accounts() {
-                let account = self.aliases.get(&number).copied().unwrap_or(number);
+                let seat = self.aliases.get(&number).copied().unwrap_or(number);
+                let account = self.succession.latest(seat);
                 let sum = sums.entry((account, line.fund)).or_default();
                 *sum = sum.saturating_add(line.amount);
             }
@@ -244,12 +248,13 @@ impl Ledger {
 
     fn resolve(&mut self, group: &Group, number: SeatId) -> SeatId {
         if number < invited::FIRST {
-            return number;
+            return self.succession.latest(number);
         }
-        *self
+        let seat = *self
             .aliases
             .entry(number)
-            .or_insert_with(|| invited::resolve(group, number))
+            .or_insert_with(|| invited::seat_of(group, number));
+        self.succession.latest(seat)
     }
 
     fn post(&mut self, number: SeatId, fund: Fund, kind: TransferKind, amount: i64) {
@@ -330,6 +335,7 @@ impl Ledger {
         self.derived = Arc::default();
         let index = self.lines.len();
         let is_shared = line.accounts().nth(MAX_LISTED).is_some()
+            && self.succession.is_empty()
             && line.accounts().next_back() < Some(invited::FIRST);
         self.shared_lines.extend(is_shared.then_some(index));
         let accounts = Vec::from_iter(line.accounts().map(|number| self.resolve(group, number)));

@@ -22,6 +22,7 @@ use crate::books::store::Setting;
 use crate::books::{invited, transfers};
 use crate::context::Context;
 use crate::error::Error;
+use crate::federation::succession::Succession;
 use crate::register::{Reference, Register};
 
 /// How often the lines are computed again because another process has written first.
@@ -40,9 +41,12 @@ impl Cached {
         {
             return true;
         }
+        if self.has_billed_seats(group) {
+            return false;
+        }
         let mut claims = BTreeMap::new();
-        !self.has_billed_seats(group)
-            && self.ledger.aliases.iter().any(|(number, account)| {
+        self.ledger.succession != Succession::of(group)
+            || self.ledger.aliases.iter().any(|(number, account)| {
                 let (batch, place) = invited::invitation(*number).unwrap_or_default();
                 let claims = claims.entry(batch).or_insert_with(|| group.claims(batch));
                 claims.get(&place).unwrap_or(number) != account
@@ -103,6 +107,7 @@ impl Cached {
                 denom,
                 ..Self::default()
             };
+            Arc::make_mut(&mut self.ledger).succession = Succession::of(group);
         }
         if revision != self.ledger.revision {
             let ledger = Arc::make_mut(&mut self.ledger);

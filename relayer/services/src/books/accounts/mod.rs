@@ -42,6 +42,7 @@ mod wording;
 pub(crate) use cache::AccountsCache;
 pub use corrections::{answer_correction, correct};
 pub use directory::{Directory, own_accounts};
+pub(crate) use dues::latest_rate;
 pub use dues::{
     CorrectionChoices, DuesAccounts, accounts_page, arrears_page, correction_choices, own_dues,
     set_dues,

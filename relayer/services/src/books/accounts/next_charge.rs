@@ -3,7 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::directory::{accounts_of_group, has_accounts};
+use super::directory::{accounts_of_group, has_accounts, with_ventures};
 use super::load::{Purpose, load};
 use crate::context::Context;
 use crate::error::Error;
@@ -13,8 +13,10 @@ use crate::permissions::Operation;
 pub(crate) async fn note_next_charges(cx: Context<'_>, home: &Group) -> Result<(), Error> {
     note(cx, home, cx.member_of(home)?.seat).await?;
     if cx.may(home, Operation::KeepBooks) {
-        for (parent, account) in accounts_of_group(cx, home) {
-            note(cx, parent, account).await?;
+        for member in with_ventures(cx, home) {
+            for (parent, account) in accounts_of_group(cx, member) {
+                note(cx, parent, account).await?;
+            }
         }
     }
     Ok(())

@@ -118,7 +118,7 @@ pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error>
             continue;
         };
         let ledger = load(cx, group, Purpose::Balances).await?;
-        if !ledger.is_settled(seat.seat) {
+        if !ledger.is_settled(seat.seat) && !ledger.succession.is_replaced(seat.seat) {
             let key = format!("account/{}/{left_at}", group.address());
             let title = say!(cx.words, "update-account-open");
             all.push(Notice::update(

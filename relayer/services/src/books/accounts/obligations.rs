@@ -8,7 +8,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::corrections::correct;
-use super::directory::{accounts_of_group, own_accounts};
+use super::directory::{accounts_of_group, own_accounts, with_ventures};
 use super::ledger::Ledger;
 use super::line::Event;
 use super::load::{Purpose, load};
@@ -86,7 +86,7 @@ fn of_account<'a>(
         account,
         due_from: latest.map(|day| day.to_string()),
         returned: None,
-        reference: dues_reference::of(group.address(), account),
+        reference: dues_reference::of(group.address(), ledger.succession.first(account)),
     };
     let mut transfers = Vec::new();
     for item in ledger.items_of(account) {
@@ -175,7 +175,9 @@ pub(in crate::books) async fn payable_dues<'a>(
         all.push(of_account(cx, home, &ledger, seat));
     }
     if cx.may(home, Operation::KeepBooks) {
-        all.extend(of_group(cx, home).await?);
+        for member in with_ventures(cx, home) {
+            all.extend(of_group(cx, member).await?);
+        }
     }
     Ok(all)
 }

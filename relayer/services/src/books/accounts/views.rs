@@ -20,6 +20,7 @@ use crate::books::names::member_name;
 use crate::books::{bank_account, dues_reference};
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::stands_for_coop;
 use crate::paths;
 use crate::permissions::Operation;
 
@@ -183,7 +184,7 @@ pub(super) async fn view(
         account,
         name: Directory::new(cx, group).name(account),
         currency: currency(&denom).unwrap_or_default().to_owned(),
-        reference: dues_reference::of(group.address(), account),
+        reference: dues_reference::of(group.address(), ledger.succession.first(account)),
         owed: ledger.balance(account).owed(),
         capital: ledger.capital(account),
         unconfirmed: unconfirmed::by_account(cx, group).remove(&account),
@@ -227,7 +228,10 @@ pub async fn own_views(cx: Context<'_>, group: &Group) -> Result<Vec<MemberAccou
     }
     let ledger = load(cx, group, Purpose::Balances).await?;
     for account in accounts {
-        let is_current = cx.member_of(group).is_ok_and(|own| own.seat == account);
+        let is_current = match group.state.seats.get(account) {
+            Some(seat) if group.is_federation() => seat.left_at.is_none() && stands_for_coop(seat),
+            _ => cx.member_of(group).is_ok_and(|own| own.seat == account),
+        };
         if !ledger.is_settled(account) || is_current && ledger.has_dues() {
             all.push(view(cx, group, &ledger, account).await?);
         }

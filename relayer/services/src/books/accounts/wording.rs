@@ -54,6 +54,9 @@ pub(super) fn own_rate(cx: Context<'_>, group: &Group, rate: &DuesRate) -> Strin
 }
 
 pub(super) fn usual_rate(cx: Context<'_>, group: &Group, rate: &DuesRate) -> String {
+    if group.is_federation() {
+        return rate_as(cx, group, "federation-rate", rate);
+    }
     let key = if rate.voters_only {
         "dues-rate-voters"
     } else {

@@ -102,6 +102,7 @@ pub fn copy(cx: Context<'_>, site: &str, offer: &Offer, status: &Status) -> Plan
         cancelled_at: None,
         oversight: offer.oversight,
         sharing: None,
+        federation: status.federation.clone(),
         original: Some(Original {
             kind: offer.kind,
             number: offer.number,

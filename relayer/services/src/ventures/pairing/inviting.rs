@@ -172,6 +172,7 @@ pub fn status(chain: &Model, origin: &str, plan: &Plan) -> Status {
         partners: partners.collect(),
         earlier,
         holder: (plan.is_admission() && plan.denom.is_some()).then(|| account_holder(chain, plan)),
+        federation: plan.federation.clone(),
     }
 }
 
@@ -286,7 +287,7 @@ fn has_place(plan: &Plan, inviter: &Group, proxy: &str) -> bool {
     let links = match plan.side_of(INVITER) {
         Some(OversightSide::Team) => &about.houses,
         Some(OversightSide::Overseer) => &about.reviewed,
-        None => return plan.is_admission() && inviter.state.seats.of(proxy).is_some(),
+        None => return plan.is_admission() && plan.has_seated(inviter, proxy),
     };
     links.iter().any(|link| link.group == proxy)
 }

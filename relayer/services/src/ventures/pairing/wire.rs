@@ -18,7 +18,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::secret::id_of;
 use crate::ventures::names::name_fault;
-use crate::ventures::plan::{MAX_INVITED, Oversight, PlanKind};
+use crate::ventures::plan::{FederationTerms, MAX_INVITED, Oversight, PlanKind};
 
 pub const EXCHANGE: Route<SignedNote, SignedNote> = Route::post(
     "/api/v1/links/pairing",
@@ -120,6 +120,9 @@ pub struct Status {
     pub earlier: Vec<(String, u64)>,
     /// The name of a running venture's account holder.
     pub holder: Option<String>,
+    /// It isn't in the offer, because a release that ignores it would compute another hash.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub federation: Option<FederationTerms>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -255,6 +258,10 @@ fn is_name(name: &str) -> bool {
     name_fault(&Words::default(), name).is_none()
 }
 
+fn is_denom(denom: &str) -> bool {
+    books::currency(denom).is_some_and(is_name)
+}
+
 fn is_site(site: &str) -> bool {
     origin_of(site).is_ok_and(|origin| origin == site)
 }
@@ -301,7 +308,6 @@ impl Offer {
         };
         let is_place =
             |place: &Place| is_name(&place.name) && place.share.u128() <= u128::from(MAX_WEIGHT);
-        let is_denom = |denom: &str| books::currency(denom).is_some_and(is_name);
         let is_oversight = |terms: Oversight| terms.team < count && is_period(terms.review_period);
         count <= most
             && (1..count).contains(&self.number)
@@ -318,10 +324,15 @@ impl Offer {
 impl Status {
     pub fn is_valid(&self) -> bool {
         let mut groups = self.partners.iter().filter_map(|one| one.group.as_ref());
+        let dues = self
+            .federation
+            .as_ref()
+            .and_then(|terms| terms.dues.as_ref());
         groups.all(|group| is_name(&group.name) && is_site(&group.site))
             && self.earlier.len() <= MAX_EARLIER
             && self.earlier.iter().all(|(name, _)| is_name(name))
             && self.holder.as_deref().is_none_or(is_name)
+            && dues.is_none_or(|dues| is_denom(&dues.amount.denom))
     }
 
     pub const fn is_final(&self) -> bool {

@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
+use folkmoot_services::membership::stands_for_coop;
 use folkmoot_words::say;
 
 use crate::describe::{other_sites, review_state};
@@ -36,8 +37,14 @@ impl MapNode {
 
     fn below(req: &RequestContext, group: &Group, levels: u8, room: &mut usize) -> Self {
         let words = &req.words;
-        let members = group.state.seats.held_by_groups().filter(|_| levels > 0);
-        let members: Vec<_> = members.take(*room).collect();
+        let seats = &group.state.seats;
+        // Only somebody who can read a federation gets the names on its delegates' seats.
+        let shows_delegates = group.is_federation() && req.model.group(group.address()).is_some();
+        let mut members = match shows_delegates {
+            true => Vec::from_iter(seats.held().filter(|seat| stands_for_coop(seat))),
+            false => Vec::from_iter(seats.held_by_groups()),
+        };
+        members.truncate(if levels > 0 { *room } else { 0 });
         *room -= members.len();
         let children = members.into_iter().map(|seat| {
             let followed = seat
@@ -53,7 +60,10 @@ impl MapNode {
                         label: words.foreign(&seat.name),
                         href: paths::seat(group.address(), seat.seat),
                     },
-                    detail: req.t("on-another-site"),
+                    detail: req.t(match seat.link {
+                        Some(_) => "on-another-site",
+                        None => "coop-state-delegate",
+                    }),
                     chip: None,
                     children: Vec::new(),
                 },
@@ -63,7 +73,7 @@ impl MapNode {
                 node.detail,
                 say!(words, "count-votes", count = seat.weight)
             );
-            if seat.link != Some(LinkState::Linked) {
+            if seat.link == Some(LinkState::Offered) {
                 node.chip = Some(Chip::new(req.t("invited"), Tone::Warn));
             }
             node

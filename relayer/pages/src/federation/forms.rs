@@ -1,0 +1,115 @@
+//! The forms that propose a delegate or an officer, or to become a federation.
+
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_journal::Group;
+use folkmoot_mail::public_address;
+use folkmoot_rules::SeatId;
+use folkmoot_services::books::accounts::Directory;
+use folkmoot_services::federation;
+use folkmoot_services::federation::routes::{FederationChange, NewDelegate};
+use folkmoot_services::permissions::Operation;
+
+use super::pass_vote;
+use crate::error::Refusal;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Control, Form, FormScreen, Page, Text};
+use crate::{paths, signing};
+
+/// `name` is the last segment of the form's path.
+pub(super) fn link(
+    req: &RequestContext,
+    group: &Group,
+    name: &str,
+    query: &[(&str, &str)],
+) -> Text {
+    let path = paths::below(group.address(), &format!("federation/{name}"));
+    Text::link(
+        req.words.term("federation-form", name),
+        paths::with(&path, query),
+    )
+}
+
+/// Links to the form that makes a group a federation, or an ordinary group again.
+pub(crate) fn conversion_link(req: &RequestContext, group: &Group) -> Option<Text> {
+    if !req.services().may(group, Operation::PlanVenture) {
+        return None;
+    }
+    if group.is_federation() {
+        return Some(link(req, group, "end", &[]));
+    }
+    federation::check_can_become(group).ok()?;
+    Some(link(req, group, "become", &[]))
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    req.services().require(group, Operation::PlanVenture)?;
+    let name = req.segment("id");
+    let mut form = Form::new(req, "review");
+    let change = match name {
+        "pass-vote" => return pass_vote::show(req, group).await,
+        "admit" => delegate(&mut form, None),
+        "replace" => {
+            let account = req.query_param("account").parse::<SeatId>();
+            let account = account.map_err(|_| Refusal::missing("coop-unknown"))?;
+            form.preset(
+                "coop-name",
+                Directory::new(req.services(), group).plain_name(account),
+            );
+            delegate(&mut form, Some(account))
+        }
+        "officer" => officer(&mut form),
+        "volunteer" => Some(FederationChange::Volunteer {}),
+        "become" => conversion(&mut form, group),
+        "end" => Some(FederationChange::BecomeOrdinaryGroup {}),
+        _ => return Err(Refusal::missing("no-such-path")),
+    };
+    let mut page = Page::new(req, req.words.term("federation-form", name));
+    if let Some(change) = form.submitted(change) {
+        page.attempt(Box::pin(propose(req, group, change)).await);
+    }
+    FormScreen::new(form)
+        .intro([req.words.term("federation-about", name)])
+        .intro(req.proposing_note(group))
+        .show_on(&mut page);
+    page.finish()
+}
+
+async fn propose(req: &RequestContext, group: &Group, change: FederationChange) -> Reply {
+    let proposal = federation::proposal(req.services(), group, change).await?;
+    signing::propose(req, group, proposal).await
+}
+
+fn email(form: &mut Form<'_>) -> Option<String> {
+    let req = form.req;
+    let read = |text: &str| public_address(text).ok_or_else(|| req.t("fault-mail"));
+    let address =
+        form.optional(|form| form.field("newcomer-email", Control::Line(Vec::new()), read));
+    address.map(|address| address.to_string())
+}
+
+fn delegate(form: &mut Form<'_>, account: Option<SeatId>) -> Option<FederationChange> {
+    let coop = form.line("coop-name", MAX_NAME);
+    let delegate = form.line("delegate-name", MAX_NAME);
+    let email = email(form);
+    Some(FederationChange::InviteDelegate(NewDelegate {
+        coop: coop?,
+        delegate: delegate?,
+        email,
+        account,
+    }))
+}
+
+fn officer(form: &mut Form<'_>) -> Option<FederationChange> {
+    let name = form.member_name();
+    let email = email(form);
+    Some(FederationChange::InviteOfficer { name: name?, email })
+}
+
+fn conversion(form: &mut Form<'_>, group: &Group) -> Option<FederationChange> {
+    let currency = match form.req.books_denom(group) {
+        Some(_) => None,
+        None => Some(form.line("dues-currency", MAX_NAME)?),
+    };
+    Some(FederationChange::BecomeFederation { currency })
+}

@@ -1,0 +1,121 @@
+## Founding
+
+federation-wizard-people = List each member co-op with the email address of its contact, who becomes its delegate. A co-op that uses Folkmoot, on any site, can then take over that vote. List each officer in a row of their own, with their office. You and the officers have no vote.
+federation-wizard-dues = Each co-op pays this, and officers pay nothing. The treasurer can give a co-op its own rate later.
+
+## The list of co-ops
+
+page-federation = Member co-ops
+table-coops = Member co-ops
+count-coops = { $count ->
+    [one] 1 co-op
+   *[other] { $count } co-ops
+}
+coop-state-group = Votes in its own group
+coop-state-delegate = Votes through a delegate
+coop-state-invited = Has yet to accept its invitation
+coop-state-expired = Its delegate didn't accept in time
+coop-state-left = Has left
+federation-unlisted = { $count ->
+    [one] One more co-op votes through a delegate.
+   *[other] { $count } more co-ops vote through delegates.
+}
+federation-plans = Groups that are joining
+federation-invite-group = Invite a co-op that uses Folkmoot
+federation-see-invitation = See the invitation
+federation-our-membership = Our vote and our dues
+federation-you-vote = You cast this co-op's vote as its delegate. To hand over to another person, ask an officer to name a new delegate.
+federation-members-vote = Your members vote on each of the federation's decisions.
+federation-office-votes = Your vote is cast by: { $office }.
+federation-let-board-vote = Let our board cast our vote
+federation-change-voters = Change who casts our vote
+federation-leave = Leave the federation
+federation-officers = The co-ops appoint the officers, who can make proposals. An office gives no vote.
+federation-appoint = Appoint { $name }
+
+## Dues
+
+federation-rate = Each co-op pays { $amount } { $every }, from { $day }, unless it has its own rate.
+federation-pay = Pay from { $group }
+federation-last-payment = Your last payment was requested on { $day }
+
+## Forms
+
+federation-form-admit = Invite a co-op through a delegate
+federation-about-admit = The co-op doesn't need to use Folkmoot. If the federation agrees, you send its delegate a link. The delegate then votes in the co-op's name.
+federation-form-replace = Name a new delegate
+federation-about-replace = If the federation agrees, the co-op's present delegate or group stops voting, and you send the new delegate a link. The co-op keeps its account, its dues and its reference.
+federation-form-officer = Invite a future officer
+federation-about-officer = If the federation agrees, you send this person a link. They join without a vote, and the federation can then appoint them.
+federation-form-volunteer = Offer to serve as an officer
+federation-about-volunteer = If the federation agrees, you join it under your own name, and it can then appoint you. You still vote in your own co-op.
+federation-form-become = Have co-ops as members
+federation-about-become = Each voting member will stand for a co-op, and pay its dues. Your money, your members' accounts and your majorities stay as they are. The proposal adds a chair, a secretary and a treasurer if you have none.
+federation-form-end = Become an ordinary group
+federation-about-end = All members keep their votes and their accounts. Afterwards, check on the Dues page who has to pay.
+federation-form-pass-vote = Let our own group vote
+federation-about-pass-vote = If your co-op has a group on this or another Folkmoot site, its members or its board can vote there in your place.
+federation-office-ends = You hold an office as your co-op's delegate. That office ends when the group takes over, so have a successor appointed first.
+federation-other-group = Another group: get a link for it
+field-coop-name = Name of the co-op
+field-coop-group = Your co-op's group
+field-delegate-name = Name of its delegate
+field-newcomer-email = Their email address
+hint-newcomer-email = Without an address, you print the link.
+field-dues-currency = Currency of the dues
+hint-dues-currency = A code such as EUR or USD.
+field-seat-offer = What happens
+submit-pass-vote = Continue
+
+## Proposals
+
+federation-title-admit = Admit { $coop }
+federation-title-replace = A new delegate for { $coop }
+federation-title-officer = Admit a future officer, without a vote
+federation-title-become = Make { $group } a federation
+federation-title-end = Make { $group } an ordinary group
+federation-text-delegate = { $name } will vote for { $coop } as its delegate.
+do-become-federation = become a federation, in which only voting members and member groups owe the usual dues, and a voting member can pass that vote to a group
+do-end-federation = stop being a federation
+do-keep-account = let the co-op keep its account (number { $account })
+
+## Joining as a group
+
+federation-passes-vote = { $group } can cast its own vote in { $inviter }
+federation-terms-delegate = The delegate votes until the group has decided to join, and then leaves. The co-op keeps its account, with anything that it owes.
+federation-terms-dues = The dues are { $amount } { $every }, and the federation can change them. It has its own bank account.
+federation-terms-no-dues = The federation can charge dues, but hasn't set any yet. It has its own bank account.
+federation-terms-private = Only its officers and its co-ops can see the federation. It can't read your discussions or touch your money.
+federation-terms-public = Anybody can see the federation. It can't read your discussions or touch your money.
+federation-terms-leaving = A co-op can leave at any time. Its dues aren't refunded, and the reserves stay with the federation.
+federation-awaits-delegate = Waiting for the delegate
+act-offer-seat = Offer our vote to this group
+forming-step-answer = The co-op's group answers the link
+forming-about-answer = On this site, or on its own
+forming-step-offer = The delegate signs, and the group votes
+forming-about-offer = Until then, the delegate still votes
+forming-step-takeover = The group takes over
+forming-about-takeover = It votes on every later decision
+
+## Notices
+
+need-offer-seat = Offer your vote to your co-op's group
+federation-news-delegate = You are the delegate of { $name }. If it uses Folkmoot, its own group can vote instead.
+federation-news-appoint = { $name } has joined, and can now be appointed
+federation-news-expired = { $name } has no delegate, because the invitation has ended
+federation-news-left = { $name } has left the federation, and is charged no further dues
+
+## Problems
+
+problem-not-a-federation = This group isn't a federation.
+problem-already-federation = This group is already a federation.
+problem-federation-needs-account = A federation needs its own bank account, so a venture with joint books or a committee can't become one. Create a new federation instead.
+problem-coop-unknown = The federation has no such co-op. Choose one under Member co-ops.
+problem-coop-is-member = A co-op of this name is already a member, or is invited. It can get a new delegate, or its delegate can pass the vote to its own group.
+problem-delegate-only = Only the co-op's delegate can do this.
+problem-delegate-invited = This co-op's invitation is still open. Its inviter can send it to another address.
+problem-delegate-proposed = The federation is already deciding on a new delegate for this co-op.
+problem-own-successor = You couldn't send the link after leaving. Ask an officer or another delegate to propose your successor.
+problem-volunteer-has-seat = You already belong to the federation, so it can appoint you.
+problem-plan-needs-offer = This needs no vote in the federation. The co-op's delegate signs an offer instead.
+problem-plan-needs-proposal = The next step in this plan is a proposal.

@@ -1,0 +1,121 @@
+## Founding
+
+federation-wizard-people = Anota cada cooperativa con el correo de su contacto, que será su delegado. Una cooperativa que use Folkmoot, en cualquier sitio, puede asumir después ese voto. Anota a cada cargo en una fila propia, con su puesto. Ni tú ni los cargos tenéis voto.
+federation-wizard-dues = Cada cooperativa paga esto, y los cargos no pagan nada. La tesorería puede fijar después una cuota propia para una cooperativa.
+
+## The list of co-ops
+
+page-federation = Cooperativas miembro
+table-coops = Cooperativas miembro
+count-coops = { $count ->
+    [one] 1 cooperativa
+   *[other] { $count } cooperativas
+}
+coop-state-group = Vota en su propio grupo
+coop-state-delegate = Vota mediante un delegado
+coop-state-invited = Aún no ha aceptado su invitación
+coop-state-expired = Su delegado no aceptó a tiempo
+coop-state-left = Ha salido
+federation-unlisted = { $count ->
+    [one] Otra cooperativa vota mediante un delegado.
+   *[other] Otras { $count } cooperativas votan mediante delegados.
+}
+federation-plans = Grupos que se están incorporando
+federation-invite-group = Invitar a una cooperativa que usa Folkmoot
+federation-see-invitation = Ver la invitación
+federation-our-membership = Nuestro voto y nuestras cuotas
+federation-you-vote = Emites el voto de esta cooperativa como su delegado. Para dar el relevo a otra persona, pide a un cargo que proponga un nuevo delegado.
+federation-members-vote = Vuestros miembros votan cada decisión de la federación.
+federation-office-votes = Vuestro voto lo emite: { $office }.
+federation-let-board-vote = Dejar que nuestra junta emita el voto
+federation-change-voters = Cambiar quién emite nuestro voto
+federation-leave = Salir de la federación
+federation-officers = Las cooperativas nombran a los cargos, que pueden hacer propuestas. Un cargo no da voto.
+federation-appoint = Nombrar a { $name }
+
+## Dues
+
+federation-rate = Cada cooperativa paga { $amount } { $every }, desde el { $day }, salvo que tenga una cuota propia.
+federation-pay = Pagar desde { $group }
+federation-last-payment = Vuestro último pago se solicitó el { $day }
+
+## Forms
+
+federation-form-admit = Invitar a una cooperativa mediante un delegado
+federation-about-admit = La cooperativa no necesita usar Folkmoot. Si la federación acepta, envías un enlace a su delegado, que votará en nombre de la cooperativa.
+federation-form-replace = Proponer un nuevo delegado
+federation-about-replace = Si la federación acepta, el delegado o el grupo actual de la cooperativa deja de votar, y envías un enlace al nuevo delegado. La cooperativa conserva su cuenta, sus cuotas y su referencia.
+federation-form-officer = Invitar a un futuro cargo
+federation-about-officer = Si la federación acepta, envías un enlace a esta persona. Entra sin voto, y la federación puede nombrarla después.
+federation-form-volunteer = Ofrecerse para un cargo
+federation-about-volunteer = Si la federación acepta, entras en ella con tu propio nombre, y podrá nombrarte después. Sigues votando en tu cooperativa.
+federation-form-become = Tener cooperativas como miembros
+federation-about-become = Cada miembro con voto representará a una cooperativa y pagará sus cuotas. Vuestro dinero, las cuentas de los miembros y las mayorías no cambian. La propuesta añade presidencia, secretaría y tesorería si no las tenéis.
+federation-form-end = Convertirse en un grupo corriente
+federation-about-end = Todos los miembros conservan su voto y su cuenta. Después, comprueba en la página de cuotas quién debe pagar.
+federation-form-pass-vote = Dejar que vote nuestro propio grupo
+federation-about-pass-vote = Si tu cooperativa tiene un grupo en este u otro sitio de Folkmoot, sus miembros o su junta pueden votar allí en tu lugar.
+federation-office-ends = Ocupas un cargo como delegado de tu cooperativa. Ese cargo termina cuando el grupo asuma el voto, así que procura que antes se nombre a quien te suceda.
+federation-other-group = Otro grupo: obtener un enlace
+field-coop-name = Nombre de la cooperativa
+field-coop-group = El grupo de tu cooperativa
+field-delegate-name = Nombre de su delegado
+field-newcomer-email = Su correo electrónico
+hint-newcomer-email = Sin dirección, imprimes el enlace.
+field-dues-currency = Moneda de las cuotas
+hint-dues-currency = Un código como EUR o USD.
+field-seat-offer = Qué ocurre
+submit-pass-vote = Continuar
+
+## Proposals
+
+federation-title-admit = Admitir a { $coop }
+federation-title-replace = Un nuevo delegado para { $coop }
+federation-title-officer = Admitir a un futuro cargo, sin voto
+federation-title-become = Convertir { $group } en una federación
+federation-title-end = Convertir { $group } en un grupo corriente
+federation-text-delegate = { $name } votará por { $coop } como su delegado.
+do-become-federation = convertirse en una federación, en la que solo los miembros con voto y los grupos miembros deben la cuota habitual, y un miembro con voto puede cederlo a un grupo
+do-end-federation = dejar de ser una federación
+do-keep-account = dejar que la cooperativa conserve su cuenta (número { $account })
+
+## Joining as a group
+
+federation-passes-vote = { $group } puede emitir su propio voto en { $inviter }
+federation-terms-delegate = El delegado vota hasta que el grupo decide entrar, y entonces sale. La cooperativa conserva su cuenta, con lo que deba.
+federation-terms-dues = La cuota es de { $amount } { $every }, y la federación puede cambiarla. Tiene su propia cuenta bancaria.
+federation-terms-no-dues = La federación puede cobrar cuotas, pero aún no las ha fijado. Tiene su propia cuenta bancaria.
+federation-terms-private = Solo sus cargos y sus cooperativas pueden ver la federación. Esta no puede leer vuestros debates ni tocar vuestro dinero.
+federation-terms-public = Cualquiera puede ver la federación. Esta no puede leer vuestros debates ni tocar vuestro dinero.
+federation-terms-leaving = Una cooperativa puede salir en cualquier momento. No se le devuelven las cuotas, y las reservas se quedan en la federación.
+federation-awaits-delegate = A la espera del delegado
+act-offer-seat = Ofrecer nuestro voto a este grupo
+forming-step-answer = El grupo de la cooperativa responde al enlace
+forming-about-answer = En este sitio o en el suyo
+forming-step-offer = El delegado firma y el grupo vota
+forming-about-offer = Hasta entonces, sigue votando el delegado
+forming-step-takeover = El grupo asume el voto
+forming-about-takeover = Vota en todas las decisiones posteriores
+
+## Notices
+
+need-offer-seat = Ofrece tu voto al grupo de tu cooperativa
+federation-news-delegate = Eres el delegado de { $name }. Si usa Folkmoot, su propio grupo puede votar en tu lugar.
+federation-news-appoint = { $name } ha entrado, y ya puede recibir un cargo
+federation-news-expired = { $name } no tiene delegado, porque la invitación ha terminado
+federation-news-left = { $name } ha salido de la federación, y no se le cobran más cuotas
+
+## Problems
+
+problem-not-a-federation = Este grupo no es una federación.
+problem-already-federation = Este grupo ya es una federación.
+problem-federation-needs-account = Una federación necesita su propia cuenta bancaria, así que ni un proyecto con cuentas conjuntas ni una comisión pueden serlo. Crea una federación nueva.
+problem-coop-unknown = La federación no tiene esa cooperativa. Elige una en Cooperativas miembro.
+problem-coop-is-member = Una cooperativa con este nombre ya es miembro o está invitada. Puede tener un nuevo delegado, o su delegado puede ceder el voto a su propio grupo.
+problem-delegate-only = Solo el delegado de la cooperativa puede hacerlo.
+problem-delegate-invited = La invitación de esta cooperativa sigue abierta. Quien invita puede enviarla a otra dirección.
+problem-delegate-proposed = La federación ya está decidiendo sobre un nuevo delegado para esta cooperativa.
+problem-own-successor = No podrías enviar el enlace después de salir. Pide a un cargo o a otro delegado que proponga a quien te suceda.
+problem-volunteer-has-seat = Ya perteneces a la federación, así que puede nombrarte.
+problem-plan-needs-offer = Esto no requiere una votación en la federación. El delegado de la cooperativa firma una oferta.
+problem-plan-needs-proposal = El siguiente paso de este plan es una propuesta.

@@ -1,5 +1,6 @@
 //! `folkmoot serve`, as a host and members use it.
 
+mod address;
 mod clock;
 mod closed_chain;
 mod crashes;

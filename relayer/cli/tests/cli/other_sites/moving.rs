@@ -7,7 +7,7 @@ use super::{form, found};
 use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
-use crate::cli::serve::site::Site;
+use crate::cli::serve::site::{Site, eventually};
 
 #[test]
 fn one_host_gives_the_other_sites_new_address() {
@@ -47,4 +47,20 @@ fn one_host_gives_the_other_sites_new_address() {
     bakery.agree();
     farm.agree();
     bakery.executed(&venture, &json!(1));
+}
+
+#[test]
+fn a_partner_follows_a_new_address_by_itself() {
+    let (town, country) = (Site::start(), Site::start());
+    let (in_town, in_country) = (terminal_for(&town), terminal_for(&country));
+    let bakery = found(&town, &in_town, "Bakery", &["ann", "abe"]);
+    let farm = found(&country, &in_country, "Farm", &["ben", "bea"]);
+    form([&bakery, &farm], "--partner Farm");
+
+    let renamed = text(&country.started["url"]).replace("localhost", "farm.localhost");
+    country.json(&["site", "address", &renamed]);
+    eventually("the town has the new address", || {
+        let links = town.run(&["doctor"]).stdout;
+        links.contains("farm.localhost").then_some(())
+    });
 }

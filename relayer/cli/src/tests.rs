@@ -363,6 +363,9 @@ fn every_message_has_a_command() {
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
     named.extend(between_contracts);
+    // Members send these from the web app or through the REST API.
+    let added = folkmoot_api::msg::GroupMsg::ADDED_PERMISSIONS.iter();
+    named.extend(added.map(|(name, _)| *name));
     named.sort_unstable();
     known.sort_unstable();
     assert_eq!(named, known);

@@ -1,6 +1,7 @@
 //! Orders: a seat can sign anything that it could send by transaction, and anybody can submit it.
 
 mod acts;
+mod added_messages;
 mod concerns;
 mod payments;
 mod refusals;

@@ -3,6 +3,8 @@
 use faults::{Fault, Rule};
 use folkmoot_group::contract::CONTRACT_VERSION;
 use folkmoot_rules::{Choice, Status};
+use harness::keys::key_of;
+use serde_json::{Value, json};
 
 use super::faulty_nodes::ProxiedChain;
 
@@ -93,4 +95,33 @@ async fn a_newer_group_that_can_be_read_is_served() {
     assert_eq!(behind.status(north, id).await, Status::Executed);
     let (status, health) = behind.ready(&relay).await;
     assert_eq!(status, 200, "{health}");
+}
+
+#[tokio::test]
+async fn an_earlier_contract_gets_no_order_that_would_fail_its_batch() {
+    let behind = ProxiedChain::new().await;
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    let log = "unknown variant `founding`".to_owned();
+    let earlier = Rule::of(Fault::Refused { code: 9, log });
+    behind.proxy.set(earlier.about(&behind.north));
+
+    let url = format!(
+        "{}/api/v1/groups/{}/order-form",
+        relay.api_url(),
+        behind.north
+    );
+    let form_for = async |act: Value| {
+        let request = json!({ "wallet": key_of("Eve"), "act": act });
+        let response = behind.world.http.post(&url).json(&request).send().await;
+        response.unwrap().json::<Value>().await.unwrap()
+    };
+    let refused = form_for(json!({ "confirm_officers": { "seats": [1] } })).await;
+    assert_eq!(refused["type"], "/problems/would-need-upgrade", "{refused}");
+    let accepted = form_for(json!({ "leave": {} })).await;
+    assert_eq!(
+        accepted["order"]["act"],
+        json!({ "leave": {} }),
+        "{accepted}"
+    );
 }

@@ -4,6 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod account;
+mod added_messages;
 mod api_groups;
 mod api_sign_in;
 mod api_tokens;

@@ -45,6 +45,7 @@ mod chain;
 mod commons;
 mod contracts;
 mod contracts_6a8c008;
+mod exhaustive;
 mod functions_bd93b99e;
 mod relayer;
 mod relayer_6a8c008;

@@ -10,6 +10,7 @@ macro_rules! catalog {
         concat!(
             include_str!(concat!("../locales/", $code, "/basics.ftl")),
             include_str!(concat!("../locales/", $code, "/charter.ftl")),
+            include_str!(concat!("../locales/", $code, "/rules.ftl")),
             include_str!(concat!("../locales/", $code, "/cli.ftl")),
             include_str!(concat!("../locales/", $code, "/pages.ftl")),
             include_str!(concat!("../locales/", $code, "/decisions.ftl")),

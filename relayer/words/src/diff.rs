@@ -3,9 +3,12 @@
 use std::time::{Duration, Instant};
 
 use folkmoot_api::action::Action;
+use folkmoot_api::changes::RuleChange;
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::special_rules::SpecialRules;
 use similar::{Algorithm, ChangeTag, DiffTag, capture_diff_slices_deadline};
 
+use crate::explain::Section;
 use crate::words::Words;
 
 /// After this time, the algorithm settles for a diff that may not be minimal.
@@ -83,36 +86,54 @@ pub fn changed_words(old: &str, new: &str) -> Vec<Passage> {
     passages
 }
 
+fn section_changes(old: Vec<Section>, new: Vec<Section>) -> Vec<Change> {
+    let mut all = Vec::new();
+    let mut within = String::new();
+    for (is_new, (title, line)) in differing(&sentences(old), &sentences(new)) {
+        if title != within {
+            within.clone_from(&title);
+            all.push(Change::Within(title));
+        }
+        all.push(change((is_new, line)));
+    }
+    all
+}
+
+/// Returns each sentence with the title of its section.
+fn sentences(sections: Vec<Section>) -> Vec<(String, String)> {
+    let mut all = Vec::new();
+    for Section { title, lines } in sections {
+        all.extend(lines.into_iter().map(|line| (title.clone(), line)));
+    }
+    all
+}
+
 impl Words {
     /// Compares the explanations of two charters, sentence by sentence.
     pub fn charter_changes(&self, old: &CharterSpec, new: &CharterSpec) -> Vec<Change> {
-        let (mut all, mut within) = (Vec::new(), String::new());
-        for (is_new, (title, line)) in differing(&self.sentences(old), &self.sentences(new)) {
-            if title != within {
-                within.clone_from(&title);
-                all.push(Change::Within(title));
-            }
-            all.push(change((is_new, line)));
-        }
-        all
+        section_changes(self.explain(old, None), self.explain(new, None))
     }
 
-    /// Returns each sentence of a charter's explanation, with the title of its section.
-    fn sentences(&self, charter: &CharterSpec) -> Vec<(String, String)> {
-        let sections = self.explain(charter, None).into_iter();
-        sections
-            .flat_map(|one| {
-                one.lines
-                    .into_iter()
-                    .map(move |line| (one.title.clone(), line))
-            })
-            .collect()
+    /// Internal: compares the explanations of two sets of special rules.
+    #[doc(hidden)]
+    pub fn special_changes(&self, old: &SpecialRules, new: &SpecialRules) -> Vec<Change> {
+        section_changes(self.explain_special(old), self.explain_special(new))
+    }
+
+    /// Internal: returns the part of these changes that a comparison of charters misses.
+    #[doc(hidden)]
+    pub fn changes_beside_charter(&self, changes: &[RuleChange]) -> Vec<Change> {
+        let lines = changes.iter().flat_map(|change| match change {
+            RuleChange::SpecialRules { from, to } => self.special_changes(from, to),
+            _ => Vec::new(),
+        });
+        lines.collect()
     }
 
     /// Describes an action and its nested content, one sentence per line.
     pub fn action_in_full(&self, action: &Action) -> Vec<String> {
         let charter = |charter| {
-            self.sentences(charter)
+            sentences(self.explain(charter, None))
                 .into_iter()
                 .map(|(title, line)| format!("{title}: {line}"))
         };

@@ -35,6 +35,13 @@ impl Words {
 
     fn threshold(&self, rule: &Threshold) -> String {
         let yes = self.needed_yes(rule);
+        if rule.quorum == Ratio::LEAST {
+            return format!(
+                "{} {}",
+                say!(self, "set-threshold", yes = yes),
+                say!(self, "set-no-quorum")
+            );
+        }
         let quorum = |of| self.share(rule.quorum, false, of);
         let present = match rule.count {
             Count::Weight => quorum("of-all-weight"),
@@ -86,6 +93,7 @@ impl Words {
         });
         let quorum = rule
             .quorum
+            .filter(|quorum| *quorum != Ratio::LEAST)
             .map(|quorum| self.share(quorum, false, "of-all-weight"));
         sentences.extend(quorum.map(|quorum| say!(self, "rule-quorum", quorum = quorum)));
         sentences.join(" ")
@@ -99,14 +107,21 @@ impl Words {
         }
     }
 
-    /// Describes a threshold, such as `more than half` or `at least 60%`.
-    pub(crate) fn bar(&self, ratio: Ratio, strict: bool) -> String {
+    /// Internal: names a share exactly, such as `half`, `62.5%` or `4/7`.
+    #[doc(hidden)]
+    pub fn fraction(&self, ratio: Ratio) -> String {
         let key = format!("ratio-{}-{}", ratio.numerator(), ratio.denominator());
-        let share = match ratio.denominator() {
+        match ratio.denominator() {
             _ if self.knows(&key) => say!(self, key),
             100 => say!(self, "ratio-percent", percent = ratio.numerator()),
+            whole @ (1 | 1_000 | 10_000) => self.percentage(ratio.numerator().into(), whole.into()),
             _ => ratio.to_string(),
-        };
+        }
+    }
+
+    /// Describes a threshold, such as `more than half` or `at least 60%`.
+    pub(crate) fn bar(&self, ratio: Ratio, strict: bool) -> String {
+        let share = self.fraction(ratio);
         say!(
             self,
             if strict { "more-than" } else { "at-least" },

@@ -148,8 +148,12 @@ impl NameCache {
         let Some(after) = after else {
             return display::action_in(&words, action);
         };
-        let changes = words.charter_changes(before, &after).into_iter();
-        let changes = changes
+        let mut lines = words.charter_changes(before, &after);
+        if let Action::ChangeRules { changes, .. } = action {
+            lines.extend(words.changes_beside_charter(changes));
+        }
+        let changes = lines
+            .into_iter()
             .map(|change| match change {
                 Change::Within(title) => title,
                 Change::Removed(line) => indent(&bad(&format!("- {line}"))),

@@ -2,9 +2,10 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::Bylaws;
-use folkmoot_api::changes::merge_rules;
+use folkmoot_api::changes::{RuleChange, merge_rules, merge_special_rules};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::CharterView;
+use folkmoot_api::special_rules::SpecialRules;
 
 /// A group's charter and bylaws today.
 #[derive(Debug, Clone, Copy)]
@@ -12,6 +13,7 @@ pub struct RulesInForce<'a> {
     charter: &'a CharterView,
     earlier: &'a [CharterView],
     bylaws: Option<&'a Bylaws>,
+    special: Option<&'a SpecialRules>,
 }
 
 impl<'a> RulesInForce<'a> {
@@ -26,7 +28,16 @@ impl<'a> RulesInForce<'a> {
             charter,
             earlier,
             bylaws,
+            special: None,
         }
+    }
+
+    /// Internal: adds the special rules in force. Without them, the first change is trusted to name them.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_special_rules(mut self, special: &'a SpecialRules) -> Self {
+        self.special = Some(special);
+        self
     }
 
     /// Whether the actions' changes to the rules or bylaws can't be applied today.
@@ -46,6 +57,7 @@ impl<'a> RulesInForce<'a> {
     fn apply(&self, first: &[Action], second: &[Action]) -> Option<()> {
         let mut changed_charter = None;
         let mut changed_bylaws = None;
+        let mut special = self.special;
         for action in first.iter().chain(second) {
             match action {
                 Action::AmendCharter { version, charter } => {
@@ -60,6 +72,13 @@ impl<'a> RulesInForce<'a> {
                     let current = changed_charter.unwrap_or_else(|| self.charter.charter.clone());
                     let merged = merge_rules(base.charter.clone(), current, changes);
                     changed_charter = Some(merged.ok().filter(is_consistent)?);
+                    if let Some(current) = special.or_else(|| replaced_special_rules(changes)) {
+                        special = Some(
+                            merge_special_rules(current, changes)
+                                .ok()?
+                                .unwrap_or(current),
+                        );
+                    }
                 }
                 Action::AdoptBylaws(_) if changed_bylaws.is_some() => return None,
                 Action::AdoptBylaws(_) | Action::ChangeBylaws(_) => {
@@ -68,6 +87,9 @@ impl<'a> RulesInForce<'a> {
                 }
                 _ => {}
             }
+            if let Some((special, charter)) = special.zip(changed_charter.as_ref()) {
+                special.check(charter).ok()?;
+            }
         }
         Some(())
     }
@@ -75,4 +97,11 @@ impl<'a> RulesInForce<'a> {
 
 fn is_consistent(charter: &CharterSpec) -> bool {
     charter.check_consistency().is_ok() && (charter.sunset.is_none() || charter.heir.is_some())
+}
+
+fn replaced_special_rules(changes: &[RuleChange]) -> Option<&SpecialRules> {
+    changes.iter().find_map(|change| match change {
+        RuleChange::SpecialRules { from, .. } => Some(from.as_ref()),
+        _ => None,
+    })
 }

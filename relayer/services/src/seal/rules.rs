@@ -4,6 +4,7 @@
 use folkmoot_api::changes::RuleChange;
 use folkmoot_api::charter::{Admission, CharterSpec, Procedure, Role};
 use folkmoot_api::document::DocumentKind;
+use folkmoot_api::special_rules::SpecialRules;
 
 use super::field::{Field, Visitor};
 
@@ -43,6 +44,7 @@ pub(super) fn change(visitor: &mut dyn Visitor, change: &RuleChange) {
             before: _,
         } => procedure(visitor, spec),
         RuleChange::Procedures(all) => all.iter().for_each(|spec| procedure(visitor, spec)),
+        RuleChange::SpecialRules { from: _, to } => special(visitor, to),
         RuleChange::Role(spec) => role(visitor, spec),
         RuleChange::Admission(terms) => admission(visitor, terms.as_ref()),
         RuleChange::Procedure { name: _, set: _ }
@@ -63,6 +65,13 @@ pub(super) fn change(visitor: &mut dyn Visitor, change: &RuleChange) {
         | RuleChange::Delegation(_) => {}
         // The enum is non-exhaustive, so the compiler demands this arm. All of a new kind of change counts as public text.
         unknown => visitor.public(Field::Rules, &serde_json::json!(unknown).to_string()),
+    }
+}
+
+/// The roles that special rules name are those of the charter.
+pub(super) fn special(visitor: &mut dyn Visitor, rules: &SpecialRules) {
+    for rule in &rules.rules {
+        visitor.public(Field::Rules, &rule.name);
     }
 }
 

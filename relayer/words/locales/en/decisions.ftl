@@ -300,12 +300,9 @@ menu-document = Approve minutes, a policy or an agreement.
 
 rules-version = Version { $version }. Any member can propose a change.
 rules-change = Change
-procedure-name = Voting rule { $name }
 rule-title = Change the voting rule: { $topic }
 submit-proposal = Submit proposal
-rules-other = Other rules
 rules-details = Details
-rules-some-vote = Only some of the members vote.
 rules-more-stages = A waiting period or a review can follow.
 rules-add-review = Add the oversight group's review to the rules, and change nothing else
 rules-read-changes = Read each change

@@ -357,7 +357,6 @@ about-representative = A representative can make proposals in the joint groups t
 propose-release = Remove from a role
 about-release = To stop a member from making proposals for you in joint groups, leave the role empty.
 propose-rule = Change a rule
-about-rule = Edit the sentences. The new rule applies once the group has approved it.
 propose-role = Create or replace a role
 propose-charter = Replace all the rules
 propose-signing-keys = Change the group's signing keys

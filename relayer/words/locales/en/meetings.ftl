@@ -131,7 +131,6 @@ field-meeting-voting = Least time to vote, in minutes
 field-meeting-rules = End this rule
 hint-meeting-rules = The numbers above then don't apply.
 meeting-rules-off = Always keep voting open for the usual time
-meeting-rules-change = Change when voting on motions closes
 suggest-amendment = Suggest an amendment
 amendment-about = Write the motion as it should read. The meeting votes on your wording first, and then on the motion. You can lower an amount or leave something out, but not add a payment or another change.
 amendment-title = Amendment: { $title }

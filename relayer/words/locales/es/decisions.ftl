@@ -300,12 +300,9 @@ menu-document = Aprueba un acta, una norma interna o un acuerdo.
 
 rules-version = Versión { $version }. Cualquier miembro puede proponer un cambio.
 rules-change = Cambiar
-procedure-name = Regla de votación { $name }
 rule-title = Cambiar la regla de votación: { $topic }
 submit-proposal = Enviar propuesta
-rules-other = Otras reglas
 rules-details = Detalles
-rules-some-vote = Solo votan algunos de los miembros.
 rules-more-stages = Después puede haber un plazo de espera o una revisión.
 rules-add-review = Añadir a las reglas la revisión del grupo de supervisión, sin cambiar nada más
 rules-read-changes = Leer cada cambio

@@ -358,7 +358,6 @@ about-representative = Un representante puede hacer propuestas en los grupos con
 propose-release = Cesar en un cargo
 about-release = Para que un miembro deje de proponer en nombre del grupo en los grupos conjuntos, deja el cargo vacío.
 propose-rule = Cambiar una regla
-about-rule = Edita las frases. La nueva regla se aplica cuando el grupo la apruebe.
 propose-role = Crear o sustituir un cargo
 propose-charter = Sustituir todas las reglas
 propose-signing-keys = Cambiar las claves de firma del grupo

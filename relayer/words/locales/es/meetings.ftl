@@ -131,7 +131,6 @@ field-meeting-voting = Tiempo mínimo para votar, en minutos
 field-meeting-rules = Suprimir esta regla
 hint-meeting-rules = Los números anteriores dejan de aplicarse.
 meeting-rules-off = Mantener siempre la votación abierta durante el plazo habitual
-meeting-rules-change = Cambiar cuándo se cierra la votación de las mociones
 suggest-amendment = Presentar una enmienda
 amendment-about = Escribe la moción como debería quedar. La reunión vota primero tu redacción y después la moción. Puedes reducir un importe o quitar algo, pero no añadir un pago ni otro cambio.
 amendment-title = Enmienda: { $title }

@@ -2,7 +2,7 @@
 
 use folkmoot_api::changes::{Bylaw, BylawChange, ProcedureSetting, RuleChange, with_quorum};
 use folkmoot_api::charter::{Covers, Delegating, Procedure, UPSTREAM};
-use folkmoot_rules::{Resolving, Rule, Seconds};
+use folkmoot_rules::{Ratio, Resolving, Rule, Seconds};
 
 use super::membership::weighting_key;
 use crate::say;
@@ -65,6 +65,7 @@ impl Words {
                 let texts = Vec::from_iter(procedures.iter().map(|procedure| self.whole_procedure(procedure)));
                 say!(self, "set-procedures", text = texts.join(" "))
             }
+            RuleChange::SpecialRules { from, to } => self.special_rules_change(from, to),
             RuleChange::Role(role) => self.role(role).join(" "),
             RuleChange::RemoveRole(name) => say!(self, "set-no-role", name = self.quoted_name(name)),
             RuleChange::Weighting(weighting) => {
@@ -100,8 +101,8 @@ impl Words {
         match setting {
             ProcedureSetting::Rule(Rule::Threshold(rule)) => say!(self, "set-threshold", yes = self.needed_yes(rule)),
             ProcedureSetting::Rule(consent) => self.rule(&with_quorum(*consent, None)),
+            ProcedureSetting::Quorum(None | Some(Ratio::LEAST)) => say!(self, "set-no-quorum"),
             ProcedureSetting::Quorum(Some(share)) => say!(self, "rule-quorum", quorum = self.bar(*share, false)),
-            ProcedureSetting::Quorum(None) => say!(self, "set-no-quorum"),
             ProcedureSetting::Period(time) => self.timed("set-period", *time),
             ProcedureSetting::EarlyFinish(true) => say!(self, "set-early-finish"),
             ProcedureSetting::EarlyFinish(false) => say!(self, "set-no-early-finish"),

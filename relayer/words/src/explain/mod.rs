@@ -8,6 +8,7 @@ mod consequences;
 mod links;
 mod membership;
 mod procedure;
+mod special_rules;
 #[cfg(test)]
 mod tests;
 

@@ -88,10 +88,7 @@ impl Words {
 
     /// Names a procedure by what it decides, for a heading: "Payments above €1,000". `number` counts from 1.
     pub fn procedure_heading(&self, number: usize, procedure: &Procedure) -> String {
-        let covered = self.coverage(number, &procedure.covers, Self::money);
-        let mut letters = covered.chars();
-        let first = letters.next().into_iter().flat_map(char::to_uppercase);
-        first.chain(letters).collect()
+        self.capitalised(&self.coverage(number, &procedure.covers, Self::money))
     }
 
     pub(super) fn coverage(

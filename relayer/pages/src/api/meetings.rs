@@ -5,12 +5,12 @@ use folkmoot_protocol::site_api::Done;
 use folkmoot_services::deletion::delete_post_in;
 use folkmoot_services::discussion::Kind;
 use folkmoot_services::meetings::routes::{
-    self, AttendanceChange, MeetingCancellation, MeetingChange, MeetingDetails, MeetingNotice,
-    MeetingSummary, MinutesSignatures, MotionDetails, NewAgenda, NewAmendment, NewMeeting,
-    NewMinutes,
+    self, AttendanceChange, Demand, MeetingCancellation, MeetingChange, MeetingDetails,
+    MeetingNotice, MeetingSummary, MinutesSignatures, MotionDetails, NewAgenda, NewAmendment,
+    NewDemand, NewMeeting, NewMinutes,
 };
-use folkmoot_services::meetings::{self, MeetingRecord};
-use folkmoot_services::paging::{PageQuery, Paged};
+use folkmoot_services::meetings::{self, MeetingRecord, demands};
+use folkmoot_services::paging::{PageQuery, PageRequest, Paged};
 use serde_json::Value;
 
 use super::operation::{Operation, operation};
@@ -38,6 +38,10 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::MINUTES_FILE, minutes_file),
         operation!(routes::SIGN_MINUTES, sign_minutes),
         operation!(routes::DELETE, delete),
+        operation!(routes::DEMANDS, list_demands),
+        operation!(routes::DEMAND, demand),
+        operation!(routes::SUPPORT_DEMAND, support_demand),
+        operation!(routes::WITHDRAW_SUPPORT, withdraw_support),
     ]
 }
 
@@ -142,4 +146,26 @@ async fn delete(req: &RequestContext, _: Done) -> Result<Done, Refusal> {
     )
     .await?;
     Ok(Done {})
+}
+
+async fn list_demands(req: &RequestContext, query: PageQuery) -> Result<Paged<Demand>, Refusal> {
+    let mut all = demands::list(req.services(), req.group()?).await?;
+    let page = PageRequest::<i64>::new(&query)?;
+    all.retain(|demand| page.after.is_none_or(|after| demand.id > after));
+    Ok(page.take(all, |demand| demand.id))
+}
+
+async fn demand(req: &RequestContext, new: NewDemand) -> Result<Demand, Refusal> {
+    let id = demands::start(req.services(), req.group()?, new).await?;
+    Ok(demands::show(req.services(), req.group()?, id).await?)
+}
+
+async fn support_demand(req: &RequestContext, _: Done) -> Result<Demand, Refusal> {
+    demands::support(req.services(), req.group()?, req.id()?).await?;
+    Ok(demands::show(req.services(), req.group()?, req.id()?).await?)
+}
+
+async fn withdraw_support(req: &RequestContext, _: Done) -> Result<Demand, Refusal> {
+    demands::withdraw_support(req.services(), req.group()?, req.id()?).await?;
+    Ok(demands::show(req.services(), req.group()?, req.id()?).await?)
 }

@@ -280,6 +280,10 @@ fn venture_routes() -> Router<Pages> {
 fn meeting_routes() -> Router<Pages> {
     use crate::meetings::{self, motions, notice};
     Router::new()
+        .route(
+            "/meeting-demands/{id}",
+            page!(meetings::demands::show, await),
+        )
         .route("/meetings", page!(meetings::list::show, await))
         .route("/meetings/{id}", page!(meetings::show, await))
         .route(

@@ -2,12 +2,18 @@
 
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_api::meetings::MIN_VOTING;
-use folkmoot_services::meetings::{MAX_DISTANCE, MAX_MINUTES};
+use folkmoot_journal::Group;
+use folkmoot_services::meetings::{
+    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, earliest_start,
+};
 use folkmoot_words::say;
 use jiff::Timestamp;
 
 use crate::request::RequestContext;
 use crate::ui::{Control, Form};
+
+/// Members can suggest amendments only until voting opens, so the form leaves time for a debate.
+const DEBATE_MINUTES: u32 = 30;
 
 pub(crate) struct Venue {
     pub(crate) place: Option<String>,
@@ -72,5 +78,34 @@ pub(crate) fn length(form: &mut Form<'_>) -> Length {
     Length {
         minutes: minutes.and_then(|minutes| minutes.try_into().ok()),
         voting_after_minutes: delay.and_then(|minutes| minutes.try_into().ok()),
+    }
+}
+
+/// Like [`length`], with the usual values for a new meeting.
+pub(super) fn new_length(form: &mut Form<'_>) -> Length {
+    form.preset("meeting-minutes", USUAL_MINUTES);
+    form.preset("voting-after", DEBATE_MINUTES);
+    length(form)
+}
+
+pub(super) fn topics(form: &mut Form<'_>) -> Vec<String> {
+    let topics = form.optional(|form| {
+        form.rows("agenda-topics", 0..=MAX_AGENDA, |line, _| {
+            Ok(line.to_owned())
+        })
+    });
+    topics.unwrap_or_default()
+}
+
+/// Reports at its field a start that gives members less notice than the rules require.
+pub(super) fn check_notice(form: &mut Form<'_>, group: &Group, start: Option<u64>) {
+    let req = form.req;
+    let earliest = earliest_start(req.services(), group);
+    if start.is_some_and(|start| start < earliest) {
+        let first = req.words.full_moment(earliest);
+        form.add_error(
+            "when",
+            say!(req.words, "fault-meeting-notice", first = first),
+        );
     }
 }

@@ -5,12 +5,12 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::attendee;
 use folkmoot_services::meetings::routes::NewMeeting;
-use folkmoot_services::meetings::{self, MAX_AGENDA, Meeting, USUAL_MINUTES};
+use folkmoot_services::meetings::{self, Meeting};
 use folkmoot_services::oversight::overseers;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
-use super::fields;
+use super::{demands, fields};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -34,8 +34,13 @@ struct Screen<'a> {
     req: &'a RequestContext,
     cards: Vec<ProposalCard>,
     pager: Pager,
-    form: Form<'a>,
-    /// The link for changing how motions are voted on.
+    /// `None` if the rules don't let the visitor call a meeting.
+    form: Option<Form<'a>>,
+    /// Says who calls meetings, if the rules do.
+    calling: Option<String>,
+    demands: Vec<Text>,
+    demand_form: Option<Form<'a>>,
+    /// The link for changing the rules for meetings.
     rules: Option<Text>,
 }
 
@@ -60,6 +65,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     }
     let form = call_form(&mut page, group, Scope::All).await;
+    let may_call = meetings::may_call(req.services(), group) || !req.belongs_to(group);
+    let demand_form = demands::start_form(&mut page, group).await;
+    let demands = demands::links(req, group).await?;
+    let calling = group.special_rules().calling.as_ref();
     let all = meetings::list(req.services(), group).await?;
     let row = |meeting: &Meeting| row(req, group, meeting);
     page.export("meetings", ["title", "when", "link"], all.iter().rev(), row);
@@ -80,11 +89,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         cards: cards.collect(),
         pager,
-        form,
+        form: (may_call || form.is_sent()).then_some(form),
+        calling: calling.map(|rule| req.words.calling(Some(rule)).join(" ")),
+        demands,
+        demand_form,
         rules: req
-            .offer(group, "meeting-rules", &[])
-            .filter(|_| group.meeting_rules().is_some())
-            .map(|form| req.link("meeting-rules-change", form.href)),
+            .offer(group, "rule", &[("edit-rules", "meetings")])
+            .filter(|_| group.remote().is_none())
+            .map(|form| req.link("meetings-change-rules", form.href)),
     });
     page.finish()
 }
@@ -139,9 +151,6 @@ fn row(req: &RequestContext, group: &Group, meeting: &Meeting) -> [Text; 3] {
     [title, req.when(meeting.at), Text::uri(&meeting.link)]
 }
 
-/// Members can suggest amendments only until voting opens, so the form leaves time for a debate.
-const DEBATE_MINUTES: u32 = 30;
-
 async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form<'a> {
     let req = page.req;
     let mut form = match scope {
@@ -157,14 +166,11 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
         [((), "yes".to_owned(), req.t("meeting-already-held"), false)],
     );
     let venue = fields::venue(&mut form);
-    let topics = form.optional(|form| {
-        form.rows("agenda-topics", 0..=MAX_AGENDA, |line, _| {
-            Ok(line.to_owned())
-        })
-    });
-    form.preset("meeting-minutes", USUAL_MINUTES);
-    form.preset("voting-after", DEBATE_MINUTES);
-    let length = fields::length(&mut form);
+    let topics = fields::topics(&mut form);
+    let length = fields::new_length(&mut form);
+    if !already_held && req.belongs_to(group) {
+        fields::check_notice(&mut form, group, at);
+    }
     let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
     if let Some((title, at)) = form.submitted(title.zip(at)) {
         let meeting = NewMeeting {
@@ -175,8 +181,9 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
             place: venue.place,
             minutes: length.minutes,
             voting_after_minutes: length.voting_after_minutes,
-            topics: topics.unwrap_or_default(),
+            topics,
             already_held,
+            demand: None,
         };
         let called = meetings::call(req.services(), group, meeting).await;
         page.redirect_after(called.map(|_| match scope {

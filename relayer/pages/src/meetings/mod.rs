@@ -4,6 +4,7 @@ mod agenda;
 mod alternatives;
 mod attendance;
 mod changes;
+pub(crate) mod demands;
 pub(super) mod fields;
 pub(crate) mod list;
 pub(crate) mod minutes;

@@ -11,7 +11,7 @@ use crate::request::RequestContext;
 #[rustfmt::skip]
 const TABS: [(&str, &str, &[&str]); 5] = [
     ("page-activity", "", &["proposals", "talk", "threads", "polls", "house"]),
-    ("page-meetings", "meetings", &[]),
+    ("page-meetings", "meetings", &["meeting-demands"]),
     ("page-treasury", "treasury", &[
         "books", "funding", "own-money", "payments", "bank-account", "bank-details", "dues", "statement", "report",
     ]),

@@ -39,8 +39,11 @@ pub fn require_editor(
     record: &MeetingRecord,
 ) -> Result<(), Error> {
     let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    // Members may have demanded the meeting against the officers' wishes.
+    let admits_officers = meeting.plan.demanded_at.is_none() || meeting.has_begun(cx);
     let holds = |office: Office| {
-        caller.is_direct()
+        admits_officers
+            && caller.is_direct()
             && group
                 .holders_of(office.as_str(), cx.now())
                 .contains(&caller.seat)

@@ -44,6 +44,9 @@ pub(super) struct Plan {
     /// Shown only once the meeting is cancelled.
     pub reason: String,
     pub is_entered_afterwards: bool,
+    /// When the members' demand for this meeting was started. Unlike the demand's ID, this survives an archive's import.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub demanded_at: Option<u64>,
     /// Set only for a meeting that was called on another site. Otherwise the agenda has a post of its own.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub agenda: Vec<Item>,

@@ -1,10 +1,13 @@
 //! Meetings, with their agendas, attendance and signed minutes. They are stored as posts, and their motions on the chain.
 //!
-//! Any member calls a meeting. Its organiser, chair and secretary can edit it until both officers have signed the minutes.
+//! The rules say who calls a meeting. Its organiser, chair and secretary can edit it
+//! until both officers have signed the minutes.
 
 mod agenda;
 mod alternatives;
 mod attendance;
+mod calling;
+pub mod demands;
 mod editing;
 mod meeting;
 mod motions;
@@ -22,6 +25,7 @@ pub use alternatives::{awaits_wording, describe_motion, original_wording, title_
 pub use attendance::{
     arriving, check_in, has_quorum, known_guests, require_roll_keeper, take_attendance,
 };
+pub use calling::{earliest_start, may_call, supporters_needed};
 pub(crate) use editing::erase;
 pub use editing::{
     ItemEdit, MAX_NOTES, MinutesContent, add_topic, draw_up_minutes, edit_item, replace_agenda,

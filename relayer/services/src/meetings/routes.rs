@@ -14,6 +14,7 @@ use crate::paging::{PageQuery, Paged};
 use crate::subscriptions::reach::Unreached;
 
 const MEETINGS: &str = "/api/v1/groups/{group}/meetings";
+const DEMANDS_PATH: &str = "/api/v1/groups/{group}/meeting-demands";
 const NOTICE_PATH: &str = "/api/v1/groups/{group}/meetings/{id}/notice";
 const MINUTES: &str = "/api/v1/groups/{group}/meetings/{id}/minutes";
 
@@ -105,6 +106,27 @@ pub const SIGN_MINUTES: Route<MinutesSignatures, MeetingDetails> = Route::post(
     "Sign the minutes as the chair or the secretary",
 );
 
+pub const DEMANDS: Route<PageQuery, Paged<Demand>> = Route::get(
+    DEMANDS_PATH,
+    "meetingDemands",
+    "List the members' current demands for a meeting, oldest first",
+);
+
+pub const DEMAND: Route<NewDemand, Demand> =
+    Route::post(DEMANDS_PATH, "demandMeeting", "Demand a meeting");
+
+pub const SUPPORT_DEMAND: Route<Done, Demand> = Route::post(
+    "/api/v1/groups/{group}/meeting-demands/{id}/support",
+    "supportDemand",
+    "Support a demand for a meeting",
+);
+
+pub const WITHDRAW_SUPPORT: Route<Done, Demand> = Route::post(
+    "/api/v1/groups/{group}/meeting-demands/{id}/withdraw",
+    "withdrawSupport",
+    "Withdraw your support of a demand",
+);
+
 pub const DELETE: Route<Done, Done> = Route::post(
     "/api/v1/groups/{group}/meetings/{id}/delete",
     "deleteMeeting",
@@ -140,6 +162,39 @@ pub struct NewMeeting {
     /// Records a past meeting, so that it can have minutes. It has no notice and no motions.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub already_held: bool,
+    /// The ID of the members' demand that this meeting answers. Its title and topics replace those above.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub demand: Option<i64>,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewDemand {
+    /// The title of the meeting, as a single line.
+    pub title: String,
+    /// The items for the meeting's agenda.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub topics: Vec<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct Demand {
+    pub id: i64,
+    pub title: String,
+    pub topics: Vec<String>,
+    /// In Unix seconds.
+    pub started_at: u64,
+    /// When members can no longer support it or call its meeting, in Unix seconds.
+    pub expires_at: u64,
+    /// The number of supporters who have a vote today.
+    pub supporters: u32,
+    pub needed: u32,
+    pub is_supported_by_you: bool,
+    /// Whether you can call a meeting with this ID as its `demand`.
+    pub you_may_call: bool,
+    /// The ID of the earliest meeting that was called for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub meeting: Option<i64>,
 }
 
 /// Omitted fields keep their values. A meeting with motions can only move later, and keeps its length.

@@ -8,6 +8,8 @@ use folkmoot_rules::{ProposalId, Seconds};
 use serde_json::json;
 
 use super::agenda::{Item, checked_topics};
+use super::calling::{may_call, require_notice};
+use super::demands;
 use super::editing::require_editor;
 use super::meeting::{MEETINGS, Meeting, Plan, USUAL_MINUTES, list};
 use super::record::MeetingRecord;
@@ -27,7 +29,7 @@ pub const MAX_MINUTES: u32 = 7 * 24 * 60;
 pub const MAX_REASON: usize = 500;
 
 /// Returns the new meeting's ID. The same meeting within ten minutes is stored once.
-pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result<i64, Error> {
+pub async fn call(cx: Context<'_>, group: &Group, mut meeting: NewMeeting) -> Result<i64, Error> {
     let organiser = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
     let is_shared =
         meeting.with_oversight || participant(cx, group, Operation::CallMeeting).is_err();
@@ -35,10 +37,12 @@ pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result
         return Err(Error::conflict("oversight-missing"));
     }
     let thread = if is_shared { SHARED_MEETINGS } else { MEETINGS };
+    let demanded_at = apply_demand(cx, group, &mut meeting).await?;
     let title = text::line("the title", &meeting.title, MAX_TITLE)?;
     let topics = checked_topics(&meeting.topics)?;
     let at = meeting.at;
     check_start(cx, at, meeting.already_held)?;
+    check_rules(cx, group, &meeting)?;
     let mut others = list(cx, group).await?;
     others.retain(|other| {
         other.organiser == organiser
@@ -54,6 +58,7 @@ pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result
         voting_after_minutes: meeting.voting_after_minutes.unwrap_or_default(),
         key: (at..).find(is_free).unwrap_or(at),
         is_entered_afterwards: meeting.already_held,
+        demanded_at,
         ..Plan::default()
     };
     check_length(&plan)?;
@@ -72,6 +77,38 @@ pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result
         record.save_agenda(cx, group, items).await?;
     }
     Ok(id)
+}
+
+/// Gives a demanded meeting the title and topics that its supporters signed. Returns when the demand was started.
+async fn apply_demand(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &mut NewMeeting,
+) -> Result<Option<u64>, Error> {
+    let Some(id) = meeting.demand else {
+        return Ok(None);
+    };
+    let demand = demands::show(cx, group, id).await?;
+    if !demand.you_may_call || meeting.already_held {
+        return Err(Error::conflict("demand-not-callable"));
+    }
+    meeting.title = demand.title;
+    meeting.topics = demand.topics;
+    Ok(Some(demand.started_at))
+}
+
+fn check_rules(cx: Context<'_>, group: &Group, meeting: &NewMeeting) -> Result<(), Error> {
+    // A team's rules don't bind the members of its oversight group.
+    if participant(cx, group, Operation::CallMeeting).is_err() {
+        return Ok(());
+    }
+    if meeting.demand.is_none() && !may_call(cx, group) {
+        return Err(Error::forbidden("may-not-call-meeting"));
+    }
+    if meeting.already_held {
+        return Ok(());
+    }
+    require_notice(cx, group, meeting.at)
 }
 
 /// Changes a meeting, and has its notice sent again if anything differs. Moving a meeting with motions takes the
@@ -95,6 +132,9 @@ pub async fn change(
     let at = change.at.unwrap_or(meeting.at);
     if at != meeting.at {
         check_start(cx, at, plan.is_entered_afterwards)?;
+    }
+    if at < meeting.at && !plan.is_entered_afterwards {
+        require_notice(cx, group, at)?;
     }
     let has_other_length = (plan.minutes, plan.voting_after_minutes)
         != (meeting.minutes(), meeting.voting_after_minutes());
@@ -183,6 +223,10 @@ async fn changeable(
 ) -> Result<(Meeting, MeetingRecord), Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     require_editor(cx, group, &meeting, &record)?;
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    if meeting.plan.demanded_at.is_some() && caller != meeting.organiser {
+        return Err(Error::forbidden("meeting-is-demanded"));
+    }
     Ok((meeting, record))
 }
 

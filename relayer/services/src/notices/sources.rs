@@ -95,6 +95,7 @@ async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> 
     all.extend(discussion::open_polls(cx, group).await?);
     all.extend(money(cx, crate::books::announcements(cx, group).await?));
     all.extend(crate::storage::notice(cx, group).await?);
+    all.extend(crate::meetings::demands::notices(cx, group).await?);
     all.extend(silence::notices(cx, group));
     all.extend(crate::federation::notices(cx, group));
     all.extend(crate::remote::gap_notices(cx, group));

@@ -1,0 +1,226 @@
+//! Members' demands for a meeting. Once a demand has enough supporters, any of them calls the meeting, so no officer
+//! has to act. A demand is a post, and each member's support is a post in its thread.
+
+use std::collections::BTreeSet;
+
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_words::say;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::agenda::checked_topics;
+use super::calling::supporters_needed;
+use super::meeting::{self, Meeting};
+use super::routes::{Demand, NewDemand};
+use crate::context::Context;
+use crate::discussion::{Author, Kind, Post, Posts, add_post, author_in, read_thread, text};
+use crate::error::Error;
+use crate::membership::{group_in_seat, with_partners_at};
+use crate::notices::Notice;
+use crate::paths;
+use crate::updates::RECENT;
+
+const THREAD: &str = "demands";
+/// How long members can support a demand and call its meeting.
+const LIFETIME: Seconds = Seconds::days(120);
+
+/// The details of a demand's post. Its JSON form is stored, and is part of a group's archive.
+#[derive(Serialize, Deserialize)]
+struct Details {
+    topics: Vec<String>,
+}
+
+pub fn path(group: &Group, id: i64) -> String {
+    paths::below(group.address(), &format!("meeting-demands/{id}"))
+}
+
+/// Starts a demand with the caller's support, and returns its ID.
+pub async fn start(cx: Context<'_>, group: &Group, new: NewDemand) -> Result<i64, Error> {
+    require_voter(cx, group)?;
+    if supporters_needed(group).is_none() {
+        return Err(Error::conflict("demands-not-in-rules"));
+    }
+    let title = text::line("the title", &new.title, MAX_TITLE)?;
+    let topics = checked_topics(&new.topics)?;
+    let details = json!(Details { topics }).to_string();
+    let id = add_post(cx, group, THREAD, Kind::Meeting, title, details).await?;
+    support(cx, group, id).await?;
+    Ok(id)
+}
+
+pub async fn support(cx: Context<'_>, group: &Group, id: i64) -> Result<(), Error> {
+    require_voter(cx, group)?;
+    let demand = show(cx, group, id).await?;
+    if !demand.is_supported_by_you {
+        let text = say!(cx.words, "demand-support-post");
+        add_post(
+            cx,
+            group,
+            &id.to_string(),
+            Kind::Meeting,
+            text,
+            String::new(),
+        )
+        .await?;
+    }
+    Ok(())
+}
+
+/// A meeting that has been called already still takes place.
+pub async fn withdraw_support(cx: Context<'_>, group: &Group, id: i64) -> Result<(), Error> {
+    let caller = author_in(cx, group)?;
+    show(cx, group, id).await?;
+    for post in support_posts(cx, group, id).await? {
+        if post.author() == caller {
+            Posts(cx.db).erase(post.id).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the demands that haven't expired, oldest first.
+pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Demand>, Error> {
+    let caller = author_in(cx, group)?;
+    let Some(needed) = supporters_needed(group) else {
+        return Ok(Vec::new());
+    };
+    let mut all = Vec::new();
+    for post in read_thread(cx, group, THREAD).await? {
+        let expires_at = LIFETIME.after(post.at);
+        let details = serde_json::from_str(&post.details).ok();
+        let Some(Details { topics }) = details.filter(|_| !cx.has_reached(expires_at)) else {
+            continue;
+        };
+        let posts = support_posts(cx, group, post.id).await?;
+        let authors = Vec::from_iter(posts.iter().map(Post::author));
+        let seats = authors
+            .iter()
+            .filter_map(|author| voting_seat(cx, group, author));
+        let supporters = u32::try_from(BTreeSet::from_iter(seats).len()).unwrap_or(u32::MAX);
+        let is_supported_by_you = authors.contains(&caller);
+        let meetings = meetings_for(cx, group, &post).await?;
+        let is_met = meetings
+            .iter()
+            .any(|meeting| meeting.organiser == caller || settles(cx, group, meeting));
+        all.push(Demand {
+            id: post.id,
+            title: post.text,
+            topics,
+            started_at: post.at,
+            expires_at,
+            supporters,
+            needed,
+            is_supported_by_you,
+            you_may_call: is_supported_by_you && supporters >= needed && !is_met,
+            meeting: meetings.first().map(|meeting| meeting.id),
+        });
+    }
+    Ok(all)
+}
+
+pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<Demand, Error> {
+    let mut all = list(cx, group).await?.into_iter();
+    all.find(|demand| demand.id == id)
+        .ok_or_else(|| Error::missing("demand-unknown"))
+}
+
+/// Refuses a caller whose support wouldn't count.
+pub fn require_voter(cx: Context<'_>, group: &Group) -> Result<(), Error> {
+    match voting_seat(cx, group, &author_in(cx, group)?) {
+        Some(_) => Ok(()),
+        None => Err(Error::forbidden("demand-needs-vote")),
+    }
+}
+
+/// Announces each new demand, and asks its supporters to call the meeting once they are enough.
+pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    if supporters_needed(group).is_none() || author_in(cx, group).is_err() {
+        return Ok(all);
+    }
+    for demand in list(cx, group).await? {
+        if demand.meeting.is_some() {
+            continue;
+        }
+        let key = format!("demand/{}/{}", group.address(), demand.id);
+        let subject = cx.words.quoted(&demand.title);
+        let path = path(group, demand.id);
+        if demand.you_may_call {
+            let title = say!(cx.words, "demand-task", title = subject);
+            all.push(Notice::task(cx, group, format!("{key}/call"), title, path));
+        } else if RECENT.after(demand.started_at) > cx.now() {
+            let title = say!(cx.words, "demand-news", title = subject);
+            all.push(Notice::update(
+                cx,
+                group,
+                key,
+                title,
+                path,
+                demand.started_at,
+            ));
+        }
+    }
+    Ok(all)
+}
+
+async fn support_posts(cx: Context<'_>, group: &Group, id: i64) -> Result<Vec<Post>, Error> {
+    let mut posts = Posts(cx.db).thread(group, &id.to_string()).await?;
+    posts.retain(|post| post.kind == Kind::Meeting && !post.text.is_empty());
+    Ok(posts)
+}
+
+async fn meetings_for(
+    cx: Context<'_>,
+    group: &Group,
+    demand: &Post,
+) -> Result<Vec<Meeting>, Error> {
+    let mut meetings = meeting::list(cx, group).await?;
+    meetings.retain(|meeting| {
+        meeting.plan.demanded_at == Some(demand.at)
+            && meeting.title == demand.text
+            && !meeting.is_cancelled
+    });
+    Ok(meetings)
+}
+
+/// Whether a meeting leaves the other supporters no reason to call their own. An opponent could support a demand only to
+/// call its meeting for next year, and an officer to cancel it at the last moment.
+fn settles(cx: Context<'_>, group: &Group, meeting: &Meeting) -> bool {
+    const PROMPT: Seconds = Seconds::days(30);
+    let organiser = &meeting.organiser;
+    let mut holders = group
+        .state
+        .about
+        .roles
+        .iter()
+        .flat_map(|role| &role.holders);
+    let is_officer = organiser.is_direct() && holders.any(|holder| holder.seat == organiser.seat);
+    let rule = group.special_rules().calling.as_ref();
+    let notice = rule.map_or(Seconds::ZERO, |rule| Seconds(rule.notice));
+    let is_prompt = meeting.at <= PROMPT.after(notice.after(meeting.announced_at));
+    let is_member = voting_seat(cx, group, organiser).is_some();
+    meeting.has_begun(cx) || (is_prompt && is_member && !is_officer)
+}
+
+/// Returns the voting seat that a person's support counts for. A partner counts once, however many of its members sign.
+fn voting_seat(cx: Context<'_>, group: &Group, person: &Author) -> Option<SeatId> {
+    let home = person.home_group(cx.chain, group)?;
+    let own = home.state.seats.get(person.seat)?;
+    if own.left_at.is_some() || !own.standing.is_core() {
+        return None;
+    }
+    if person.is_direct() {
+        return Some(own.seat);
+    }
+    let includes_home = |partner: &Group| {
+        let below = with_partners_at(cx.chain, partner, cx.now());
+        below.iter().any(|group| group.address() == person.home)
+    };
+    let mut partners = group.state.seats.held_by_groups();
+    let partner = partners.find(|seat| {
+        seat.standing.is_core() && group_in_seat(cx.chain, seat).is_some_and(includes_home)
+    })?;
+    Some(partner.seat)
+}

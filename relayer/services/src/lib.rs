@@ -47,6 +47,7 @@ pub mod register;
 pub mod remote;
 pub mod restores;
 pub mod restrictions;
+pub mod rules;
 pub mod seal;
 pub mod secret;
 pub mod sessions;

@@ -16,6 +16,7 @@ mod polls;
 mod prepare;
 mod register;
 mod routes;
+mod rules;
 mod sign_in;
 mod storage;
 mod texts;

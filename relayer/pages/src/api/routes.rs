@@ -38,6 +38,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::groups::operations());
     all.extend(super::comments::operations());
     all.extend(super::threads::operations());
+    all.extend(super::rules::operations());
     all.extend(super::meetings::operations());
     all.extend(super::polls::operations());
     all.extend(super::prepare::operations());

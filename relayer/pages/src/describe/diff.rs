@@ -8,6 +8,7 @@ use folkmoot_api::charter::{CharterSpec, Procedure, Stage};
 use folkmoot_api::msg::{ContentView, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::oversight::{add_review, names_overseer};
+use folkmoot_services::rules::Rulebook;
 use folkmoot_words::{Change, Words, changes, say};
 
 use crate::ui::Sentence;
@@ -64,7 +65,9 @@ impl Changes {
                 && let Ok(after) = apply_rules(before, changes)
             {
                 lines = without_renumbering(words.charter_changes(before, &after));
-                review = only_added_review(before, &after, &lines);
+                let beside = words.changes_beside_charter(changes);
+                review = only_added_review(before, &after, &lines).filter(|_| beside.is_empty());
+                lines.extend(beside);
             }
             if lines.is_empty() {
                 lines.extend(words.rule_changes(changes).into_iter().map(Change::Added));
@@ -95,6 +98,24 @@ impl Changes {
                 }
                 _ => sentence.text,
             })
+    }
+
+    pub(crate) fn of_rulebook(words: &Words, before: &Rulebook, after: &Rulebook) -> Self {
+        let mut lines = without_renumbering(words.charter_changes(&before.charter, &after.charter));
+        lines.extend(words.special_changes(&before.special, &after.special));
+        if before.bylaws != after.bylaws {
+            let sentences = |rules: &Rulebook| {
+                Vec::from_iter(rules.bylaws.iter().flat_map(|bylaws| words.bylaws(bylaws)))
+            };
+            lines.push(Change::Within(say!(words, "bylaws-heading")));
+            lines.extend(changes(&sentences(before), &sentences(after)));
+        }
+        if before.meetings != after.meetings {
+            let action = words.action(&Action::SetMeetingRules(after.meetings));
+            lines.push(Change::Within(say!(words, "page-meetings")));
+            lines.push(Change::Added(words.capitalised(&action)));
+        }
+        Self::new(words, lines)
     }
 
     pub(crate) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {

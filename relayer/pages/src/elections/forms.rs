@@ -1,19 +1,20 @@
 //! The proposal forms that call an election, appoint tellers and adopt bylaws.
 
-use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
 use folkmoot_api::charter::Role;
-use folkmoot_api::limits::{MAX_CANDIDATES, MAX_DELEGATORS, MAX_TELLERS};
+use folkmoot_api::limits::{MAX_CANDIDATES, MAX_TELLERS};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::bylaws_action;
-use folkmoot_rules::{ProposalId, Ratio, SeatId, Seconds};
+use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::say;
 
 use super::setup::{self, MIN_TELLERS};
 use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
+use crate::rules::forms::elections::{name_ballot_box, read_bylaws};
 use crate::ui::{Form, Text};
 
 type Reader = fn(&mut Form<'_>, &Group) -> Option<Action>;
@@ -24,18 +25,6 @@ pub(crate) const ALL: [(&str, Reader); 4] = [
     ("tellers", tellers),
     ("bylaws", bylaws),
     ("open-elections", open_elections),
-];
-
-/// The longest notice or counting period that the contract accepts.
-const MAX_DAYS: u64 = 90;
-/// The kinds of decision that the bylaws form offers, besides any that the bylaws already name.
-const KINDS: [ActionKind; 6] = [
-    ActionKind::Statement,
-    ActionKind::Spend,
-    ActionKind::Seats,
-    ActionKind::Documents,
-    ActionKind::AmendCharter,
-    ActionKind::Upgrade,
 ];
 
 /// Suggests a title, if this kind of form is one of these.
@@ -166,42 +155,7 @@ fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let old = old.unwrap_or_else(|| {
         folkmoot_presets::default_bylaws(&group.state.about.charter.charter, "")
     });
-    let notice = days(form, "notice-days", old.notice);
-    let counting = days(form, "counting-days", old.counting);
-    let secret_on_demand = percent(form, "demand-percent", old.secret_on_demand, 0);
-    let min_support = percent(form, "support-percent", Some(old.min_support), 1);
-    form.preset("max-proxies", old.max_proxies);
-    let max_proxies = form.number("max-proxies", 0..=MAX_DELEGATORS as u64);
-    form.in_sentence("max-proxies");
-    let switches = [
-        ("elections", old.secret_elections),
-        ("upstream", old.secret_upstream),
-        ("recusal", old.recusal),
-    ];
-    let switches = switches.map(|(name, is_on)| {
-        (
-            name,
-            name.to_owned(),
-            form.req.words.term("bylaw", name),
-            is_on,
-        )
-    });
-    let switches = form.checkboxes("bylaw", switches);
-    let notice_for = kinds(form, "notice-for", &old.notice_for);
-    let secret_for = kinds(form, "secret-for", &old.secret_for);
-    let next = Bylaws {
-        ballot_box: old.ballot_box,
-        notice: notice?,
-        notice_for,
-        counting: counting?,
-        secret_for,
-        secret_elections: switches.contains(&"elections"),
-        secret_upstream: switches.contains(&"upstream"),
-        secret_on_demand,
-        min_support: min_support?,
-        max_proxies: max_proxies?.try_into().ok()?,
-        recusal: switches.contains(&"recusal"),
-    };
+    let next = read_bylaws(form, old)?;
     Some(change_to(group, next))
 }
 
@@ -229,64 +183,8 @@ pub(crate) async fn add_ballot_box(
     req: &RequestContext,
     mut sent: Option<ProposalSpec>,
 ) -> Result<Option<ProposalSpec>, Refusal> {
-    if let Some(spec) = &mut sent
-        && let [Action::AdoptBylaws(bylaws)] = spec.actions.as_mut_slice()
-        && bylaws.ballot_box.is_empty()
-    {
-        bylaws.ballot_box = req.site.intake.ballot_box().await?;
+    if let Some(spec) = &mut sent {
+        name_ballot_box(req, spec).await?;
     }
     Ok(sent)
-}
-
-/// A period that isn't a whole number of days stays exact unless the member changes it.
-fn days(form: &mut Form<'_>, name: &'static str, old: Seconds) -> Option<Seconds> {
-    let day = Seconds::days(1).0;
-    let shown = old.0.div_ceil(day);
-    form.preset(name, shown);
-    let days = form.number(name, 1..=MAX_DAYS);
-    form.in_sentence(name);
-    days.map(|days| {
-        if days == shown {
-            old
-        } else {
-            Seconds(days * day)
-        }
-    })
-}
-
-/// A share such as a third stays exact unless the member changes it. 0 means none.
-fn percent(
-    form: &mut Form<'_>,
-    name: &'static str,
-    old: Option<Ratio>,
-    least: u64,
-) -> Option<Ratio> {
-    let shown = old.map_or(0, |share| status::share_of(100, share));
-    form.preset(name, shown);
-    let percent = form.number(name, least..=100);
-    form.in_sentence(name);
-    match percent? {
-        0 => None,
-        percent if u128::from(percent) == shown => old,
-        percent => Ratio::new(percent, 100).ok(),
-    }
-}
-
-fn kinds(form: &mut Form<'_>, name: &'static str, old: &[ActionKind]) -> Vec<ActionKind> {
-    let (words, others) = (
-        &form.req.words,
-        old.iter().filter(|kind| !KINDS.contains(kind)),
-    );
-    let all = KINDS.iter().chain(others);
-    form.checkboxes(
-        name,
-        all.map(|kind| {
-            (
-                *kind,
-                kind.as_str().to_owned(),
-                words.term("kind", kind.as_str()),
-                old.contains(kind),
-            )
-        }),
-    )
 }

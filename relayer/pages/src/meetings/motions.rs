@@ -3,12 +3,11 @@
 use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_api::meetings::{MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingRules};
 use folkmoot_api::msg::{Origin, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{SeatId, Seconds, Status};
+use folkmoot_rules::{SeatId, Status};
 use folkmoot_services::meetings::routes::NewAmendment;
-use folkmoot_services::meetings::{self, MAX_MINUTES, MAX_NOTES};
+use folkmoot_services::meetings::{self, MAX_NOTES};
 use folkmoot_words::{Passage, say};
 
 use super::alternatives::{self, Alternative};
@@ -16,11 +15,9 @@ use super::wording;
 use crate::describe::effects::Effects;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
+use crate::rules::forms::meetings::closing_conditions;
 use crate::ui::{Control, Form, FormScreen, Link, Page};
 use crate::{paths, signing};
-
-/// The longest notice that rules for meetings can require.
-const MAX_NOTICE_DAYS: u64 = 90;
 
 /// Adds the choice of a meeting to a proposal form, if any meeting takes motions. [`signing::order`] applies it.
 pub(crate) async fn add_meeting_field(form: &mut Form<'_>, group: &Group) {
@@ -47,24 +44,13 @@ pub(crate) async fn add_meeting_field(form: &mut Form<'_>, group: &Group) {
 
 /// The form that lets voting close with meetings, or ends that.
 pub(crate) fn rules_form(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let day = Seconds::days(1).0;
     let current = group.meeting_rules();
-    form.preset(
-        "meeting-notice",
-        current.map_or(14, |rules| rules.notice.0.div_ceil(day)),
-    );
-    form.preset(
-        "meeting-voting",
-        current.map_or(60, |rules| rules.voting.0.div_ceil(60)),
-    );
-    let days = form.number("meeting-notice", MIN_NOTICE_OF_MOVE / day..=MAX_NOTICE_DAYS);
-    let minutes = form.number("meeting-voting", MIN_VOTING / 60..=MAX_MINUTES.into());
+    let rules = closing_conditions(form, current);
     let option = current.map(|_| ((), "off".to_owned(), form.req.t("meeting-rules-off"), false));
     if !form.checkboxes("meeting-rules", option).is_empty() {
         return Some(Action::SetMeetingRules(None));
     }
-    let rules = MeetingRules::new(Seconds(days? * day), Seconds(minutes? * 60));
-    Some(Action::SetMeetingRules(Some(rules)))
+    Some(Action::SetMeetingRules(Some(rules?)))
 }
 
 /// The part of a proposal's screen that only motions and amendments have.

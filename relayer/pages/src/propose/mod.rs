@@ -19,7 +19,7 @@ use crate::meetings::motions::add_meeting_field;
 use crate::money::{pay_in, payments};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::rules::updates::Update;
-use crate::rules::{document, keys, role, rule, updates};
+use crate::rules::{document, editor, keys, role, rule, updates};
 use crate::signing::MAX_TEXT;
 use crate::ui::{Form, FormScreen, Page, Text};
 use crate::ventures::silent_partners;
@@ -133,6 +133,10 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         }
         None => {}
     }
+    if kind == "rule" && !rule::is_posted(req) {
+        editor::show(&mut page, group, form, intro);
+        return page.finish();
+    }
     let mut screen = FormScreen::new(form).intro(intro);
     screen.tabs = tabs(req, group, kind);
     screen.show_on(&mut page);
@@ -214,7 +218,6 @@ pub(crate) async fn offer_updates(page: &mut Page<'_>, group: &Group) {
 
 fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
     let mut tabs = match kind {
-        "rule" => rule::tabs(req, group),
         "election" => elections::forms::tabs(req, group),
         _ => Vec::new(),
     };
@@ -321,6 +324,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         old,
     ) {
         (Some(("statement", _)), _) => Some(Vec::new()),
+        (Some(("rule", _)), _) if !rule::is_posted(form.req) => editor::actions(form, group),
         (Some(("spend-several", _)), _) => payments::several(form, group),
         (Some(("appoint-house", _)), _) => oversight::forms::appoint(form, group),
         (Some((_, read)), _) => read(form, group).map(|action| vec![action]),

@@ -2,9 +2,14 @@
 
 pub(crate) mod charter;
 pub(crate) mod document;
+pub(crate) mod editor;
+pub(crate) mod forms;
 pub(crate) mod joint_rule;
 pub(crate) mod keys;
+mod part;
+mod part_form;
 pub(crate) mod role;
 pub(crate) mod rule;
 pub(crate) mod screen;
+pub(crate) mod table;
 pub(crate) mod updates;

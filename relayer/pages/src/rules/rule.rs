@@ -1,4 +1,4 @@
-//! The form that changes a voting rule. It shows the saved rule as sentences that the member edits.
+//! Reads the form that earlier releases had for one voting rule. No page offers it, but programs still post it.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::{Round, UPSTREAM};
@@ -11,9 +11,8 @@ use folkmoot_words::{Words, say};
 
 use super::charter::amended;
 use super::joint_rule::{JointRule, ordinary_rule};
-use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Form, Layout, Text};
+use crate::ui::{Form, Layout};
 
 /// One of a charter's procedures, or its rule for voting in joint groups.
 struct Target<'g> {
@@ -52,19 +51,16 @@ fn chosen<'a>(req: &'a RequestContext, group: &'a Group) -> &'a str {
     named.unwrap_or(last.map_or(UPSTREAM, |last| &last.name))
 }
 
-/// Links to the form of each procedure, with whether it is the one shown.
-pub(crate) fn tabs(req: &RequestContext, group: &Group) -> Vec<(Text, bool)> {
-    let amends = req.query.get("amends").map(|id| ("amends", id.as_str()));
-    let tab = |target: Target<'_>| {
-        let query = Vec::from_iter([("procedure", target.name)].into_iter().chain(amends));
-        let link = Text::link(target.title, paths::with(req.uri.path(), &query));
-        (link, target.name == chosen(req, group))
-    };
-    targets(req, group).into_iter().map(tab).collect()
+/// Whether the request posts this form, and not one of the editor's.
+pub(crate) fn is_posted(req: &RequestContext) -> bool {
+    !req.posted.is_empty() && !req.posted.contains_key(super::editor::FIELD)
 }
 
 /// Returns the usual title of a proposal that changes the chosen procedure.
 pub(crate) fn title(req: &RequestContext, group: &Group) -> String {
+    if !is_posted(req) {
+        return req.t("rules-edit");
+    }
     let words = Words {
         isolates: false,
         ..req.words.clone()

@@ -1,40 +1,27 @@
-//! The rules screen, which explains a group's charter.
+//! The rules screen, which shows who decides what, and explains every rule.
 
 use askama::Template;
-use folkmoot_api::charter::{ElectorateKind, Procedure, Round, UPSTREAM};
+use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
-use folkmoot_words::{Words, say};
+use folkmoot_rules::Status;
+use folkmoot_words::{Section, Words, say};
 
+use super::forms::draft::Draft;
+use super::table::{Controls, RulesTable};
 use crate::describe::diff::Changes;
 use crate::describe::preview::seated;
 use crate::describe::review_state;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, RuleSection, Sentence};
+use crate::ui::{Page, RuleSection};
 
 #[derive(Template)]
 #[template(path = "screens/rules.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
     version: String,
-    voting: Vec<VotingRule>,
-    others: Vec<RuleSection>,
-    bylaws: Vec<String>,
-    /// `None` in a group on another site, because the form needs its members.
-    bylaws_form: Option<String>,
-    /// False for a visitor from another group, such as an oversight group.
-    may_change: bool,
+    table: RulesTable,
+    sections: Vec<RuleSection>,
     last_change: Option<Changes>,
-}
-
-struct VotingRule {
-    heading: String,
-    /// The few sentences that are shown above the fold.
-    summary: String,
-    /// Gives the name by which other rules refer to this one.
-    name: Option<String>,
-    lines: Vec<Sentence>,
-    /// The address of the form that changes it.
-    form: String,
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
@@ -42,78 +29,58 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         .group()
         .or_else(|refusal| inviting_group(req).ok_or(refusal))?;
     let words = &req.words;
-    let (about, charter) = (&group.state.about, &group.state.about.charter.charter);
-    let procedures = (1..).zip(&charter.procedures);
-    // The title that the explanation gives each voting rule, its heading here, its name and its summary.
-    let editable = procedures.map(|(number, one)| {
-        let title = words.procedure(number, one, None).title;
-        (
-            title,
-            words.procedure_heading(number, one),
-            one.name.as_str(),
-            procedure_summary(words, one),
-        )
-    });
-    let joint_summary = round_summary(words, &charter.upstream.round);
-    let upstream = (
-        req.t("upstream"),
-        req.t("upstream"),
-        UPSTREAM,
-        joint_summary,
-    );
-    let editable: Vec<_> = editable.chain([upstream]).collect();
-    let (mut voting, mut others) = (Vec::new(), Vec::new());
-    for section in words.explain(charter, Some(seated(group))) {
-        let section = RuleSection::new(words, section);
-        match editable.iter().find(|(title, ..)| *title == section.title) {
-            Some((_, heading, name, summary)) => voting.push(VotingRule {
-                heading: heading.clone(),
-                summary: summary.clone(),
-                name: (*name != UPSTREAM)
-                    .then(|| say!(words, "procedure-name", name = words.quoted_name(name))),
-                form: req.propose_link(group, "rule", &[("procedure", name)]).href,
-                lines: section.lines,
-            }),
-            None => others.push(section),
-        }
-    }
-    let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
-    let may_change = !req.only_reads(group);
+    let charter = &group.state.about.charter;
+    let draft = Draft::of(req, group);
+    let mut sections = words.explain_special(&draft.rules.special);
+    sections.extend(words.explain(&charter.charter, Some(seated(group))));
+    sections.extend(draft.rules.bylaws.as_ref().map(|bylaws| Section {
+        title: req.t("bylaws-heading"),
+        lines: words.bylaws(bylaws),
+    }));
+    let controls = match req.only_reads(group) {
+        true => Controls::None,
+        false => Controls::Links(group.address()),
+    };
     let mut page = Page::named(req, "charter");
     for warning in review_state::skipped_reviews(req, group) {
         page.warning(warning);
     }
     page.screen(&Screen {
         req,
-        version: say!(words, "rules-version", version = about.charter.version),
-        voting,
-        others,
-        bylaws: bylaws.map_or_else(|| vec![req.t("bylaws-none")], |bylaws| words.bylaws(bylaws)),
-        bylaws_form: (may_change && group.remote().is_none())
-            .then(|| req.propose_link(group, "bylaws", &[]).href),
-        may_change,
-        last_change: (about.earlier_charters.last())
-            .map(|before| Changes::of_charter(words, &before.charter, charter)),
+        version: say!(words, "rules-version", version = charter.version),
+        table: RulesTable::in_full(req, &draft, controls),
+        sections: sections
+            .into_iter()
+            .map(|section| RuleSection::new(words, section))
+            .collect(),
+        last_change: last_change(words, group),
     });
     page.finish()
 }
 
-fn round_summary(words: &Words, round: &Round) -> String {
-    let rule = words.rule(&round.rule);
-    let time = words.time(round.period);
-    say!(words, "wizard-voting", rule = rule, time = time)
-}
-
-fn procedure_summary(words: &Words, procedure: &Procedure) -> String {
-    let mut sentences = Vec::new();
-    if !matches!(procedure.electorate, ElectorateKind::CoreSeats) {
-        sentences.push(say!(words, "rules-some-vote"));
+/// The chain keeps earlier charters, but only a proposal has the special rules that it replaced.
+fn last_change(words: &Words, group: &Group) -> Option<Changes> {
+    let about = &group.state.about;
+    let before = about.earlier_charters.last()?;
+    let executed = group
+        .proposals()
+        .rev()
+        .filter(|proposal| proposal.view.status == Status::Executed);
+    let mut actions = executed.flat_map(|proposal| &proposal.content.actions);
+    match actions.find(|action| action.changes_charter()) {
+        Some(action @ Action::ChangeRules { changes, .. })
+            if changes
+                .iter()
+                .any(|change| change.special_rules().is_some()) =>
+        {
+            Some(Changes::named(words, Some(group), action).1)
+        }
+        _ => Some(Changes::of_charter(
+            words,
+            &before.charter,
+            &about.charter.charter,
+        )),
     }
-    sentences.extend(procedure.round().map(|round| round_summary(words, round)));
-    if procedure.stages.len() > 1 {
-        sentences.push(say!(words, "rules-more-stages"));
-    }
-    sentences.join(" ")
 }
 
 /// Returns the private group in the path, if it has invited one of the visitor's groups. They may read its rules.

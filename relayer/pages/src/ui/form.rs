@@ -6,6 +6,7 @@ use folkmoot_words::say;
 
 use super::components::PersonPicker;
 pub(crate) use super::control::{Control, Layout};
+use super::field::Field;
 use crate::request::{RequestContext, Submission, Values, value};
 use crate::site::token::random_token;
 
@@ -15,14 +16,14 @@ const FORM_ID: &str = "form";
 pub(crate) const IDEMPOTENCY_KEY: &str = "key";
 /// The hidden field that asks for a form to be shown again with its values, instead of being processed.
 const AGAIN: &str = "again";
-/// A choice with more options than this is a drop-down list.
-const MAX_RADIOS: usize = 5;
 
 #[derive(Template)]
 #[template(path = "form.html")]
 pub(crate) struct Form<'v> {
     pub(crate) req: &'v RequestContext,
     id: String,
+    /// The hidden field that has `id`.
+    id_field: &'static str,
     action: String,
     /// Whether this is a GET form that only filters the page.
     is_filter: bool,
@@ -39,17 +40,6 @@ pub(crate) struct Form<'v> {
 }
 
 impl askama::filters::HtmlSafe for Form<'_> {}
-
-struct Field {
-    name: &'static str,
-    label: String,
-    hint: String,
-    control: Control,
-    value: String,
-    is_required: bool,
-    error: String,
-    layout: Layout,
-}
 
 impl Submission {
     pub(crate) fn of(req: &RequestContext) -> Self {
@@ -112,6 +102,7 @@ impl<'v> Form<'v> {
             req,
             hidden: Values::from([(FORM_ID.to_owned(), id.clone())]),
             id,
+            id_field: FORM_ID,
             action: req.local_url().to_owned(),
             is_filter: false,
             is_checked_live: false,
@@ -134,6 +125,20 @@ impl<'v> Form<'v> {
             is_optional: true,
             hidden: Values::new(),
             ..Self::new(req, "filter").prefilled()
+        }
+    }
+
+    /// Lets this form also carry the values of another, including that form's ID.
+    pub(crate) fn nested(mut self) -> Self {
+        self.id_field = "nested-form";
+        self.hidden = Values::from([(self.id_field.to_owned(), self.id.clone())]);
+        self
+    }
+
+    /// Lets the browser send the last field empty, because the style sheet may hide it.
+    pub(crate) fn leave_check_to_server(&mut self) {
+        if let Some(field) = self.fields.last_mut() {
+            field.is_required = false;
         }
     }
 
@@ -199,7 +204,7 @@ impl<'v> Form<'v> {
     }
 
     pub(crate) fn is_sent(&self) -> bool {
-        self.req.form_value(FORM_ID) == self.id
+        self.req.form_value(self.id_field) == self.id
     }
 
     pub(crate) fn has_errors(&self) -> bool {
@@ -458,32 +463,5 @@ impl Form<'_> {
         if let Some(field) = self.fields.last_mut() {
             field.label = format!("{}, {unit}", field.label);
         }
-    }
-}
-
-impl Field {
-    /// A hidden field is shown after all if it has an error, so that the visitor can correct it.
-    fn is_hidden(&self) -> bool {
-        matches!(self.layout, Layout::Hidden) && self.error.is_empty()
-    }
-
-    fn radios(&self) -> Option<&[(String, String)]> {
-        match &self.control {
-            Control::Choice(options)
-                if self.is_required && (2..=MAX_RADIOS).contains(&options.len()) =>
-            {
-                Some(options)
-            }
-            _ => None,
-        }
-    }
-
-    /// A sentence reads badly with a blank in it, and its options include the saved value.
-    fn has_blank(&self) -> bool {
-        !matches!(self.layout, Layout::Sentence(..))
-    }
-
-    fn holds(&self, value: &str) -> bool {
-        self.value == value
     }
 }

@@ -6,6 +6,7 @@ mod checkboxes;
 mod components;
 mod control;
 mod export;
+mod field;
 mod fields;
 mod form;
 mod form_screen;

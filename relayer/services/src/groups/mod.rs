@@ -13,5 +13,6 @@ pub mod wording;
 
 pub use ballots::ballots;
 pub use members::members;
+pub(crate) use overview::readable;
 pub use overview::{details, own};
 pub use proposals::{proposal, proposals};

@@ -47,7 +47,7 @@ pub fn details(cx: Context<'_>, address: &str) -> Result<GroupDetails, Error> {
 }
 
 /// Returns a group whose pages the caller may read, unless they have a token for another.
-pub(super) fn readable<'a>(cx: Context<'a>, address: &str) -> Result<&'a Group, Error> {
+pub(crate) fn readable<'a>(cx: Context<'a>, address: &str) -> Result<&'a Group, Error> {
     cx.require_covered(address)?;
     cx.group(address)
 }

@@ -52,6 +52,7 @@ pub async fn check(
     mode: Mode,
 ) -> Result<Checked, Problem> {
     let mut act: GroupMsg = act.into();
+    crate::rules::require_readable_act(cx, group, &act)?;
     let texts = conceal(cx, group, &mut act);
     let mut request = GroupOrderRequest::new(wallet.key(), act);
     // A random number makes each order distinct, so a member can do the same thing twice.

@@ -1,0 +1,152 @@
+//! The form for the bylaws: elections, notice, secret ballots and delegates.
+
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::charter::Delegating;
+use folkmoot_api::limits::MAX_DELEGATORS;
+use folkmoot_api::msg::ProposalSpec;
+use folkmoot_presets::officers;
+use folkmoot_rules::{Ratio, Seconds};
+use folkmoot_services::rules::Edit;
+
+use super::draft::Draft;
+use super::fields;
+use crate::describe::status;
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::ui::Form;
+
+/// The longest notice or counting period that the contract accepts.
+const MAX_DAYS: u64 = 90;
+/// The kinds of decision that the bylaws form offers, besides any that the bylaws already name.
+const KINDS: [ActionKind; 6] = [
+    ActionKind::Statement,
+    ActionKind::Spend,
+    ActionKind::Seats,
+    ActionKind::Documents,
+    ActionKind::AmendCharter,
+    ActionKind::Upgrade,
+];
+
+pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> {
+    let charter = &draft.rules.charter;
+    let ways = [
+        (Delegating::Nowhere, "never"),
+        (Delegating::InVotes, "votes"),
+        (Delegating::Everywhere, "always"),
+    ];
+    let delegation = fields::option(form, "rule-delegation", charter.delegation, &ways);
+    let old = draft
+        .rules
+        .bylaws
+        .clone()
+        .unwrap_or_else(|| officers::bylaws(charter, ""));
+    let bylaws = read_bylaws(form, old)?;
+    Some(vec![Edit::Delegation(delegation?), Edit::Bylaws(bylaws)])
+}
+
+/// Names the standard ballot box in a group's first bylaws. This may deploy it at the host's expense.
+pub(crate) async fn name_ballot_box(
+    req: &RequestContext,
+    spec: &mut ProposalSpec,
+) -> Result<(), Refusal> {
+    for action in &mut spec.actions {
+        if let Action::AdoptBylaws(bylaws) = action
+            && bylaws.ballot_box.is_empty()
+        {
+            req.services().wallet()?;
+            bylaws.ballot_box = req.site.intake.ballot_box().await?;
+        }
+    }
+    Ok(())
+}
+
+pub(crate) fn read_bylaws(form: &mut Form<'_>, old: Bylaws) -> Option<Bylaws> {
+    let notice = days(form, "notice-days", old.notice);
+    let counting = days(form, "counting-days", old.counting);
+    let secret_on_demand = percent(form, "demand-percent", old.secret_on_demand, 0);
+    let min_support = percent(form, "support-percent", Some(old.min_support), 1);
+    form.preset("max-proxies", old.max_proxies);
+    let max_proxies = form.number("max-proxies", 0..=MAX_DELEGATORS as u64);
+    form.in_sentence("max-proxies");
+    let switches = [
+        ("elections", old.secret_elections),
+        ("upstream", old.secret_upstream),
+        ("recusal", old.recusal),
+    ];
+    let switches = switches.map(|(name, is_on)| {
+        (
+            name,
+            name.to_owned(),
+            form.req.words.term("bylaw", name),
+            is_on,
+        )
+    });
+    let switches = form.checkboxes("bylaw", switches);
+    let notice_for = kinds(form, "notice-for", &old.notice_for);
+    let secret_for = kinds(form, "secret-for", &old.secret_for);
+    let next = Bylaws {
+        ballot_box: old.ballot_box,
+        notice: notice?,
+        notice_for,
+        counting: counting?,
+        secret_for,
+        secret_elections: switches.contains(&"elections"),
+        secret_upstream: switches.contains(&"upstream"),
+        secret_on_demand,
+        min_support: min_support?,
+        max_proxies: max_proxies?.try_into().ok()?,
+        recusal: switches.contains(&"recusal"),
+    };
+    Some(next)
+}
+
+fn days(form: &mut Form<'_>, name: &'static str, old: Seconds) -> Option<Seconds> {
+    let period = fields::days(form, name, old, 1..=MAX_DAYS);
+    form.in_sentence(name);
+    period
+}
+
+/// A share such as a third stays exact unless the member changes it. 0 means none.
+fn percent(
+    form: &mut Form<'_>,
+    name: &'static str,
+    old: Option<Ratio>,
+    least: u64,
+) -> Option<Ratio> {
+    let shown = old.map_or(0, |share| status::share_of(100, share));
+    form.preset(name, shown);
+    let percent = form.number(name, least..=100);
+    form.in_sentence(name);
+    match percent? {
+        0 => None,
+        percent if u128::from(percent) == shown => old,
+        percent => Ratio::new(percent, 100).ok(),
+    }
+}
+
+fn kinds(form: &mut Form<'_>, name: &'static str, old: &[ActionKind]) -> Vec<ActionKind> {
+    let (words, others) = (
+        &form.req.words,
+        old.iter().filter(|kind| !KINDS.contains(kind)),
+    );
+    let all = KINDS.iter().chain(others);
+    let mut chosen = form.checkboxes(
+        name,
+        all.map(|kind| {
+            (
+                *kind,
+                kind.as_str().to_owned(),
+                words.term("kind", kind.as_str()),
+                old.contains(kind),
+            )
+        }),
+    );
+    // Another order alone must not count as a change.
+    chosen.sort_by_key(|kind| {
+        old.iter()
+            .position(|listed| listed == kind)
+            .unwrap_or(usize::MAX)
+    });
+    chosen
+}

@@ -1,0 +1,74 @@
+//! Suggestions and warnings for rules that are valid, but could cost the members their control.
+
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::changes::quorum_of;
+use folkmoot_api::charter::{Procedure, Round};
+use folkmoot_api::special_rules::Topic;
+use folkmoot_rules::{Base, Ratio, Rule};
+use folkmoot_words::{Words, say};
+
+use super::rulebook::Rulebook;
+use super::table::needed_turnout;
+
+/// Returns a yearly number of admissions or removals that is below half of a recall's quorum, and at least 1.
+pub fn suggested_people_per_year(rules: &Rulebook, members: u32) -> u32 {
+    let quorum = needed_turnout(
+        &rules.recall_round().rule,
+        members,
+        rules.special.quorum_cap,
+    );
+    (quorum.saturating_sub(1) / 2).max(1)
+}
+
+/// Returns a sentence or two for each risk. `members` counts the voters.
+pub fn warnings(words: &Words, rules: &Rulebook, members: u32) -> Vec<String> {
+    let mut all = Vec::new();
+    let suggested = suggested_people_per_year(rules, members);
+    let admitted = yearly_total(rules, &[Topic::Admit]);
+    let count = admitted.max(yearly_total(rules, &[Topic::Suspend, Topic::Expel]));
+    if count > suggested {
+        all.push(say!(
+            words,
+            "rules-warn-people",
+            count = count,
+            suggested = suggested
+        ));
+    }
+    let procedures = rules.charter.procedures.iter().filter_map(Procedure::round);
+    let mut rounds = procedures.chain(rules.special.rules.iter().map(|rule| &rule.round));
+    if rules.meetings.is_some() && rounds.any(lacks_quorum) {
+        all.push(say!(words, "rules-warn-meetings"));
+    }
+    let amending = rules.procedure_for(ActionKind::AmendCharter);
+    if amending
+        .and_then(Procedure::round)
+        .is_some_and(passes_with_one_vote)
+    {
+        all.push(say!(words, "rules-warn-one-vote"));
+    }
+    all
+}
+
+/// Each rule has its own limit, so several rules add up.
+fn yearly_total(rules: &Rulebook, topics: &[Topic]) -> u32 {
+    let powers = rules
+        .special
+        .rules
+        .iter()
+        .filter(|rule| rule.office.is_some());
+    powers
+        .filter(|rule| topics.iter().any(|topic| rule.has(topic)))
+        .fold(0, |sum, rule| rule.people_per_year.saturating_add(sum))
+}
+
+fn lacks_quorum(round: &Round) -> bool {
+    quorum_of(&round.rule).is_none_or(|quorum| quorum == Ratio::LEAST)
+}
+
+fn passes_with_one_vote(round: &Round) -> bool {
+    let counts_only_ballots = match round.rule {
+        Rule::Threshold(rule) => rule.base == Base::Cast,
+        Rule::Consent(rule) => rule.min_yes.is_none(),
+    };
+    counts_only_ballots && lacks_quorum(round)
+}

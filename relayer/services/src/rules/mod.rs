@@ -1,0 +1,20 @@
+//! A group's rules as one table of who decides what, and the edits that change it.
+//!
+//! The same [`Edit`]s prepare the rules of a new group, or become one proposal in an existing group.
+
+mod advice;
+mod edit;
+mod matter;
+mod partners;
+mod proposal;
+pub mod routes;
+mod rulebook;
+mod table;
+
+pub use advice::{suggested_people_per_year, warnings};
+pub use edit::{Edit, ProcedureEdit};
+pub use matter::Matter;
+pub(crate) use partners::require_readable_act;
+pub use proposal::{actions, propose, show};
+pub use rulebook::Rulebook;
+pub use table::{RuleId, RuleRow, rows};

@@ -110,6 +110,9 @@ async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
         .shows(200, "€3,500 spent")
         .shows(200, "Of €7,000 committed")
         .shows(200, &row("Yours to take back", "€2,000"));
+    let (_, data) = ada.api_get("/api/v1/my-data").await;
+    assert_eq!(data["groups"][0]["money"]["free"], "200000");
+    assert_eq!(data["groups"][0]["stakes"][0]["free"], "200000");
     ada.open(&coop.at("do/leave"))
         .await
         .shows(200, "will owe you €4,000")

@@ -191,7 +191,7 @@ async fn receipts_come_last_and_never_take_a_proposals_room() {
     let TwoSites { town, country } = &sites;
     town.execute(
         "INSERT INTO received_items (proxy, item, generation, body, post, bytes, quota) \
-         SELECT proxy, 'text/earlier', 0, '', 0, 499000000, 'receipts' FROM link_cursors",
+         SELECT proxy, 'text/earlier', 0, '', 0, 1400000000, 'receipts' FROM link_cursors",
     )
     .await;
     request_with_receipt(country, &mut sam, "Ropes").await;
@@ -201,7 +201,7 @@ async fn receipts_come_last_and_never_take_a_proposals_room() {
         "the invoice for Ropes"
     );
 
-    town.execute("UPDATE received_items SET bytes = 550000000 WHERE item = 'text/earlier'")
+    town.execute("UPDATE received_items SET bytes = 1500000000 WHERE item = 'text/earlier'")
         .await;
     request_with_receipt(country, &mut sam, "Tents").await;
     sites.wait(1).await;
@@ -217,6 +217,14 @@ async fn receipts_come_last_and_never_take_a_proposals_room() {
 
     let first_page = country.shared_json().await;
     assert!(first_page.contains("Tents") && !first_page.contains("\"kind\":\"file\""));
+
+    let host = super::host::become_host(&town.club, "Hal").await;
+    super::storage::set_quota(&host, &town.venture, 2_000).await;
+    sites.wait(1).await;
+    sites.settles().await;
+    open_receipt(&sites, &mut hana, 2)
+        .await
+        .shows(200, "the invoice for Tents");
 }
 
 #[tokio::test]

@@ -1,5 +1,7 @@
 //! A group takes its register and discussion to another host.
 
+use folkmoot_services::database::{Database, schema};
+use folkmoot_services::hosting;
 use folkmoot_services::personal_data::inventory::WEB_APP;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -7,6 +9,7 @@ use sha2::{Digest, Sha256};
 use super::books::{DUES, confirm, form, upload};
 use super::coop::Coop;
 use super::inventory::{classified, contents};
+use super::storage::set_quota;
 use super::{Browser, Config, Relay, Secret, between, ethereum};
 
 pub(super) const IMPORT: [(&str, &str); 1] = [("form", "import-group")];
@@ -273,6 +276,50 @@ async fn a_changed_archive_is_refused_and_a_rehashed_text_never_appears() {
         .await
         .shows(200, "Ada Quill")
         .lacks("Caviar");
+}
+
+#[tokio::test]
+async fn a_refused_upload_leaves_no_files_and_fits_once_the_host_raises_the_quota() {
+    let (coop, archive) = exported().await;
+    let (_relay, mut eve) = new_host(&coop, &ethereum("Eve").address()).await;
+    let used = async |eve: &Browser| eve.api_get(&coop.api("storage")).await.1["used_bytes"].take();
+    let receipt = cosmwasm_std::to_base64("the receipt");
+    let forged = archive.replace(&receipt, &cosmwasm_std::to_base64("a forgery"));
+    let cases = [
+        (&archive[..archive.len() - 10], "a complete archive"),
+        (forged.as_str(), "match its hash"),
+    ];
+    for (changed, error) in cases {
+        upload(&mut eve, &IMPORT, changed).await.shows(422, error);
+        assert_eq!(used(&eve).await, 0);
+    }
+    eve.upload(&[IMPORT[0], ("csrf", "wrong")], "archive.json", &archive)
+        .await
+        .shows(403, "");
+    assert_eq!(used(&eve).await, 0);
+
+    if coop.database().is_some() {
+        let config = coop.club.world.config("other.db");
+        let source =
+            folkmoot_database::Source::File(config.database.with_extension("pages.sqlite"));
+        let db = Database::open(source, &schema()).await.unwrap();
+        let secret = hosting::new_link(&db, u64::from(u32::MAX)).await.unwrap();
+        eve.open(&format!("{}{secret}", hosting::LINK_PATH))
+            .await
+            .send("become-host", &[])
+            .await;
+        set_quota(&eve, &coop.group, 1).await;
+        eve.open(&coop.at("move")).await;
+        upload(&mut eve, &IMPORT, &archive)
+            .await
+            .shows(409, "raise the group");
+        assert_eq!(used(&eve).await, 0);
+        set_quota(&eve, &coop.group, 2).await;
+    }
+    upload(&mut eve, &IMPORT, &archive)
+        .await
+        .shows(200, "have been imported");
+    assert_eq!(used(&eve).await, 1_800_011);
 }
 
 #[tokio::test]

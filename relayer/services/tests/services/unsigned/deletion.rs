@@ -67,7 +67,7 @@ async fn a_drafts_receipt_counts_towards_the_quota_and_is_hidden_with_the_draft_
     let club = Club::new().await;
     let (signed, act) = share_payment(&club, "signed").await;
     club.send("Ann", &act).await;
-    let (late, late_act) = share_payment(&club, "late").await;
+    let (late, late_act) = share_payment(&club, "tardy").await;
     share_payment(&club, "erased").await;
     assert_eq!(club.hidden().await, [""; 0]);
 
@@ -76,7 +76,7 @@ async fn a_drafts_receipt_counts_towards_the_quota_and_is_hidden_with_the_draft_
     let most = usize::try_from(MAX_FILE_BYTES).unwrap() - 200;
     let file = [PrivateText::new(TextKind::File, "x".repeat(most))];
     let refused = cx.keep_private(&club.address, &file).await.unwrap_err();
-    assert!(refused.detail.contains("20000410 bytes"), "{refused}");
+    assert!(refused.detail.contains("20000411 bytes"), "{refused}");
 
     let hidden_receipts = async || {
         let mut hidden = club.hidden().await;
@@ -85,7 +85,7 @@ async fn a_drafts_receipt_counts_towards_the_quota_and_is_hidden_with_the_draft_
     };
     delete_post(cx, signed).await.unwrap();
     delete_post(cx, late).await.unwrap();
-    assert_eq!(hidden_receipts().await, ["late"]);
+    assert_eq!(hidden_receipts().await, ["tardy"]);
     club.send("Bea", &late_act).await;
     assert_eq!(club.hidden().await, [""; 0]);
 

@@ -11,6 +11,7 @@
 //!   `FOLKMOOT` names.
 //! - `dues`: only the dues pages of those two groups.
 //! - `books-age [MONTHS MONTHS]`: the treasurer's pages after one year and after ten.
+//! - `files [SMALL_MB LARGE_MB]`: adding, exporting, importing, backing up and migrating receipts, on `FOLKMOOT`.
 //! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
 //!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
 //! - `subscribers [GROUPS MEMBERS]`: the CPU time that mail subscribers add to an idle site, on `FOLKMOOT`.
@@ -28,6 +29,7 @@ mod books_age;
 mod common;
 mod commons;
 mod crowd;
+mod files;
 mod group_size;
 mod pages;
 mod process;
@@ -45,7 +47,7 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 19] = [
+const BENCHMARKS: [(&str, &str); 20] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
@@ -57,6 +59,7 @@ const BENCHMARKS: [(&str, &str); 19] = [
     ("group-size", "[SMALL LARGE [ROUNDS]]"),
     ("dues", ""),
     ("books-age", "[MONTHS MONTHS]"),
+    ("files", "[SMALL_MB LARGE_MB]"),
     ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
     ("subscribers", "[GROUPS MEMBERS]"),
     ("sites-delay", "[ROUNDS]"),
@@ -128,6 +131,8 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         }
         ["books-age"] => books_age::measure(scale.choose([12, 120], [1, 2])).await,
         ["books-age", young, old] => books_age::measure([young.parse()?, old.parse()?]).await,
+        ["files"] => files::measure(scale.choose([100, 1_000], [1, 3])).await,
+        ["files", small, large] => files::measure([small.parse()?, large.parse()?]).await,
         ["vote-cost"] => vote_cost::measure(scale.choose(Sizes::FULL, Sizes::TINY)).await,
         ["vote-cost", votes, crowd, idle_seconds] => {
             let sizes = Sizes {

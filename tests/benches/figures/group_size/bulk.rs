@@ -211,6 +211,10 @@ impl Bulk {
         Ok(transaction.commit().await?)
     }
 
+    pub fn operator_address(&self) -> Result<String, Failure> {
+        Ok(self.operator.address("wasm")?)
+    }
+
     /// Sends one transaction as member 1.
     pub async fn send(&mut self, messages: &[ExecuteMsg]) -> Result<(), Failure> {
         self.save_texts().await?;

@@ -174,6 +174,11 @@ impl Site {
         Ok(self.counter("status", "VmHWM:")? * 1_024)
     }
 
+    /// Returns the bytes that the site has read from files, including those that the kernel had cached.
+    pub fn bytes_read(&self) -> Result<u64, Failure> {
+        self.counter("io", "rchar:")
+    }
+
     fn counter(&self, file: &str, name: &str) -> Result<u64, Failure> {
         let text = fs::read_to_string(format!("/proc/{}/{file}", self.process.id()))?;
         let rest = text.lines().find_map(|line| line.strip_prefix(name));

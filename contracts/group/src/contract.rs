@@ -89,6 +89,10 @@ pub(crate) fn dispatch(
         GroupMsg::SetUp(settings) => setting_up::set_up(deps, env, *settings),
         GroupMsg::ConfirmOfficers(msg) => roles::founding::confirm(deps, env, info, caller, &msg),
         GroupMsg::OfferSeat(seat) => delegates::offer(deps, env, info, caller, seat),
+        GroupMsg::ProposeUnder(msg) => {
+            let rule = Some(msg.rule.as_str());
+            propose::propose(deps, env, info, caller, msg.proposal, msg.meeting, rule)
+        }
         GroupMsg::CarryOrders { orders } => carrying::carry(deps, env, orders, dispatch),
         GroupMsg::PerformOrder { order } => carrying::perform(deps, env, order, dispatch),
         GroupMsg::RetryOrder { index, order } => carrying::retry(deps, env, index, order, dispatch),
@@ -112,10 +116,10 @@ fn dispatch_base(
         ExecuteMsg::AddSeats { seats } => founding::add_seats(deps, env, seats),
         ExecuteMsg::Found {} => founding::found(deps, env),
         ExecuteMsg::Propose { proposal } => {
-            propose::propose(deps, env, info, caller, proposal, None)
+            propose::propose(deps, env, info, caller, proposal, None, None)
         }
         ExecuteMsg::ProposeMotion { proposal, meeting } => {
-            propose::propose(deps, env, info, caller, proposal, Some(meeting))
+            propose::propose(deps, env, info, caller, proposal, Some(meeting), None)
         }
         ExecuteMsg::PostponeMotions { motions, opens_at } => {
             schedule::reschedule(deps, env, info, caller, &motions, Some(opens_at))

@@ -24,6 +24,7 @@ mod recovery;
 mod reviews;
 mod roles;
 mod seats;
+mod special_rules;
 mod storage;
 mod table;
 mod treasury;

@@ -11,7 +11,10 @@ use crate::json::binary;
 use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
 use crate::msg::{GroupQuery, QueryMsg};
-use crate::{ballots, bylaws, cells, documents, joint, proposals, reviews, roles, seats, treasury};
+use crate::{
+    ballots, bylaws, cells, documents, joint, proposals, reviews, roles, seats, special_rules,
+    treasury,
+};
 
 /// Like [`answer`], for the queries that were added later.
 pub(crate) fn answer_added(
@@ -29,6 +32,16 @@ pub(crate) fn answer_added(
         GroupQuery::CycleBudget { committee } => {
             binary(&treasury::budgets::from_cycle(deps.storage, &committee)?)
         }
+        GroupQuery::SpecialRules {} => binary(&special_rules::record::load(deps.storage)?),
+        GroupQuery::Offices {} => binary(&special_rules::limits::list(
+            deps.storage,
+            env.block.time.seconds(),
+        )?),
+        GroupQuery::AppliedRule { proposal } => binary(&proposals::special::applied::view(
+            deps.storage,
+            env,
+            proposal,
+        )?),
         _ => return Err(StdError::msg("unknown query").into()),
     })
 }

@@ -13,6 +13,8 @@
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
 //! | `roles::reservations` | `&` offices reserved at founding |
+//! | `special_rules` | `<` the rules, `>` the use of their limits, `?` recalls and elections by role, `[` recalls and removals by seat |
+//! | `seats::offers` | `}` seats that delegates offer to their groups, `\|` the keys that signed the offers |
 //! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |
 //! | [`cells::group`](crate::cells::group) | `i` the group itself |
 //! | [`reviews::houses`](crate::reviews::houses) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |
@@ -51,7 +53,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!$%*+-015689;@ABCDFHIJKLMNOPQRSTUVWXYZ^abdklnopqsuvxy{~";
+pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[^abdklnopqsuvxy{|}~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

@@ -21,6 +21,7 @@ use crate::permission::Caller;
 use crate::proposals::decision::later_phase;
 use crate::proposals::proposal::{Proposal, StoredBallot};
 use crate::proposals::{book, voting_day};
+use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::wallet::compact;
 
@@ -212,7 +213,7 @@ impl OpenProposal {
         let proposal = &self.proposal;
         self.check_formalities()?;
         let weight = proposal.weight_of(storage, seat_id, seat)?;
-        if weight == 0 {
+        if weight == 0 || self.has_left_office(storage, seat_id)? {
             return Err(BallotError::NotInElectorate {
                 seat: seat_id,
                 proposal: id,
@@ -265,6 +266,12 @@ impl OpenProposal {
             .flatten()
             .map(Into::into)
             .collect())
+    }
+
+    /// A recalled director must not go on to cast the group's vote in a joint group.
+    fn has_left_office(&self, storage: &dyn Storage, seat: SeatId) -> StdResult<bool> {
+        let office = self.proposal.office();
+        Ok(office.is_some() && !Roster::load(storage, office)?.is_held_by(seat, self.now))
     }
 
     fn check_formalities(&self) -> Result<(), ContractError> {

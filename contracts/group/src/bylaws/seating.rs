@@ -15,6 +15,7 @@ use crate::proposals::{book, runoff};
 use crate::querier;
 use crate::roles::filling;
 use crate::seats::registry;
+use crate::special_rules::history::{self, Step};
 use crate::table::Table;
 use crate::treasury::stakes::changed_holder_since;
 
@@ -78,10 +79,17 @@ pub(crate) fn perform(
     let (seating, has_room) = plan(deps.storage, env, &proposal, &election, &office, &count)?;
     let role = Some(election.role.as_str());
     for seat in &seating.released {
+        if office.is_mid_term(*seat) {
+            history::set_recalled(deps.storage, *seat, true)?;
+        }
         response = filling::release(deps, env, response, *seat, role)?;
     }
     let opened = proposal.opened_height();
     for seat in &seating.seated {
+        history::set_recalled(deps.storage, *seat, false)?;
+        if !office.roster.is_held_by(*seat, env.block.time.seconds()) {
+            history::note_role(deps.storage, &election.role, Step::Executing)?;
+        }
         response = filling::appoint(deps, env, response, opened, *seat, role, false)?;
     }
     SEATINGS.save(deps.storage, id.0, &seating);
@@ -128,7 +136,7 @@ fn plan(
     let now = moment(env);
     let opened = proposal.opened_height();
     let roster = &office.roster;
-    let would_pass = |yes| office.would_pass(proposal, yes, count.turnout.saturating_sub(yes));
+    let would_recall = |yes| office.would_recall(proposal, yes, count.turnout.saturating_sub(yes));
     let winners = eligible_winners(storage, proposal, office, count)?;
     let mut seating = Seating::default();
     // Counts the election's places that are occupied, while `holders` counts those of the whole role.
@@ -170,7 +178,7 @@ fn plan(
                 // A ballot that ranks both may prefer the holder.
                 yes = yes.min(count.turnout.saturating_sub(count.support_of(holder)));
             }
-            if replaced.len() < excess && (!office.is_mid_term(holder) || would_pass(yes)) {
+            if replaced.len() < excess && (!office.is_mid_term(holder) || would_recall(yes)) {
                 replaced.push(holder);
             }
         }

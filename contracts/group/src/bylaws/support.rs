@@ -2,18 +2,19 @@
 
 use cosmwasm_std::Storage;
 use folkmoot_api::bylaws::Election;
-use folkmoot_api::charter::GUARDIAN_ROLE;
-use folkmoot_api::invitation::MEMBERSHIP_ROLE;
+use folkmoot_api::special_rules::{Topic, is_unlimited_role};
 use folkmoot_rules::{Fallback, Ratio, Rule};
 
-use crate::charter::ElectorateKind;
-use crate::charter::charters::charter_in_force;
+use crate::action::{ActionKind, Bill};
+use crate::charter::Round;
+use crate::charter::charters::charter_version;
 use crate::error::{ContractError, RoleError};
 use crate::msg::SeatId;
 use crate::proposals::decision::terms;
 use crate::proposals::equal_votes::passes;
 use crate::proposals::proposal::Proposal;
 use crate::roles::roster::Roster;
+use crate::special_rules::record;
 
 /// The office that an election fills, as it is now.
 pub(crate) struct Office {
@@ -25,6 +26,8 @@ pub(crate) struct Office {
     end_of_term: u64,
     /// The rule by which a decision would overcome opposition.
     rule: Rule,
+    /// The same for a recall, which differs only under special rules.
+    recall: Rule,
 }
 
 impl Office {
@@ -35,30 +38,25 @@ impl Office {
         name: &str,
         closes_at: u64,
     ) -> Result<Self, ContractError> {
-        let (_, charter) = charter_in_force(storage)?;
-        let charter = charter.spec();
+        let in_force = charter_version(storage, None)?;
+        let charter = in_force.charter.spec();
         let role = charter
             .role(name)
             .ok_or_else(|| RoleError::Unknown { role: name.into() })?;
-        let mut electorates = charter
-            .procedures
-            .iter()
-            .map(|procedure| &procedure.electorate);
-        let decides =
-            electorates.any(|voters| matches!(voters, ElectorateKind::Role(role) if role == name));
-        let round = terms(storage, proposal)?.round;
+        let rule = final_rule(&terms(storage, proposal)?.round);
+        let recall = match in_force.special_rules {
+            Some(_) => recall_rule(storage, proposal)?.unwrap_or(rule),
+            None => rule,
+        };
         Ok(Self {
             roster: Roster::load(storage, Some(name))?,
             places: role.places as usize,
-            has_powers: decides
-                || name == MEMBERSHIP_ROLE
-                || name == GUARDIAN_ROLE
+            has_powers: is_unlimited_role(charter, name)
+                || record::of(storage, &in_force)?.is_office(name)
                 || role.allowance.is_some(),
             end_of_term: closes_at.saturating_add(role.term.map_or(0, |term| term.0 / 5)),
-            rule: match round.resolving.map(|resolving| resolving.fallback) {
-                Some(Fallback::Rule { rule, .. }) => rule,
-                _ => round.rule,
-            },
+            rule,
+            recall,
         })
     }
 
@@ -68,21 +66,66 @@ impl Office {
 
     /// Returns the share of the ballots that a candidate needs in the count.
     pub(crate) fn min_support(&self, election: &Election, usual: Ratio) -> Ratio {
-        let needed = match self.rule {
-            Rule::Threshold(rule) => rule.threshold,
-            Rule::Consent(_) => Ratio::ONE,
-        };
         let is_recall = election.outgoing.iter().any(|seat| self.is_mid_term(*seat));
-        let is_higher = usual.reached_by(needed.numerator().into(), needed.denominator().into());
-        match (is_recall || self.has_powers) && is_higher {
-            true => needed,
-            false => usual,
+        let mut share = usual;
+        if is_recall || self.has_powers {
+            share = raised(share, &self.rule);
         }
+        if is_recall {
+            share = raised(share, &self.recall);
+        }
+        share
     }
 
-    /// Whether a decision would pass with these votes. Under a consent rule, a No is a block.
+    /// Whether an appointment would pass with these votes.
     pub(crate) fn would_pass(&self, proposal: &Proposal, yes: u32, no: u32) -> bool {
-        (no == 0 || matches!(self.rule, Rule::Threshold(_)))
-            && passes(&self.rule, proposal.electorate().seats, [yes, no, 0])
+        would_pass(&self.rule, proposal, yes, no)
     }
+
+    /// Whether a decision to replace a holder would pass with these votes.
+    pub(crate) fn would_recall(&self, proposal: &Proposal, yes: u32, no: u32) -> bool {
+        self.would_pass(proposal, yes, no) && would_pass(&self.recall, proposal, yes, no)
+    }
+}
+
+/// Returns the rule that decides if members object.
+fn final_rule(round: &Round) -> Rule {
+    match round.resolving.map(|resolving| resolving.fallback) {
+        Some(Fallback::Rule { rule, .. }) => rule,
+        _ => round.rule,
+    }
+}
+
+/// Returns the rule that a recall would have had, had it been proposed with the election.
+fn recall_rule(storage: &dyn Storage, election: &Proposal) -> Result<Option<Rule>, ContractError> {
+    let version = charter_version(storage, Some(election.charter()))?;
+    let rules = record::of(storage, &version)?;
+    let usual = (version.charter.spec()).procedure_for(Some(ActionKind::Seats), &Bill::default());
+    let round = match rules.members_rule(&Topic::Recall) {
+        Some(rule) => Some(&rule.round),
+        None => usual.and_then(|(_, procedure)| procedure.round()),
+    };
+    Ok(round.cloned().map(|mut round| {
+        rules.cap_quorum(&mut round, election.electorate());
+        final_rule(&round)
+    }))
+}
+
+/// Returns the higher of a share and the one that a rule needs.
+#[inline(never)]
+fn raised(share: Ratio, rule: &Rule) -> Ratio {
+    let needed = match rule {
+        Rule::Threshold(rule) => rule.threshold,
+        Rule::Consent(_) => Ratio::ONE,
+    };
+    match share.reached_by(needed.numerator().into(), needed.denominator().into()) {
+        true => needed,
+        false => share,
+    }
+}
+
+/// Under a consent rule, a No is a block.
+fn would_pass(rule: &Rule, proposal: &Proposal, yes: u32, no: u32) -> bool {
+    (no == 0 || matches!(rule, Rule::Threshold(_)))
+        && passes(rule, proposal.electorate().seats, [yes, no, 0])
 }

@@ -12,6 +12,7 @@ use crate::error::{ContractError, InvitationError};
 use crate::limits::MAX_INVITATIONS;
 use crate::proposals::motions::records;
 use crate::roles::{founding, reservations};
+use crate::special_rules::record;
 
 /// Message from the founder: sets the rules that aren't in the charter, and reserves the first offices.
 ///
@@ -33,7 +34,7 @@ pub(crate) fn set_up(deps: DepsMut, env: &Env, msg: SetUp) -> Result<Response, C
         response = records::set_rules(storage, response, Some(rules))?;
     }
     if let Some(rules) = msg.special_rules {
-        crate::roles::holdover::apply(storage, env, &rules.holdover)?;
+        response = record::set(storage, env, response, &rules)?;
     }
     if let Some(purpose) = msg.purpose {
         response = adopt_at_founding(storage, env, response, purpose)?;

@@ -22,6 +22,9 @@ pub struct Version {
     /// The validated rules.
     #[serde(with = "stored")]
     pub charter: Charter,
+    /// The version with which the special rules of this one were adopted, if the group has ever had any.
+    #[serde(default)]
+    pub special_rules: Option<u32>,
 }
 
 /// Stores the first charter.
@@ -30,6 +33,7 @@ pub fn found_charter(storage: &mut dyn Storage, height: Height, charter: Charter
         number: 1,
         since_height: height,
         charter,
+        special_rules: None,
     };
     IN_FORCE.save(storage, &first);
 }
@@ -59,9 +63,18 @@ pub fn amend(storage: &mut dyn Storage, height: Height, charter: Charter) -> Std
         number,
         since_height: height,
         charter,
+        special_rules: replaced.special_rules,
     };
     IN_FORCE.save(storage, &next);
     Ok(number)
+}
+
+/// Records that the current version has special rules of its own, and returns that version.
+pub(crate) fn attach_special_rules(storage: &mut dyn Storage) -> StdResult<Version> {
+    let mut in_force = IN_FORCE.load(storage)?;
+    in_force.special_rules = Some(in_force.number);
+    IN_FORCE.save(storage, &in_force);
+    Ok(in_force)
 }
 
 /// Returns the current charter and its version.

@@ -211,6 +211,7 @@ pub fn open_mirror(
     }
     let group = compact(info.sender.as_str());
     let asked = Asked {
+        joint_group: Some(info.sender.as_str()),
         height: spec.origin_height,
         title: spec.title,
         version: spec.version,

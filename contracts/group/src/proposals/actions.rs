@@ -21,6 +21,7 @@ use crate::recovery::{announcing, settling};
 use crate::reviews::{concerns, linking, veto};
 use crate::roles::filling;
 use crate::seats::{invitations, membership};
+use crate::special_rules::powers;
 use crate::treasury::{cancelling, funds, paying_in, staking};
 use crate::ventures::{self, entries, partner, shares};
 
@@ -223,8 +224,12 @@ pub(crate) fn perform(
             role,
             apprentice,
         } => {
-            let opened_height = book::load(deps.storage, place.0)?.opened_height;
+            let proposal = book::load_record(deps.storage, place.0)?;
             let role = role.as_deref();
+            if let (Some(office), Some(role)) = (proposal.office(), role) {
+                return powers::appoint(deps.storage, env, response, office, seat, role);
+            }
+            let opened_height = proposal.opened_height;
             filling::appoint(deps, env, response, opened_height, seat, role, apprentice)
         }
         Action::Release { seat, role } => {

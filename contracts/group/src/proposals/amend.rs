@@ -6,7 +6,7 @@ use folkmoot_rules::{Status, Tally};
 use crate::action::{Action, Bill};
 use crate::cells::group::Group;
 use crate::checks::check_title;
-use crate::error::{BylawsError, ContractError, HouseError, ProposalError};
+use crate::error::{BylawsError, ContractError, HouseError, ProposalError, SpecialRuleError};
 use crate::events::Event;
 use crate::joint::parties;
 use crate::limits::MAX_VERSIONS;
@@ -17,8 +17,10 @@ use crate::proposals::content::{hash, stored_text};
 use crate::proposals::decision::{Assessment, assess};
 use crate::proposals::motions::amendments;
 use crate::proposals::proposal::{Contested, Proposal, StoredOrigin};
-use crate::proposals::propose::{amended_path, concerned, procedure_of};
+use crate::proposals::propose::{Found, amended_path, concerned, procedure_of};
 use crate::proposals::proposer::{check_is_proposer, check_may_amend};
+use crate::proposals::special::applied;
+use crate::proposals::special::selection::Request;
 use crate::proposals::versions::{self, PastVersion};
 use crate::proposals::{actions, book, foresight, formalities, newcomers};
 use crate::reviews::veto;
@@ -56,7 +58,7 @@ pub fn amend(
     parties::check_actions(deps.storage, &proposal.parties, &spec.actions)?;
     let warnings = actions::warnings(deps.as_ref(), env, &proposal.parties, &spec.actions)?;
     let under = Some(proposal.charter);
-    let found = procedure_of(deps.storage, env, under, &spec.actions, &bill)?;
+    let mut found = procedure_of(deps.storage, env, under, &spec.actions, &bill)?;
     if (found.version, found.index) != (proposal.charter, index)
         || found.combined_with != proposal.combined_with
     {
@@ -66,13 +68,21 @@ pub fn amend(
         }
         .into());
     }
+    keep_special_rule(
+        deps.storage,
+        env,
+        &caller,
+        (id, &mut proposal),
+        &spec,
+        &mut found,
+    )?;
     check_may_amend(deps.storage, env, &caller, &found.procedure, &spec.actions)?;
     if veto::is_veto(deps.storage, id)? || veto::is_among(&spec.actions) {
         // A veto's target and the length of its hold were fixed when it opened.
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
     formalities::check_amendment(deps.storage, id, &proposal, &spec.actions)?;
-    proposal.path = amended_path(deps.storage, &found, &spec.actions, &bill)?;
+    proposal.path = found.with_wait(amended_path(deps.storage, &found, &spec.actions, &bill)?);
     keep_past(deps.storage, id, &proposal, &now)?;
     let text = stored_text(spec.text)?;
     let version = proposal.version.saturating_add(1);
@@ -87,6 +97,7 @@ pub fn amend(
     proposal.deadline = group.ends_before(proposal.deadline);
     book::amend(deps.storage, id, &proposal);
     book::save_content(deps.storage, id, text.as_ref(), &spec.actions);
+    applied::note_subjects(deps.storage, env, id, &proposal, &spec.actions)?;
     payments::note(deps.storage, env, id, &spec.actions)?;
     let response = Response::new().add_event(Event::ProposalAmended {
         proposal: id,
@@ -95,6 +106,36 @@ pub fn amend(
         content_hash: &hash.to_string(),
     });
     Ok(foresight::tell(response, id, &warnings))
+}
+
+/// Checks that a new version needs the same vote under the special rules, and is within an office's limits.
+fn keep_special_rule(
+    storage: &dyn Storage,
+    env: &Env,
+    caller: &Caller,
+    (id, proposal): (ProposalId, &mut Proposal),
+    spec: &ProposalSpec,
+    found: &mut Found,
+) -> Result<(), ContractError> {
+    let before = match &proposal.special {
+        Some(applied) => applied.round.clone(),
+        None => found.round.clone(),
+    };
+    let request = Request {
+        storage,
+        env,
+        caller,
+        spec,
+        chosen: proposal.chosen_rule(),
+        height: proposal.opened_height,
+        id: Some(id),
+    };
+    request.apply(found)?;
+    if found.round != before {
+        return Err(SpecialRuleError::OtherRules.into());
+    }
+    proposal.special = found.applied.take();
+    Ok(())
 }
 
 /// An amendment to a motion has no later versions, because it would leave the limits of its motion.

@@ -1,6 +1,7 @@
 //! Computes a proposal's status by passing its rules, its ballots and the block time to the pure rules crate.
 
 use cosmwasm_std::{Addr, Env, Storage};
+use folkmoot_api::special_rules::AppliedRule;
 use folkmoot_rules::{
     self as rules, BallotOptions, Ended, Facts, Judged, Later, Moment, Outcome, Phase, Review,
     ReviewFacts, ReviewMode, Rounds, Rule, Seconds, Stand, Status, Tally, Translation,
@@ -38,6 +39,15 @@ pub struct Terms {
 }
 
 impl Terms {
+    /// Replaces the vote with a special rule's. Blocks go to an oversight group only if that vote says so.
+    fn follow(&mut self, applied: &AppliedRule) {
+        self.round = applied.round.clone();
+        drop_unused_escalation(&mut self.stages, &self.round);
+        if applied.office.is_some() {
+            self.delegation = Delegating::Nowhere;
+        }
+    }
+
     /// Combines a review stage with its progress. A decision lapses if the house isn't asked in time: within the asking
     /// period if the house must approve, and within the execution window if it only gets a notice.
     pub(crate) fn review(&self, refer: &Refer, facts: Option<&ReviewFacts>) -> Review {
@@ -70,6 +80,17 @@ impl Terms {
         self.group_accounts
             .iter()
             .any(|account| account == sender.as_str())
+    }
+}
+
+/// Removes the stage that decides a blocked proposal, unless the round falls back to it.
+#[inline(never)]
+pub(super) fn drop_unused_escalation(stages: &mut Vec<LaterStage>, round: &Round) {
+    let fallback = round.resolving.map(|resolving| resolving.fallback);
+    if !matches!(fallback, Some(rules::Fallback::Escalate))
+        && matches!(stages.first(), Some(LaterStage::Refer(refer)) if refer.mode == ReviewMode::Escalate)
+    {
+        stages.remove(0);
     }
 }
 
@@ -166,6 +187,9 @@ pub(super) fn terms_under(
             sunset: None,
         },
     };
+    if let Some(applied) = &proposal.special {
+        terms.follow(applied);
+    }
     terms.round.early_finish &= !proposal.uses_box() && proposal.silent_seats().is_empty();
     if proposal.is_mirror() {
         let granted = Seconds(proposal.deadline.saturating_sub(proposal.opened_at));

@@ -33,6 +33,10 @@ pub(super) fn apply(
     sunset: Option<u64>,
     opens_at: Option<u64>,
 ) -> Result<(), ContractError> {
+    // The bylaws are about the members' votes. An office votes at once, and in the open.
+    if proposal.office().is_some() {
+        return Ok(());
+    }
     let state = settings::load(storage)?;
     let wait = opens_at.map(|at| at.saturating_sub(proposal.opened_at));
     let mut found = Box::<Formalities>::default();
@@ -168,6 +172,7 @@ pub(super) fn check_amendment(
     let is_allowed = match (actions, &settings::load(storage)?.bylaws) {
         ([Action::Elect(_)], _) => return Err(BylawsError::ElectionAlone.into()),
         (_, None) => true,
+        _ if proposal.office().is_some() => true,
         (_, Some(bylaws)) => {
             let before = book::actions(storage, id)?;
             let had_notice =

@@ -1,21 +1,28 @@
 //! Opens mirrors: proposals that a group decides under its upstream policy because another group asked.
 
 use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::special_rules::{AppliedRule, SpecialRules};
 use folkmoot_rules::{Seconds, Tally};
 
 use crate::cells::group::Group;
-use crate::charter::ElectorateKind;
 use crate::charter::charters::charter_at;
+use crate::charter::{ElectorateKind, Round};
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::json::binary;
 use crate::msg::{Height, ProposalId, SignalAnswer, Verdict};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin};
+use crate::proposals::proposer::holders;
+use crate::proposals::special::selection::of_office;
 use crate::proposals::{book, formalities};
+use crate::roles::roster::Roster;
 use crate::seats::registry;
+use crate::special_rules::{limits, record};
 
 /// A request to open a mirror.
-pub(crate) struct Asked {
+pub(crate) struct Asked<'a> {
+    /// The address of the joint group, unless the mirror is a review.
+    pub joint_group: Option<&'a str>,
     /// The charter and the electorate are taken from the start of this block.
     pub height: Height,
     pub title: String,
@@ -33,7 +40,7 @@ pub(crate) struct Asked {
 pub(crate) fn open(
     storage: &mut dyn Storage,
     env: &Env,
-    asked: Asked,
+    asked: Asked<'_>,
 ) -> Result<(ProposalId, u64), ContractError> {
     let height = asked.height;
     let nobody = ProposalError::EmptyElectorate { height };
@@ -88,12 +95,55 @@ pub(crate) fn open(
         newcomers_from: None,
         formalities: None,
         combined_with: Vec::new(),
+        special: None,
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
     };
+    if found.special_rules.is_some() {
+        let rules = record::of(storage, &found)?;
+        apply_special_rules(storage, env, &mut mirror, &rules, round, asked.joint_group)?;
+    }
     formalities::apply(storage, &mut mirror, &[], sunset, None)?;
     Ok((book::open(storage, &mirror)?, deadline))
+}
+
+/// Hands the vote to the office that the rules name for this joint group, if it can act. The mirror keeps its deadline, and
+/// the office gets no time for resolving blocks, so the promised lead time holds.
+#[inline(never)]
+fn apply_special_rules(
+    storage: &dyn Storage,
+    env: &Env,
+    mirror: &mut Proposal,
+    rules: &SpecialRules,
+    usual: &Round,
+    joint_group: Option<&str>,
+) -> Result<(), ContractError> {
+    let mut round = usual.clone();
+    if let Some(rule) = joint_group.and_then(|group| rules.joint_vote(group))
+        && let Some(office) = &rule.office
+        && limits::view(storage, mirror.opened_at, rule)?.can_act
+        && let Ok(electors) = holders(
+            &ElectorateKind::Role(office.clone()),
+            &Roster::load(storage, Some(office))?,
+            env,
+        )
+    {
+        round.rule = rule.round.rule;
+        round.resolving = None;
+        mirror.ballot_options = round.rule.ballot_options();
+        mirror.kind = electors.kind;
+        mirror.voters = electors.voters;
+        mirror.electorate = electors.all;
+        mirror.groups = electors.groups;
+        mirror.special = Some(Box::new(of_office(rule, round)));
+        return Ok(());
+    }
+    rules.cap_quorum(&mut round, &mirror.electorate);
+    if round != *usual {
+        mirror.special = Some(Box::new(AppliedRule::new(round)));
+    }
+    Ok(())
 }
 
 /// Sets the verdict on a signal as response data for the group that sent it.

@@ -8,6 +8,7 @@
 //!   references to seats that the same proposal admits.
 //! - Checks: [`form`], [`action_list`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
 //! - Bylaws: [`formalities`] and [`recusal`] apply them, and [`runoff`] repeats a tied election.
+//! - Special rules: [`special`] replaces the vote, or hands it to an office.
 //! - Meetings: [`motions`] holds a vote until a meeting, and lets the meeting amend it. [`voting_day`] brings it up
 //!   to date when voting starts.
 //! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
@@ -40,6 +41,7 @@ mod recusal;
 pub(crate) mod rescind;
 pub(crate) mod runoff;
 mod silent_removal;
+pub(crate) mod special;
 pub(crate) mod state;
 pub(crate) mod unfinished;
 mod validation;

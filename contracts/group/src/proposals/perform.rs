@@ -17,6 +17,9 @@ use crate::proposals::decision::{assess, judge};
 use crate::proposals::newcomers::Newcomers;
 use crate::proposals::outdated;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::special::appeals;
+use crate::special_rules::history::{self, Step};
+use crate::special_rules::{limits, powers, record};
 use crate::storage::shortened;
 use crate::treasury::{funds, ledger};
 use crate::ventures::settling;
@@ -39,6 +42,7 @@ pub fn execute(
         return Err(ProposalError::Mirror { proposal: id }.into());
     }
     let by_group_account = make_executable(&deps, env, info, id, &mut proposal)?;
+    appeals::check_not_overturned(deps.storage, env, &proposal)?;
     proposal.progress.ended = Some(Ended::Executed);
     proposal.progress.height = Some(Height(env.block.height));
     proposal.progress.by_group_account = by_group_account;
@@ -47,11 +51,13 @@ pub fn execute(
         proposal: id,
         by_group_account,
     });
-    if !proposal.acts {
+    // An office's limits are checked with the actions, so even its statements and single payments take no shortcut.
+    let has_limits = proposal.office().is_some();
+    if !proposal.acts && !has_limits {
         return Ok(response);
     }
     let actions = book::actions(deps.storage, id)?;
-    if let Some((payment, paid)) = payment_alone(&mut deps, env, id, &actions) {
+    if !has_limits && let Some((payment, paid)) = payment_alone(&mut deps, env, id, &actions) {
         return Ok(response.add_event(paid).add_submessage(payment));
     }
     let perform = ExecuteMsg::PerformActions { proposal: id };
@@ -161,7 +167,9 @@ pub(crate) fn execution_failed(
 ) -> Result<Response, ContractError> {
     let mut proposal = book::load(deps.storage, id)?;
     let actions = book::actions(deps.storage, id)?;
-    let found = match outdated::check(deps.as_ref(), env, id, &actions) {
+    let checked = powers::recheck(deps.storage, env, id, &proposal, &actions)
+        .and_then(|_| outdated::check(deps.as_ref(), env, id, &actions));
+    let found = match checked {
         Ok(()) => actions::obstacle(deps.as_ref(), env, &proposal.parties, &actions),
         Err(error) => Some(error.to_string()),
     };
@@ -188,6 +196,11 @@ pub fn perform_actions(
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let actions = book::actions(deps.storage, id)?;
+    let now = env.block.time.seconds();
+    let proposal = book::load_record(deps.storage, id)?;
+    if let Some(rule) = powers::recheck(deps.storage, env, id, &proposal, &actions)? {
+        limits::charge(deps.storage, now, &rule, &actions)?;
+    }
     outdated::check(deps.as_ref(), env, id, &actions)?;
     outdated::record(deps.storage, env, id, &actions)?;
     amending::check_guards(deps.storage, id, &actions)?;
@@ -197,7 +210,14 @@ pub fn perform_actions(
     let mut response = Response::new();
     for (place, mut action) in (0..).zip(actions) {
         newcomers.meet(deps.storage, &mut action)?;
+        if proposal.office().is_none() {
+            history::note(deps.storage, now, &action, Step::Executing)?;
+        }
+        let special_rules = record::check_change(deps.storage, &action)?;
         response = perform(&mut deps, env, response, (id, place), action)?;
+        if let Some(rules) = &special_rules {
+            response = record::set(deps.storage, env, response, rules)?;
+        }
     }
     if let Some(exit) = exit {
         response = settling::settle(&mut deps, env, response, exit)?;

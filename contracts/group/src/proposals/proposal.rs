@@ -2,6 +2,7 @@
 
 use cosmwasm_std::{Binary, StdResult, Storage};
 use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::special_rules::AppliedRule;
 use folkmoot_rules::{
     BallotOptions, Counted, Electorate, Ended, Moved, Phase, ReviewFacts, Tally, UpstreamBallot,
     Voter,
@@ -70,6 +71,9 @@ pub struct Proposal {
     /// For a combined decision, the indexes of its procedures other than the one in `origin`.
     #[serde(default)]
     pub(super) combined_with: Vec<u32>,
+    /// Set if the special rules change the vote or the voters.
+    #[serde(default)]
+    pub(super) special: Option<Box<AppliedRule>>,
     #[serde(skip)]
     pub(super) progress: Progress,
     #[serde(skip)]

@@ -2,15 +2,16 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_api::meetings::{MeetingSpec, Motion};
-use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Status, Tally};
+use folkmoot_api::special_rules::{AppliedRule, SpecialRules};
+use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Seconds, Status, Tally};
 
-use crate::action::{Action, Bill};
+use crate::action::{Action, ActionKind, Bill};
 use crate::cells::group::Group;
 use crate::charter::agreed::agreed;
 use crate::charter::charters::{Version, charter_at, charter_in_force, charter_version};
 use crate::charter::{Charter, CharterError, LaterStage, Procedure, Round, reviewed_by};
 use crate::checks::check_title;
-use crate::error::{BylawsError, ContractError, HouseError, ProposalError};
+use crate::error::{BylawsError, ContractError, HouseError, ProposalError, SpecialRuleError};
 use crate::events::Event;
 use crate::joint::parties;
 use crate::msg::{Height, ProposalId, ProposalSpec, SeatId};
@@ -18,20 +19,24 @@ use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::content_hash::ContentHash;
-use crate::proposals::decision::assess;
+use crate::proposals::decision::{assess, drop_unused_escalation};
 use crate::proposals::form::check_together;
 use crate::proposals::motions::{amendment_round, amendments, schedule};
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
 use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors, proposer};
 use crate::proposals::rescind::{Target, check_rescindable};
+use crate::proposals::special::selection::Request;
+use crate::proposals::special::{appeals, applied};
 use crate::proposals::{actions, book, foresight, formalities, newcomers, silent_removal};
 use crate::reviews::veto;
+use crate::special_rules;
 use crate::treasury::deposits;
 use crate::ventures::payments;
 use crate::ventures::state::check_formed;
 use crate::wallet::compact;
 
 /// Message: opens a proposal for the sender's seat, or for a sender who pays a deposit. With a meeting, it is a motion.
+/// `rule` names an office's special rule, or a stricter one of the members.
 ///
 /// # Errors
 /// The content is invalid, the actions fall under different procedures, the sender may not propose under the procedure,
@@ -44,15 +49,26 @@ pub fn propose(
     caller: Caller,
     spec: ProposalSpec,
     meeting: Option<MeetingSpec>,
+    rule: Option<&str>,
 ) -> Result<Response, ContractError> {
     let group = Group::ready_to_decide(&mut deps, env)?;
     check_formed(deps.storage)?;
     check_title(&spec.title)?;
-    if meeting.is_none() && amendments::is_among(&spec.actions) {
+    if meeting.is_none() && rule.is_none() && amendments::is_among(&spec.actions) {
         return amendments::suggest(deps, env, info, caller, spec);
     }
     let bill = Bill::of(&spec.actions)?;
-    let found = procedure_of(deps.storage, env, None, &spec.actions, &bill)?;
+    let mut found = procedure_of(deps.storage, env, None, &spec.actions, &bill)?;
+    let request = Request {
+        storage: deps.storage,
+        env,
+        caller: &caller,
+        spec: &spec,
+        chosen: rule,
+        height: Height(env.block.height),
+        id: None,
+    };
+    request.apply(&mut found)?;
     let proposer = found.proposer(deps.storage, env, info, &caller, &spec.actions)?;
     check_actions(deps.as_ref(), env, &spec.actions)?;
     let text = stored_text(spec.text)?;
@@ -99,6 +115,8 @@ pub fn propose(
         deadline: proposal.deadline,
         content_hash: &hash.to_string(),
     });
+    applied::note_subjects(deps.storage, env, id, &proposal, &spec.actions)?;
+    let response = appeals::hold(deps.storage, env, response, id, &proposal)?;
     let response = schedule::opened(deps.storage, response, id, &proposal, motion)?;
     let response = silent_removal::ask(deps.storage, env, response, id, &proposal)?;
     let response = foresight::tell(response, id, &warnings);
@@ -119,6 +137,9 @@ fn schedule_vote(
 ) -> Result<Option<Motion>, ContractError> {
     if !proposal.parties.is_empty() {
         proposal.is_between(&found.charter)?;
+    }
+    if proposal.office().is_some() && meeting.is_some() {
+        return Err(SpecialRuleError::NoMeeting.into());
     }
     let plan = |meeting| schedule::plan(storage, proposal, &found.round, actions, meeting);
     let motion = meeting.map(plan).transpose()?;
@@ -166,11 +187,12 @@ fn record(
         parties: Vec::new(),
         ballot_options: round.rule.ballot_options(),
         concerned: concerned(&round.rule, actions),
-        path: path_of(storage, found, actions)?,
+        path: found.with_wait(path_of(storage, found, actions)?),
         voters: electors.voters,
         newcomers_from: newcomers::numbered_from(storage, actions)?,
         formalities: None,
         combined_with: found.combined_with.clone(),
+        special: found.applied.clone(),
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
@@ -260,24 +282,53 @@ pub(crate) struct Found {
     pub procedure: Procedure,
     /// The procedure's deciding round.
     pub round: Round,
+    /// The special rules that go with the charter.
+    pub special_rules: SpecialRules,
+    /// Set once those have changed `round`, or the procedure's voters.
+    pub applied: Option<Box<AppliedRule>>,
+    /// How long an office's decision waits for an appeal.
+    pub wait: Seconds,
+    /// Whether the proposal skips all later stages, because it rescinds an office's decision.
+    pub is_immediate: bool,
 }
 
 impl Found {
     fn at(
-        version: u32,
-        charter: Charter,
+        storage: &dyn Storage,
+        version: Version,
         index: u32,
         combined_with: Vec<u32>,
     ) -> Result<Self, ContractError> {
-        let (procedure, round) = charter.combined(index, &combined_with)?;
+        let (procedure, round) = version.charter.combined(index, &combined_with)?;
         Ok(Self {
             procedure,
             round,
             combined_with,
-            version,
-            charter,
+            special_rules: special_rules::record::of(storage, &version)?,
+            version: version.number,
+            charter: version.charter,
             index,
+            applied: None,
+            wait: Seconds::ZERO,
+            is_immediate: false,
         })
+    }
+
+    /// Completes the stages after the deciding round. `None` stands for the procedure's own.
+    #[inline(never)]
+    pub(crate) fn with_wait(&self, path: Option<Vec<LaterStage>>) -> Option<Vec<LaterStage>> {
+        if self.is_immediate {
+            return Some(Vec::new());
+        }
+        if self.wait.is_zero() {
+            return path;
+        }
+        let mut path = path.unwrap_or_else(|| self.procedure.later());
+        drop_unused_escalation(&mut path, &self.round);
+        path.push(LaterStage::Delay {
+            duration: self.wait,
+        });
+        Some(path)
     }
 
     /// Checks that the sender may propose under every procedure that applies, and returns in what capacity.
@@ -317,9 +368,11 @@ pub(crate) fn procedure_of(
         Some(version) => charter_version(storage, Some(version))?,
         None => charter_at_start(storage, env)?,
     };
-    let (version, charter) = (opened_under.number, opened_under.charter);
-    let (index, combined_with) = charter.spec().procedure_indexes(actions, bill)?;
-    Found::at(version, charter, index, combined_with)
+    let (index, combined_with) = opened_under
+        .charter
+        .spec()
+        .procedure_indexes(actions, bill)?;
+    Found::at(storage, opened_under, index, combined_with)
 }
 
 /// Returns the charter that was in force at the start of this block. Fails if the group wasn't founded by then.
@@ -345,12 +398,20 @@ fn rescinded_procedure(
         let current = charter_at_start(storage, env)?;
         let last = current.charter.spec().procedures.len().saturating_sub(1);
         let index = u32::try_from(last).unwrap_or(u32::MAX);
-        return Found::at(current.number, current.charter, index, Vec::new());
+        return Found::at(storage, current, index, Vec::new());
+    }
+    if target.office().is_some() && !target.is_mirror() {
+        // The voters who could recall the office's holders can also overturn their decision.
+        let current = charter_at_start(storage, env)?;
+        let recalling =
+            (current.charter.spec()).procedure_for(Some(ActionKind::Seats), &Bill::default());
+        let index = recalling.and_then(|(index, _)| u32::try_from(index).ok());
+        return Found::at(storage, current, index.unwrap_or(u32::MAX), Vec::new());
     }
     match target.origin {
         StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } => {
             let found = charter_version(storage, Some(target.charter))?;
-            Found::at(found.number, found.charter, procedure, target.combined_with)
+            Found::at(storage, found, procedure, target.combined_with)
         }
         StoredOrigin::Mirror { .. } | StoredOrigin::Review { .. } => {
             Err(ProposalError::Mirror { proposal: id }.into())
@@ -395,6 +456,9 @@ pub fn withdraw(
     }
     if veto::is_veto(deps.storage, id)? {
         return Err(HouseError::VetoStands { proposal: id }.into());
+    }
+    if proposal.appeal_of().is_some() {
+        return Err(SpecialRuleError::AppealStands.into());
     }
     proposal.end(Ended::Withdrawn, Height(env.block.height));
     book::save(deps.storage, id, &proposal);

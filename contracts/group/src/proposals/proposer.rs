@@ -218,7 +218,11 @@ pub(crate) fn electors(
     })
 }
 
-fn holders(kind: &ElectorateKind, roster: &Roster, env: &Env) -> Result<Electors, ContractError> {
+pub(super) fn holders(
+    kind: &ElectorateKind,
+    roster: &Roster,
+    env: &Env,
+) -> Result<Electors, ContractError> {
     let height = Height(env.block.height);
     let voters = roster.at_block_start(moment(env));
     if voters.is_empty() {

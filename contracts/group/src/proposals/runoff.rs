@@ -14,6 +14,7 @@ use crate::proposals::content::hash;
 use crate::proposals::decision::terms;
 use crate::proposals::motions::records;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::special::applied;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
@@ -68,6 +69,7 @@ pub(crate) fn open(
     // This stores only the fixed record, so the run-off starts without a tally or progress.
     let id = book::open(storage, &proposal)?;
     book::save_content(storage, id, None, &actions);
+    applied::note_subjects(storage, env, id, &proposal, &actions)?;
     Ok(response.add_event(Event::ProposalOpened {
         proposal: id,
         seat: proposal.proposer(),

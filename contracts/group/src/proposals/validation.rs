@@ -24,12 +24,24 @@ use crate::reviews::houses;
 use crate::roles::filling;
 use crate::seats::live::live;
 use crate::seats::{batches, invitations};
+use crate::special_rules::record;
 use crate::treasury::{books, cancelling, ledger};
 use crate::wallet::Holder;
 
 /// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
 /// `all` are the actions of the same proposal.
 pub(crate) fn check_action(
+    deps: Deps,
+    env: &Env,
+    all: &[Action],
+    action: &Action,
+) -> Result<(), ContractError> {
+    check_merged(deps, env, all, action)?;
+    record::check_change(deps.storage, action).map(drop)
+}
+
+/// Checks a change to named rules as the replacement that it amounts to, and any other action as it is.
+fn check_merged(
     deps: Deps,
     env: &Env,
     all: &[Action],
@@ -44,7 +56,7 @@ pub(crate) fn check_action(
         check_form(place, action)?;
     }
     if let Some(replacement) = as_replacement(deps.storage, action)? {
-        return check_action(deps, env, all, &replacement);
+        return check_merged(deps, env, all, &replacement);
     }
     match action {
         Action::AmendCharter { version, charter } => {

@@ -144,6 +144,7 @@ fn open_mirror(
     spec: &NoticeSpec,
 ) -> Result<(ProposalId, u64), ContractError> {
     let asked = Asked {
+        joint_group: None,
         height: Height(env.block.height),
         title: spec.title.clone(),
         version: spec.version,

@@ -5,7 +5,7 @@ use folkmoot_api::changes::quorum_of;
 use folkmoot_api::meetings::{
     MAX_AHEAD, MAX_MOTIONS, MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingSpec, Motion,
 };
-use folkmoot_rules::{Ended, Outcome};
+use folkmoot_rules::{Ended, Outcome, Ratio};
 
 use super::records;
 use crate::action::Action;
@@ -19,6 +19,7 @@ use crate::permission::Caller;
 use crate::proposals::book;
 use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::special::applied;
 use crate::roles::filling::persons_seat;
 
 /// Validates the meeting of a proposal that is about to open, and sets its deadline as if voting opened now. The
@@ -50,7 +51,7 @@ pub(crate) fn plan(
     )?;
     // Without a quorum, one member could decide alone by choosing an hour when nobody else is awake.
     let rules = records::meetings(storage)?.rules;
-    let closes_with_meeting = quorum_of(&round.rule).is_some()
+    let closes_with_meeting = quorum_of(&round.rule).is_some_and(|quorum| quorum != Ratio::LEAST)
         && rules.is_some_and(|rules| rules.are_met_by(&meeting, now));
     let start = if closes_with_meeting {
         now
@@ -210,6 +211,8 @@ fn change_all(
                 found.closes_at = found.closes_at.saturating_add(delay);
                 proposal.deadline = proposal.deadline.saturating_add(delay);
                 book::save_record(storage, id, &proposal);
+                let actions = book::actions(storage, id)?;
+                applied::note_subjects(storage, env, id, &proposal, &actions)?;
                 announce(response, id, &proposal)
             }
             _ => {

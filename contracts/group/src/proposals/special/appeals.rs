@@ -1,0 +1,75 @@
+//! An appeal is a rescission that is proposed while an office's decision about membership waits. It holds the decision.
+
+use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_rules::{Outcome, Seconds, Status};
+
+use crate::charter::LaterStage;
+use crate::error::{ContractError, SpecialRuleError};
+use crate::events::SpecialRuleEvent;
+use crate::msg::ProposalId;
+use crate::proposals::book;
+use crate::proposals::decision::assess;
+use crate::proposals::proposal::Proposal;
+
+/// Whether rescinding this decision now would be an appeal. Fails if it already has one.
+pub(super) fn is_appealable(
+    storage: &dyn Storage,
+    env: &Env,
+    decision: &Proposal,
+) -> Result<bool, ContractError> {
+    let status = assess(storage, env, decision)?.status;
+    let is_waiting = matches!(status, Status::Delayed { .. } | Status::Referred { .. });
+    match &decision.special {
+        Some(applied) if applied.waits && is_waiting => match applied.appeal {
+            Some(proposal) => Err(SpecialRuleError::Pending { proposal }.into()),
+            None => Ok(true),
+        },
+        _ => Ok(false),
+    }
+}
+
+/// If a new proposal is an appeal, extends the decision's wait to the appeal's deadline. The wait is its last stage, so the
+/// time for executing the decision moves too.
+#[inline(never)]
+pub(crate) fn hold(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    id: ProposalId,
+    appeal: &Proposal,
+) -> Result<Response, ContractError> {
+    let Some(target) = appeal.appeal_of() else {
+        return Ok(response);
+    };
+    let mut decision = book::load(storage, target)?;
+    let begun = assess(storage, env, &decision)?.begun;
+    if let Some([earlier @ .., LaterStage::Delay { duration }]) = decision.path.as_deref_mut()
+        && let Some(applied) = &mut decision.special
+    {
+        let start = begun.get(earlier.len()).unwrap_or(&appeal.opened_at);
+        *duration = Seconds(appeal.deadline.saturating_sub(*start)).max(*duration);
+        applied.appeal = Some(id);
+    }
+    book::save_record(storage, target, &decision);
+    Ok(response.add_event(SpecialRuleEvent::DecisionAppealed {
+        proposal: target,
+        appeal: id,
+        role: decision.office().unwrap_or_default(),
+    }))
+}
+
+/// A successful appeal stops the decision even if nobody has executed the appeal yet.
+#[inline(never)]
+pub(crate) fn check_not_overturned(
+    storage: &dyn Storage,
+    env: &Env,
+    decision: &Proposal,
+) -> Result<(), ContractError> {
+    if let Some(applied) = &decision.special
+        && let Some(appeal) = applied.appeal
+        && assess(storage, env, &book::load(storage, appeal)?)?.outcome == Outcome::Passed
+    {
+        return Err(SpecialRuleError::Overturned.into());
+    }
+    Ok(())
+}

@@ -1,0 +1,68 @@
+//! The special rule that is stored with a proposal.
+
+use cosmwasm_std::{Env, Storage};
+use folkmoot_api::special_rules::AppliedRule;
+
+use crate::action::Action;
+use crate::error::ContractError;
+use crate::msg::ProposalId;
+use crate::proposals::book;
+use crate::proposals::decision::assess;
+use crate::proposals::proposal::Proposal;
+use crate::special_rules::history::{self, Step};
+use crate::special_rules::powers;
+
+impl Proposal {
+    /// Returns the role whose holders decide under a special rule.
+    pub(crate) fn office(&self) -> Option<&str> {
+        self.special.as_ref()?.office.as_deref()
+    }
+
+    /// Returns the name of the special rule that the proposer chose.
+    pub(crate) fn chosen_rule(&self) -> Option<&str> {
+        self.special.as_ref()?.chosen.as_deref()
+    }
+
+    /// Returns the decision that this proposal holds, if it is an appeal.
+    pub(crate) fn appeal_of(&self) -> Option<ProposalId> {
+        self.special.as_ref()?.appeal_of
+    }
+}
+
+/// Notes whom and which roles a proposal is about. Call this whenever its actions or its deadline change.
+#[inline(never)]
+pub(crate) fn note_subjects(
+    storage: &mut dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    proposal: &Proposal,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    let deadline = proposal.deadline;
+    for action in actions {
+        if proposal.office().is_none() {
+            let step = Step::Scheduled { deadline };
+            history::note(storage, env.block.time.seconds(), action, step)?;
+        } else if let Some(seat) = powers::removed(action) {
+            history::set_removal(storage, seat, id)?;
+        }
+    }
+    Ok(())
+}
+
+/// Query: returns how the special rules apply to a proposal.
+pub(crate) fn view(
+    storage: &dyn Storage,
+    env: &Env,
+    id: ProposalId,
+) -> Result<Option<Box<AppliedRule>>, ContractError> {
+    let mut proposal = book::load(storage, id)?;
+    if !proposal.is_mirror()
+        && powers::is_outdated(storage, id, &proposal)?
+        && !assess(storage, env, &proposal)?.status.is_final()
+        && let Some(applied) = &mut proposal.special
+    {
+        applied.is_outdated = true;
+    }
+    Ok(proposal.special)
+}

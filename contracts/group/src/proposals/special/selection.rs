@@ -1,0 +1,220 @@
+//! Replaces the voters and the vote of a proposal's procedure, as the special rules require.
+
+use cosmwasm_std::{Env, Storage};
+use folkmoot_api::changes::{quorum_of, with_quorum};
+use folkmoot_api::special_rules::{
+    APPEAL_WAIT, AppliedRule, MAX_RECALL_PERIOD, SpecialRule, Topic, Usage, can_choose_rule,
+    simple_majority,
+};
+use folkmoot_rules::{Fallback, Seconds};
+
+use super::appeals;
+use crate::action::Action;
+use crate::charter::{ElectorateKind, Proposers, Round};
+use crate::error::{ContractError, SpecialRuleError};
+use crate::msg::{Height, ProposalId, ProposalSpec, SeatId, Standing};
+use crate::permission::Caller;
+use crate::proposals::book;
+use crate::proposals::propose::Found;
+use crate::roles::roster::Roster;
+use crate::seats::registry;
+use crate::special_rules::{history, powers};
+
+/// A proposal that is being opened or amended.
+pub(crate) struct Request<'a> {
+    pub storage: &'a dyn Storage,
+    pub env: &'a Env,
+    pub caller: &'a Caller,
+    pub spec: &'a ProposalSpec,
+    /// The special rule that the proposer names.
+    pub chosen: Option<&'a str>,
+    /// The block whose start fixes the electorate.
+    pub height: Height,
+    /// Set for an amendment.
+    pub id: Option<ProposalId>,
+}
+
+impl Request<'_> {
+    /// Adapts the procedure that the charter gives the proposal. Its reviews and delays stay.
+    #[inline(never)]
+    pub(crate) fn apply(&self, found: &mut Found) -> Result<(), ContractError> {
+        // An agreement between parties has a rule of its own.
+        let has_parties = !self.spec.parties.is_empty();
+        let mut chosen = None;
+        if let Some(name) = self.chosen {
+            let rule = name.into();
+            chosen = found.special_rules.rule(name).cloned();
+            if chosen.is_none() {
+                return Err(SpecialRuleError::Unknown { rule }.into());
+            }
+            if has_parties || !can_choose_rule(&self.spec.actions) {
+                return Err(SpecialRuleError::NotCovered { rule }.into());
+            }
+        }
+        if has_parties {
+            return Ok(());
+        }
+        let applied = match &chosen {
+            Some(rule) if rule.office.is_some() => self.for_office(found, rule)?,
+            _ => self.for_members(found, chosen.as_ref())?,
+        };
+        if applied.round != found.round || !applied.rules.is_empty() || applied.appeal_of.is_some()
+        {
+            found.round = applied.round.clone();
+            found.applied = Some(Box::new(applied));
+        }
+        Ok(())
+    }
+
+    fn now(&self) -> u64 {
+        self.env.block.time.seconds()
+    }
+
+    const fn seat(&self) -> Option<SeatId> {
+        match self.caller {
+            Caller::Seat(seat, _) => Some(*seat),
+            Caller::Anybody => None,
+        }
+    }
+
+    fn for_office(
+        &self,
+        found: &mut Found,
+        rule: &SpecialRule,
+    ) -> Result<AppliedRule, ContractError> {
+        let actions = &self.spec.actions;
+        powers::check(self.storage, self.env, self.id, rule, actions)?;
+        let office = rule.office.clone().unwrap_or_default();
+        if let Some(seat) = self.seat()
+            && Roster::load(self.storage, Some(&office))?.is_held_by(seat, self.now())
+        {
+            found.procedure.proposers = Proposers::Standing(Standing::Observer);
+        }
+        let mut applied = of_office(rule, rule.round.clone());
+        applied.chosen = Some(rule.name.clone());
+        applied.waits = Usage::of(actions).waits();
+        if applied.waits {
+            found.wait = APPEAL_WAIT;
+        }
+        // An expelled member can't vote any more, so the members first finish their vote on the office's holders.
+        if actions
+            .iter()
+            .any(|action| history::unseated(action).is_some())
+        {
+            let until = history::of_role(self.storage, &office)?.contested_until;
+            found.wait = Seconds(until.saturating_sub(self.now())).max(APPEAL_WAIT);
+        }
+        found.procedure.electorate = ElectorateKind::Role(office);
+        Ok(applied)
+    }
+
+    fn for_members(
+        &self,
+        found: &mut Found,
+        chosen: Option<&SpecialRule>,
+    ) -> Result<AppliedRule, ContractError> {
+        let actions = self.spec.actions.as_slice();
+        if found.procedure.electorate.is_office() {
+            // A members' rule must not weaken the vote of the role that the charter names.
+            found.special_rules.rules.clear();
+            found.special_rules.quorum_cap = None;
+        }
+        let has_rules = !found.special_rules.is_empty();
+        let mut holders = Vec::new();
+        for seat in actions.iter().filter_map(history::unseated) {
+            if has_rules && !history::roles_of(self.storage, self.now(), seat)?.is_empty() {
+                holders.push(seat);
+            }
+        }
+        let rules = &found.special_rules;
+        let mut applied = rules.for_members(&found.round, actions, &holders, chosen);
+        if let [Action::Rescind { proposal }] = actions {
+            self.for_rescission(found, &mut applied, *proposal)?;
+        } else if chosen.is_none() && self.only_recalls_founders()? {
+            applied = AppliedRule::new(probation(&applied.round));
+        } else if !has_rules {
+            return Ok(applied);
+        }
+        let totals = registry::totals_at(self.storage, self.height)?;
+        let voters = totals.electorate(&found.procedure.electorate);
+        found.special_rules.cap_quorum(&mut applied.round, &voters);
+        if totals.groups.seats > 0 && applied.round != found.round {
+            allow_lead_time(&mut applied.round, found.round.period);
+        }
+        Ok(applied)
+    }
+
+    /// The members rescind their own decision by the vote that made it, and an office's decision by a simple majority.
+    fn for_rescission(
+        &self,
+        found: &mut Found,
+        applied: &mut AppliedRule,
+        id: ProposalId,
+    ) -> Result<(), ContractError> {
+        let decision = book::load(self.storage, id)?;
+        if decision.office().is_none() {
+            if let Some(original) = &decision.special
+                && !decision.is_in_notice(self.now())
+            {
+                applied.round = original.round.clone();
+            }
+            return Ok(());
+        }
+        let recall = found.special_rules.members_rule(&Topic::Recall);
+        applied.round = simple_majority(recall.map_or(&found.round, |rule| &rule.round));
+        found.procedure.proposers = Proposers::CoreSeats;
+        found.is_immediate = true;
+        if appeals::is_appealable(self.storage, self.env, &decision)? {
+            applied.appeal_of = Some(id);
+            // There is only one appeal, which a friend of the office could otherwise use up overnight.
+            applied.round.period = applied.round.period.max(APPEAL_WAIT);
+        }
+        // A member who has already been suspended can still appeal against an expulsion.
+        if let Some(seat) = self.seat()
+            && history::of_seat(self.storage, seat)?.removal == Some(id)
+        {
+            found.procedure.proposers = Proposers::Standing(Standing::Observer);
+        }
+        Ok(())
+    }
+
+    fn only_recalls_founders(&self) -> Result<bool, ContractError> {
+        for action in &self.spec.actions {
+            let Action::Release { seat, role } = action else {
+                return Ok(false);
+            };
+            if !Roster::load(self.storage, role.as_deref())?.is_on_probation(*seat, self.now()) {
+                return Ok(false);
+            }
+        }
+        Ok(!self.spec.actions.is_empty())
+    }
+}
+
+/// Describes an office's vote.
+#[inline(never)]
+pub(crate) fn of_office(rule: &SpecialRule, round: Round) -> AppliedRule {
+    let mut applied = AppliedRule::new(round);
+    applied.rules.push(rule.name.clone());
+    applied.office.clone_from(&rule.office);
+    applied
+}
+
+/// Returns the vote that recalls a founding officer. The founder wrote the usual one, so its quorum and period are limited.
+fn probation(usual: &Round) -> Round {
+    let mut round = simple_majority(usual);
+    let at_most_half = quorum_of(&round.rule).filter(|quorum| quorum.reached_by(1, 2));
+    round.rule = with_quorum(round.rule, at_most_half);
+    round.period = round.period.min(MAX_RECALL_PERIOD);
+    round
+}
+
+/// Only the charter's periods are checked against the time that member groups need.
+fn allow_lead_time(round: &mut Round, least: Seconds) {
+    round.period = round.period.max(least);
+    if let Some(resolving) = &mut round.resolving
+        && let Fallback::Rule { period, .. } = &mut resolving.fallback
+    {
+        *period = least.max(*period);
+    }
+}

@@ -1,0 +1,166 @@
+//! Remembers the members' recalls and elections, which an office must not undo or outrun.
+
+use cosmwasm_std::Storage;
+use folkmoot_wire::{Decode, Encode};
+
+use crate::action::Action;
+use crate::charter::charters::{charter_in_force, charter_version};
+use crate::error::ContractError;
+use crate::msg::{ProposalId, SeatId};
+use crate::proposals::book;
+use crate::roles::roster::Roster;
+use crate::table::Table;
+
+const ROLES: Table<&str, RoleHistory> = Table::new("?");
+const SEATS: Table<u32, SeatHistory> = Table::new("[");
+
+#[derive(Encode, Decode, Default)]
+pub(crate) struct RoleHistory {
+    /// The latest proposal at the time when the members last changed the holders.
+    pub changed_after: ProposalId,
+    /// The latest deadline of a members' vote on the holders, in Unix seconds.
+    pub contested_until: u64,
+}
+
+#[derive(Encode, Decode, Default)]
+pub(crate) struct SeatHistory {
+    /// Whether the members took a role from the seat, and haven't given it one since.
+    pub is_recalled: bool,
+    /// An office's latest proposal to suspend or expel the seat.
+    pub removal: Option<ProposalId>,
+}
+
+#[inline(never)]
+pub(crate) fn of_role(storage: &dyn Storage, role: &str) -> Result<RoleHistory, ContractError> {
+    Ok(ROLES.may_load(storage, role)?.unwrap_or_default())
+}
+
+#[inline(never)]
+pub(crate) fn of_seat(storage: &dyn Storage, seat: SeatId) -> Result<SeatHistory, ContractError> {
+    Ok(SEATS.may_load(storage, seat.0)?.unwrap_or_default())
+}
+
+/// Returns the names of the roles that a seat holds.
+#[inline(never)]
+pub(crate) fn roles_of(
+    storage: &dyn Storage,
+    now: u64,
+    seat: SeatId,
+) -> Result<Vec<String>, ContractError> {
+    let (_, charter) = charter_in_force(storage)?;
+    let mut held = Vec::new();
+    for role in &charter.spec().roles {
+        if Roster::load(storage, Some(&role.name))?.is_held_by(seat, now) {
+            held.push(role.name.clone());
+        }
+    }
+    Ok(held)
+}
+
+/// Returns the seat that an action takes from its holder.
+pub(crate) const fn unseated(action: &Action) -> Option<SeatId> {
+    match action {
+        Action::RemoveSeat { seat }
+        | Action::ChangeSeat {
+            seat,
+            holder: Some(_),
+            ..
+        }
+        | Action::SettleRecovery {
+            seat,
+            wallet: Some(_),
+        } => Some(*seat),
+        _ => None,
+    }
+}
+
+/// How far a members' proposal has come.
+#[derive(Clone, Copy)]
+pub(crate) enum Step {
+    Scheduled { deadline: u64 },
+    Executing,
+}
+
+/// Notes an action of the members, if it changes who holds a role in a group with special rules.
+#[inline(never)]
+pub(crate) fn note(
+    storage: &mut dyn Storage,
+    now: u64,
+    action: &Action,
+    step: Step,
+) -> Result<(), ContractError> {
+    let (named, seat) = match action {
+        // An election that changes no holder outdates nothing, so its seating notes the result.
+        Action::Elect(election) if matches!(step, Step::Scheduled { .. }) => {
+            (Some(&election.role), None)
+        }
+        Action::Release { role, seat }
+        | Action::Appoint {
+            role,
+            seat,
+            apprentice: false,
+        } if role.is_some() => (role.as_ref(), Some(*seat)),
+        _ if unseated(action).is_some() => (None, None),
+        _ => return Ok(()),
+    };
+    if charter_version(storage, None)?.special_rules.is_none() {
+        return Ok(());
+    }
+    if let Some(role) = named {
+        note_role(storage, role, step)?;
+    }
+    if let Some(seat) = unseated(action) {
+        for role in &roles_of(storage, now, seat)? {
+            note_role(storage, role, step)?;
+        }
+    }
+    match (seat, step) {
+        // This also marks a holder who resigned just before the recall.
+        (Some(seat), Step::Executing) => {
+            set_recalled(storage, seat, matches!(action, Action::Release { .. }))
+        }
+        _ => Ok(()),
+    }
+}
+
+#[inline(never)]
+pub(crate) fn note_role(
+    storage: &mut dyn Storage,
+    role: &str,
+    step: Step,
+) -> Result<(), ContractError> {
+    let mut history = of_role(storage, role)?;
+    match step {
+        Step::Scheduled { deadline } => {
+            history.contested_until = history.contested_until.max(deadline);
+        }
+        Step::Executing => history.changed_after = book::last(storage)?,
+    }
+    ROLES.save(storage, role, &history);
+    Ok(())
+}
+
+#[inline(never)]
+pub(crate) fn set_recalled(
+    storage: &mut dyn Storage,
+    seat: SeatId,
+    is_recalled: bool,
+) -> Result<(), ContractError> {
+    let mut history = of_seat(storage, seat)?;
+    if history.is_recalled != is_recalled {
+        history.is_recalled = is_recalled;
+        SEATS.save(storage, seat.0, &history);
+    }
+    Ok(())
+}
+
+pub(crate) fn set_removal(
+    storage: &mut dyn Storage,
+    seat: SeatId,
+    id: ProposalId,
+) -> Result<(), ContractError> {
+    let mut history = of_seat(storage, seat)?;
+    history.removal = Some(id);
+    SEATS.save(storage, seat.0, &history);
+    Ok(())
+}

@@ -1,0 +1,108 @@
+//! Counts what an office has used of its limits. Neither new holders nor a cancelled payment reset the counts.
+
+use cosmwasm_std::{Storage, Uint256};
+use folkmoot_api::special_rules::{OfficeView, SpecialRule, Usage, YEAR};
+use folkmoot_rules::Seconds;
+use folkmoot_wire::{Decode, Encode};
+
+use super::record;
+use crate::action::Action;
+use crate::charter::charters::charter_in_force;
+use crate::error::ContractError;
+use crate::roles::roster::Roster;
+use crate::table::Table;
+
+/// By the name of the special rule.
+const COUNTS: Table<&str, Count> = Table::new(">");
+
+/// The periods run back to back from the first use of each limit. Until then, their ends are 0.
+#[derive(Encode, Decode, Default)]
+struct Count {
+    used: Usage,
+    people_until: u64,
+    spent_until: u64,
+}
+
+impl Count {
+    #[inline(never)]
+    fn load(storage: &dyn Storage, now: u64, rule: &SpecialRule) -> Result<Self, ContractError> {
+        let mut count = COUNTS.may_load(storage, &rule.name)?.unwrap_or_default();
+        if renew(&mut count.people_until, YEAR, now) {
+            count.used.admitted = 0;
+            count.used.removed = 0;
+        }
+        if renew(&mut count.spent_until, payment_period(rule), now) {
+            count.used.spent = Uint256::zero();
+        }
+        Ok(count)
+    }
+}
+
+fn payment_period(rule: &SpecialRule) -> Seconds {
+    let limits = rule.payment_limits();
+    limits.map_or(YEAR, |(_, total)| total.period)
+}
+
+/// Moves `until` to the end of the period that contains `now`. Returns whether that is a new period.
+fn renew(until: &mut u64, period: Seconds, now: u64) -> bool {
+    let is_over = *until > 0 && *until <= now;
+    if is_over {
+        let elapsed = now.saturating_sub(*until).checked_rem(period.0);
+        *until = period.after(now.saturating_sub(elapsed.unwrap_or_default()));
+    }
+    is_over
+}
+
+/// Counts a decision that is being executed.
+pub(crate) fn charge(
+    storage: &mut dyn Storage,
+    now: u64,
+    rule: &SpecialRule,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    let mut count = Count::load(storage, now, rule)?;
+    count.used.add(actions);
+    if count.people_until == 0 && count.used.waits() {
+        count.people_until = YEAR.after(now);
+    }
+    if count.spent_until == 0 && !count.used.spent.is_zero() {
+        count.spent_until = payment_period(rule).after(now);
+    }
+    COUNTS.save(storage, &rule.name, &count);
+    Ok(())
+}
+
+/// Returns the state of the office that a rule names.
+#[inline(never)]
+pub(crate) fn view(
+    storage: &dyn Storage,
+    now: u64,
+    rule: &SpecialRule,
+) -> Result<OfficeView, ContractError> {
+    let count = Count::load(storage, now, rule)?;
+    let (_, charter) = charter_in_force(storage)?;
+    let mut view = OfficeView::default();
+    view.rule.clone_from(&rule.name);
+    view.office = rule.office.clone().unwrap_or_default();
+    if let Some(role) = charter.spec().role(&view.office) {
+        let chosen = Roster::load(storage, Some(&role.name))?.chosen(now);
+        view.chosen = u32::try_from(chosen).unwrap_or_default();
+        view.places = role.places;
+    }
+    view.can_act = view.chosen > view.places / 2;
+    view.used = count.used;
+    view.people_until = count.people_until;
+    view.spent_until = count.spent_until;
+    Ok(view)
+}
+
+/// Query: returns the state of each rule that names an office.
+pub(crate) fn list(storage: &dyn Storage, now: u64) -> Result<Vec<OfficeView>, ContractError> {
+    let mut views = Vec::new();
+    for rule in &record::load(storage)?.rules {
+        if rule.office.is_some() {
+            views.push(view(storage, now, rule)?);
+        }
+    }
+    Ok(views)
+}

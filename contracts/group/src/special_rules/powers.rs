@@ -1,0 +1,194 @@
+//! Checks an office's decision, both when it is proposed and when it is executed.
+
+use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::special_rules::{SpecialRule, YEAR};
+use folkmoot_rules::Status;
+
+use super::{history, limits, record};
+use crate::action::Action;
+use crate::bylaws::settings;
+use crate::charter::Role;
+use crate::charter::charters::charter_in_force;
+use crate::error::{ContractError, RoleError, SpecialRuleError};
+use crate::msg::{ProposalId, SeatId};
+use crate::proposals::book;
+use crate::proposals::decision::assess;
+use crate::proposals::proposal::Proposal;
+use crate::roles::filling;
+use crate::roles::roster::Roster;
+use crate::seats::live::{gone, still_there};
+use crate::seats::registry;
+
+/// Returns the seat that an action suspends or expels.
+pub(crate) const fn removed(action: &Action) -> Option<SeatId> {
+    match action {
+        Action::RemoveSeat { seat } => Some(*seat),
+        Action::ChangeSeat {
+            seat,
+            standing: Some(standing),
+            ..
+        } if !standing.is_core() => Some(*seat),
+        _ => None,
+    }
+}
+
+/// Checks that an office can decide these actions now. `id` is the proposal, unless it has yet to open.
+#[inline(never)]
+pub(crate) fn check(
+    storage: &dyn Storage,
+    env: &Env,
+    id: Option<ProposalId>,
+    rule: &SpecialRule,
+    actions: &[Action],
+) -> Result<(), ContractError> {
+    let now = env.block.time.seconds();
+    let office = limits::view(storage, now, rule)?;
+    office.check(rule, actions)?;
+    for action in actions {
+        if let Some(seat) = removed(action) {
+            check_removal(storage, env, id, seat)?;
+        }
+        let adds_group = match action {
+            Action::Appoint { seat, role, .. } => {
+                let is_recalled = history::of_seat(storage, *seat)?.is_recalled;
+                protect(is_recalled, *seat, "was recalled")?;
+                if *role == rule.office {
+                    let roster = Roster::load(storage, Some(&office.office))?;
+                    check_vacancy(
+                        &roster,
+                        &filling::role(storage, &office.office)?,
+                        *seat,
+                        now,
+                    )?;
+                }
+                false
+            }
+            Action::AdmitSeat { seat } => seat.holder.is_group(),
+            Action::ChangeSeat { seat, .. } => registry::load(storage, *seat)?.is_group(),
+            _ => false,
+        };
+        // One group among the voters would put an end to elections, secret ballots and motions.
+        if adds_group && registry::totals(storage)?.groups.seats == 0 {
+            return Err(SpecialRuleError::FirstGroup.into());
+        }
+    }
+    Ok(())
+}
+
+#[inline(never)]
+fn protect(is_protected: bool, seat: SeatId, why: &'static str) -> Result<(), ContractError> {
+    match is_protected {
+        true => Err(SpecialRuleError::Protected { seat, why }.into()),
+        false => Ok(()),
+    }
+}
+
+/// One appeal must be enough, so an office can't decide the same removal twice, or repeat it after losing.
+fn check_removal(
+    storage: &dyn Storage,
+    env: &Env,
+    id: Option<ProposalId>,
+    seat: SeatId,
+) -> Result<(), ContractError> {
+    let now = env.block.time.seconds();
+    let tellers = settings::load(storage)?.tellers;
+    let serves = tellers.is_some_and(|tellers| tellers.seats.contains(&seat))
+        || !history::roles_of(storage, now, seat)?.is_empty()
+        || Roster::load(storage, None)?.is_held_by(seat, now);
+    protect(serves, seat, "has a role or is a teller")?;
+    let latest = history::of_seat(storage, seat)?.removal;
+    let Some(other) = latest.filter(|_| latest != id) else {
+        return Ok(());
+    };
+    let proposal = book::load(storage, other)?;
+    let status = assess(storage, env, &proposal)?.status;
+    let has_won = status == Status::Rescinded && now < YEAR.after(proposal.opened_at());
+    protect(has_won, seat, "won an appeal in the past year")?;
+    let is_over = status.is_final()
+        || status == Status::ExecutionFailed
+        || is_outdated(storage, other, &proposal)?;
+    match is_over {
+        true => Ok(()),
+        false => Err(SpecialRuleError::Pending { proposal: other }.into()),
+    }
+}
+
+/// An office neither extends its holders' terms, nor replaces those who hold over.
+#[inline(never)]
+fn check_vacancy(
+    roster: &Roster,
+    role: &Role,
+    seat: SeatId,
+    now: u64,
+) -> Result<(), ContractError> {
+    protect(roster.is_held_by(seat, now), seat, "is already in office")?;
+    if roster.others(None, now) < role.places as usize {
+        return Ok(());
+    }
+    Err(RoleError::Full {
+        role: role.name.clone(),
+        places: role.places,
+    }
+    .into())
+}
+
+/// Whether an office's proposal is older than the members' latest change to its holders, or to the rules.
+#[inline(never)]
+pub(crate) fn is_outdated(
+    storage: &dyn Storage,
+    id: ProposalId,
+    proposal: &Proposal,
+) -> Result<bool, ContractError> {
+    let Some(office) = proposal.office() else {
+        return Ok(false);
+    };
+    Ok(id <= history::of_role(storage, office)?.changed_after
+        || charter_in_force(storage)?.0 != proposal.charter())
+}
+
+/// Checks a decision again before its execution, if an office made it, and returns the office's rule.
+#[inline(never)]
+pub(crate) fn recheck(
+    storage: &dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    proposal: &Proposal,
+    actions: &[Action],
+) -> Result<Option<SpecialRule>, ContractError> {
+    let (Some(_), Some(name)) = (proposal.office(), proposal.chosen_rule()) else {
+        return Ok(None);
+    };
+    match record::load(storage)?.rule(name) {
+        Some(rule) if !is_outdated(storage, id, proposal)? => {
+            check(storage, env, Some(id), rule, actions)?;
+            Ok(Some(rule.clone()))
+        }
+        _ => Err(SpecialRuleError::Outdated.into()),
+    }
+}
+
+/// Action: an office appoints an officer, or fills its own vacancy. Neither counts as chosen by the members.
+#[inline(never)]
+pub(crate) fn appoint(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    office: &str,
+    seat: SeatId,
+    name: &str,
+) -> Result<Response, ContractError> {
+    if still_there(storage, seat)?.is_none() {
+        return Ok(gone(response, seat));
+    }
+    filling::persons_seat(storage, seat)?;
+    let now = env.block.time.seconds();
+    let mut role = filling::role(storage, name)?;
+    let mut roster = Roster::load(storage, Some(name))?;
+    if name == office {
+        check_vacancy(&roster, &role, seat, now)?;
+        roster.mark_interim(seat);
+        role.term = Some(role.term.unwrap_or(YEAR).min(YEAR));
+    }
+    filling::check_place(&roster, &role, Some(seat), now)?;
+    filling::fill(storage, env, response, (&role, roster), seat, true)
+}

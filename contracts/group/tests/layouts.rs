@@ -234,7 +234,7 @@ fn a_nested_change_is_noticed_and_a_renamed_field_is_not() {
     let before = Sources::read(&|text| text).tables();
     let mut changed = tables("pub min_seats: u32,", "pub min_seats: Option<u32>,");
     changed.retain(|namespace, layout| before[namespace] != *layout);
-    assert_eq!(join(changed.into_keys()), "a,c,d");
+    assert_eq!(join(changed.into_keys()), "<,a,c,d,p");
     assert_eq!(tables("pub min_seats: u32,", "pub fewest: u32,"), before);
 }
 

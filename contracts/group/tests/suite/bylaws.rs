@@ -1,6 +1,7 @@
 //! Bylaws, elections and secret ballots, with the real ballot box and real encryption.
 
 mod attempts;
+mod boards;
 mod changes;
 mod elections;
 mod formalities;

@@ -5,6 +5,7 @@
 
 mod arena;
 mod assembly;
+mod board;
 mod chores;
 mod circle;
 mod cooperative;

@@ -2,13 +2,13 @@
 
 use std::fmt::Debug;
 
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_group::msg::{ExecuteMsg, GroupMsg};
 use folkmoot_presets::Preset;
 use folkmoot_rules::Status;
 
 use super::arena::Arena;
 use super::cooperative::Defence;
-use super::{cooperative, founder, meetings, minority, moves, search, theft};
+use super::{board, cooperative, founder, meetings, minority, moves, search, theft};
 use crate::world::Tale;
 
 /// The kinds that can't succeed during an attack, each with the reason.
@@ -40,6 +40,7 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
         ));
     }
     reached.extend(search(Preset::all(), 100, &[], minority::attack));
+    reached.extend(search(board::presets(), 100, &[], board::attack));
     for attack in [
         meetings::attack,
         founder::attack,
@@ -73,7 +74,11 @@ impl Arena {
     pub(super) fn finish(&self) -> Tale<String> {
         let world = &self.coop.world;
         for (group, json) in world.take_accepted() {
-            let msg: ExecuteMsg = serde_json::from_slice(&json).unwrap();
+            let Ok(msg) = serde_json::from_slice::<ExecuteMsg>(&json) else {
+                let added: GroupMsg = serde_json::from_slice(&json).unwrap();
+                self.note(&format!("GroupMsg::{}", variant(&added)));
+                continue;
+            };
             self.note(&format!("ExecuteMsg::{}", variant(&msg)));
             let ExecuteMsg::Execute { proposal } = msg else {
                 continue;

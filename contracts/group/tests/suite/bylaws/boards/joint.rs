@@ -1,0 +1,113 @@
+//! A board casts the group's vote in a federation, and a federation has special rules of its own.
+
+use super::*;
+
+const LEAD_TIME: Seconds = Seconds::days(3);
+const PERIOD: Seconds = Seconds::days(14);
+
+/// Returns a joint group of the co-op and of member 1 in person.
+fn federation(coop: &Coop, name: &str) -> Group {
+    let rules = charter()
+        .decides(Rule::majority(), PERIOD)
+        .upstream(Rule::majority(), PERIOD);
+    let founding = coop
+        .world
+        .group(name)
+        .charter(&rules)
+        .people([coop.member(1)]);
+    let joint = founding.group_seat(&coop.group, LEAD_TIME).found();
+    coop.decides(actions::join(&joint, LEAD_TIME));
+    joint
+}
+
+fn represented() -> (Coop, Group) {
+    let coop = Coop::with_board();
+    let joint = federation(&coop, "Federation");
+    let topic = Topic::JointVote(joint.address.to_string());
+    coop.decides(coop.editing(|rules| rules.rules[0].topics.push(topic)));
+    (coop, joint)
+}
+
+/// Opens a joint proposal, and returns the co-op's mirror.
+fn asked(coop: &Coop, joint: &Group, actions: Vec<Action>) -> Proposal {
+    let proposal = coop.member(1).proposes(joint, "Together", actions);
+    proposal.fan_out().ok();
+    coop.group.mirror_of(&proposal)
+}
+
+#[test]
+fn the_board_votes_by_its_own_rule_in_the_named_federation_only() {
+    let (coop, joint) = represented();
+    let mirror = asked(&coop, &joint, vec![]);
+    assert_eq!(mirror.weight_of(1), 0);
+    mirror.is_voted([coop.member(8), coop.member(9)], [coop.member(7)]);
+    mirror.roll_up().ok();
+    assert_eq!(joint.newest().view().tally.seats.yes, 1);
+
+    let other = federation(&coop, "Another");
+    assert_eq!(asked(&coop, &other, vec![]).view().electorate.seats, 9);
+}
+
+#[test]
+fn recalled_directors_lose_the_vote_and_the_members_get_it_back() {
+    let (coop, joint) = represented();
+    let open = asked(&coop, &joint, vec![]);
+    coop.decides(release(8, BOARD));
+    coop.decides(release(9, BOARD));
+    coop.member(8)
+        .tries_to_vote(&open, Choice::Yes)
+        .refused("seat 8");
+    assert_eq!(asked(&coop, &joint, vec![]).view().electorate.seats, 9);
+}
+
+#[test]
+fn the_board_spends_nothing_through_a_federation() {
+    let (coop, joint) = represented();
+    let group = joint.address.to_string();
+    let amount = cosmwasm_std::coin(1, DENOM);
+    for action in [
+        Action::Stake {
+            group: group.clone(),
+            amount: vec![amount.clone()],
+        },
+        Action::Pledge {
+            group: group.clone(),
+            amount: amount.clone(),
+        },
+        Action::PayShare { group, amount },
+        actions::leave(&joint),
+        actions::join(&joint, LEAD_TIME),
+    ] {
+        coop.board_cannot(action, "doesn't cover");
+    }
+}
+
+#[test]
+fn a_short_special_rule_leaves_member_groups_their_time() {
+    let (coop, joint) = represented();
+    let quick = SpecialRule::for_members(
+        "quick",
+        vec![Topic::Statement],
+        Round::new(Rule::majority(), Seconds(60)),
+    );
+    let changes = vec![RuleChange::replace_special_rules(
+        SpecialRules::default(),
+        SpecialRules::new(vec![quick]),
+    )];
+    let mirror = asked(
+        &coop,
+        &joint,
+        vec![Action::ChangeRules {
+            version: 1,
+            changes,
+        }],
+    );
+    mirror.is_voted(&coop.people[6..], []);
+    mirror.roll_up().ok();
+    coop.member(1).votes(&joint.newest(), Choice::Yes);
+    takes_effect(&joint.newest());
+
+    asked(&coop, &joint, vec![]);
+    let view = joint.newest().view();
+    assert_eq!(view.deadline, PERIOD.after(view.opened_at));
+}

@@ -102,6 +102,24 @@ impl<'a> AmountFormat<'a> {
         Ok(sign * units)
     }
 
+    /// Internal. Like [`read_signed`](Self::read_signed), for a cell that a spreadsheet has formatted, such as `$1,500` or
+    /// `($20.00)`.
+    #[doc(hidden)]
+    pub fn read_cell(self, cell: &str) -> Result<i64, AmountError> {
+        let number = self.without_unit(cell);
+        let in_brackets = number.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+        let negated = in_brackets.or_else(|| number.strip_prefix(['-', '−'])).or_else(|| number.strip_suffix('-').filter(|rest| !rest.ends_with([',', '.'])));
+        let digits = negated.unwrap_or(number).trim_end_matches('-');
+        let has_unit = number != cell.trim() || self.without_unit(digits) != digits;
+        let marks_thousands = has_unit || digits.contains(',') && self.decimal_mark != ',';
+        let units = match self.read(digits) {
+            Err(AmountError::Ambiguous { thousands, .. }) if marks_thousands && self.decimals < 3 => self.read(&thousands)?,
+            read => read?,
+        };
+        let units = i64::try_from(units).map_err(|_| AmountError::TooLarge)?;
+        Ok(if negated.is_some() { -units } else { units })
+    }
+
     fn without_unit(self, text: &str) -> &str {
         let text = text.trim();
         let is_symbol = |character| {

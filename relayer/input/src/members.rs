@@ -6,11 +6,14 @@
 pub(crate) mod cells;
 mod contacts;
 mod content;
+mod days;
+mod details;
 mod file;
 mod headings;
 mod lapse;
 mod lines;
 mod list;
+mod offices;
 mod problem;
 mod question;
 mod statuses;
@@ -20,26 +23,46 @@ mod values;
 use crate::clean;
 /// Internal.
 #[doc(hidden)]
+pub use days::{days_in, order_of_days};
+/// Internal.
+#[doc(hidden)]
+pub use details::Details;
+/// Internal.
+#[doc(hidden)]
 pub use file::{ListFileError, decode_list, sheets_in};
 use headings::Headings;
 pub use list::{Member, MemberList};
+/// Internal.
+#[doc(hidden)]
+pub use offices::ListedOffice;
 pub use problem::{Column, Fault, Notice, Problem};
 /// Internal.
 #[doc(hidden)]
 pub use question::{Need, StatusAnswer, StatusQuestion};
+use table::Scope;
 pub use values::{has_email, has_full_email, split_wallets};
 
 impl MemberList {
     /// Reads a list. Problems are reported when the rows are asked for.
     pub fn parse(text: &str) -> Self {
+        Self::parse_columns(text, Scope::People)
+    }
+
+    /// Internal. Like [`Self::parse`], and also reads each row's [`Details`].
+    #[doc(hidden)]
+    pub fn parse_with_details(text: &str) -> Self {
+        Self::parse_columns(text, Scope::Details)
+    }
+
+    fn parse_columns(text: &str, scope: Scope) -> Self {
         let text = clean(text).replace("\r\n", "\n");
         let (text, hidden_lines) = file::without_hidden_marks(&text);
-        let mut list = Self::read(&text);
+        let mut list = Self::read(&text, scope);
         list.mark_lapsed(&hidden_lines, file::HIDDEN_MARK.trim_start());
         list
     }
 
-    fn read(text: &str) -> Self {
+    fn read(text: &str, scope: Scope) -> Self {
         let mut list = Self::default();
         if contacts::read(text, &mut list) {
             return list;
@@ -52,7 +75,7 @@ impl MemberList {
             .or_else(by_content)
             .filter(|_| !is_pairs)
         {
-            Some(headings) => table::read(text, &headings, &mut list),
+            Some(headings) => table::read(text, &headings, scope, &mut list),
             None => lines::read(text, is_pairs, &mut list),
         }
         if !has_wallets
@@ -60,7 +83,7 @@ impl MemberList {
             && let Some(headings) = Headings::absent(text)
         {
             list = Self::default();
-            table::read(text, &headings, &mut list);
+            table::read(text, &headings, scope, &mut list);
         }
         list
     }

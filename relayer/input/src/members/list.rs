@@ -10,6 +10,7 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
+use super::details::Details;
 use super::problem::{Fault, Notice, Problem};
 use super::question::{StatusAnswer, StatusQuestion};
 use super::values::{self, has_email, has_full_email};
@@ -49,6 +50,9 @@ pub struct Member {
     /// Internal. The day in a column such as `Expires`.
     #[doc(hidden)]
     pub last_day: Option<Date>,
+    /// Internal. Empty unless the list was read with [`MemberList::parse_with_details`].
+    #[doc(hidden)]
+    pub details: Details,
 }
 
 impl MemberList {

@@ -6,18 +6,27 @@ use folkmoot_api::msg::Standing;
 
 use super::cells::{Row, is_blank, is_declaration};
 use super::content;
+use super::details::DetailColumns;
 use super::headings::{
     EMAIL, FIRST_NAME, Headings, LAST_NAME, MAYBE_STANDING, MAYBE_WALLET, MAYBE_WEIGHT, NAME,
     PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, SURNAME_PREFIX, WALLET, WEIGHT,
 };
 use super::lapse::Lapses;
 use super::list::{Member, MemberList};
+use super::offices::has_only_usual;
 use super::problem::{Column, Fault, Notice};
 use super::statuses;
 use super::values::{self, emails, has_wallet, is_wallet};
 
 /// The most unused columns that are searched for statuses.
 const MAX_ASKED_COLUMNS: usize = 200;
+
+/// Which columns the caller can use. A notice names the others.
+#[derive(Clone, Copy)]
+pub enum Scope {
+    People,
+    Details,
+}
 
 /// The position of each column that is read.
 struct Columns {
@@ -29,13 +38,20 @@ struct Columns {
     email: Option<usize>,
     standing: Option<usize>,
     weight: Option<usize>,
+    details: DetailColumns,
 }
 
-pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
+pub fn read(text: &str, headings: &Headings<'_>, scope: Scope, list: &mut MemberList) {
     let mut skipped = titles(text, headings.line, list);
-    let rows = rows(headings, &mut skipped, list);
+    let mut rows = rows(headings, &mut skipped, list);
+    let details = match scope {
+        Scope::People => DetailColumns::default(),
+        Scope::Details => DetailColumns::of(headings, &rows),
+    };
+    let totals = rows.extract_if(.., |row| details.is_total(row));
+    skipped.extend(totals.map(|row| row.line));
     list.note(Notice::SkippedLines, skipped);
-    let columns = Columns::of(headings, &rows, &mut list.notices);
+    let columns = Columns::of(headings, &rows, details, &mut list.notices);
     if columns.name.is_empty() {
         list.add(headings.line.max(1), Err(Fault::UnknownColumns));
         return;
@@ -87,14 +103,21 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
         rows.iter()
             .filter(|row| lapsed.binary_search(&row.line).is_err()),
     );
-    for &column in ignored.iter().take(MAX_ASKED_COLUMNS) {
-        list.questions.extend(statuses::questions(
-            &name_column(headings, column),
-            column,
-            &current,
-        ));
-    }
+    ask_statuses(headings, &columns, &ignored, &current, list);
     list.note(Notice::Lapsed, lapsed);
+}
+
+fn ask_statuses(headings: &Headings<'_>, columns: &Columns, ignored: &BTreeSet<usize>, rows: &[&Row], list: &mut MemberList) {
+    let questions = |column| statuses::questions(&name_column(headings, column), column, rows);
+    for &column in ignored.iter().take(MAX_ASKED_COLUMNS) {
+        list.questions.extend(questions(column));
+    }
+    // A column such as `Role` can mix offices with kinds of membership.
+    if let Some(column) = columns.details.office.filter(|column| columns.standing != Some(*column)) {
+        let mut asked = questions(column);
+        asked.retain(|question| !has_only_usual(&question.value));
+        list.questions.extend(asked);
+    }
 }
 
 fn name_column(headings: &Headings<'_>, column: usize) -> Column {
@@ -201,7 +224,7 @@ fn name_by_heading(headings: &Headings<'_>, rows: &[Row]) -> Vec<usize> {
 }
 
 impl Columns {
-    fn of(headings: &Headings<'_>, rows: &[Row], notices: &mut Vec<Notice>) -> Self {
+    fn of(headings: &Headings<'_>, rows: &[Row], details: DetailColumns, notices: &mut Vec<Notice>) -> Self {
         let named = |kind| headings.columns(kind).next();
         let holding = |kind, is_wanted: fn(&str) -> bool| {
             let holds = |column: &usize| {
@@ -228,6 +251,7 @@ impl Columns {
         let is_weight = |cell: &str| values::weight(cell).is_some();
         Self {
             name,
+            details,
             wallet,
             other_wallets: headings.columns(WALLET).skip(1).collect(),
             email,
@@ -257,6 +281,7 @@ impl Columns {
             .flat_map(|row| (0..row.cells.len()).filter(move |column| row.cell(*column).is_some()));
         filled
             .filter(|column| !self.name.contains(column) && !read.contains(&Some(*column)))
+.filter(|column| !self.details.contains(*column))
             .collect()
     }
 
@@ -308,6 +333,7 @@ impl Columns {
         }
         let cell = |column: Option<usize>| row.cell(column?);
         let standing = match cell(self.standing) {
+            Some(cell) if self.standing == self.details.office && has_only_usual(cell) => Standing::Core,
             Some(cell) => {
                 values::standing_in_table(cell).ok_or_else(|| Fault::Standing(cell.to_owned()))?
             }
@@ -344,6 +370,7 @@ impl Columns {
                 .map(str::to_owned),
             standing,
             weight,
+            details: self.details.read(row),
             ..Member::default()
         })
     }

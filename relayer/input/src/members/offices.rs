@@ -1,0 +1,74 @@
+//! Recognises the offices in a cell such as `Secretary, board`.
+
+use crate::fold::{is_listed, key, words};
+
+/// The presets' name of each office, and other words for it.
+const SYNONYMS: [(&str, &str); 4] = [
+    (
+        "chair",
+        "chair chairman chairwoman chairperson cochair president copresident presidente presidenta presidencia \
+         vorsitz vorsitzender vorsitzende voorzitter",
+    ),
+    (
+        "secretary",
+        "secretary honsecretary honsec companysecretary secretario secretaria secretaire schriftfuhrer \
+         schriftfuhrerin secretaris",
+    ),
+    (
+        "treasurer",
+        "treasurer hontreasurer cotreasurer tesorero tesorera tesoreria tresorier tresoriere kassenwart \
+         kassenwartin schatzmeister schatzmeisterin penningmeester",
+    ),
+    ("board", BOARD),
+];
+pub const BOARD: &str = "board boardmember boardofdirectors director directors directoratlarge memberatlarge trustee \
+    committee committeemember junta juntadirectiva consejo consejorector consejero consejera vocal vorstand \
+    vorstandsmitglied administrateur administratrice bestuur bestuurslid";
+const NO_OFFICE: &str = "member members ordinarymember none no na socio socia miembro ninguno mitglied membre lid";
+
+/// Internal. One of the offices in a cell.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ListedOffice {
+    /// Has the presets' name, such as `chair` for `President`.
+    Usual(&'static str),
+    /// As it was written. It may be a job or a kind of membership instead.
+    Other(String),
+}
+
+fn usual(word: &str) -> Option<ListedOffice> {
+    let found = SYNONYMS.iter().find(|(_, all)| is_listed(all, word));
+    found.map(|(name, _)| ListedOffice::Usual(name))
+}
+
+/// Reads `Board member` as one office, and `Secretary-Treasurer` as two. `Vice chair` is none of the usual ones.
+fn all_usual(part: &str) -> Option<Vec<ListedOffice>> {
+    if let Some(office) = usual(&key(part)) {
+        return Some(vec![office]);
+    }
+    let mut words = words(part);
+    words.retain(|word| !is_listed("and of the member y und et", word));
+    words.iter().map(|word| usual(word)).collect()
+}
+
+pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
+    let mut all = Vec::new();
+    if is_listed(NO_OFFICE, &key(cell)) {
+        return all;
+    }
+    for part in cell.split([',', ';', '/', '+', '(', ')', '\n']) {
+        // A single letter is an ending, as in `Tesorero/a`.
+        let is_ending = part.trim().len() < 2;
+        if is_ending || is_listed(NO_OFFICE, &key(part)) {
+            continue;
+        }
+        let other = || vec![ListedOffice::Other(part.trim().to_owned())];
+        all.extend(all_usual(part).unwrap_or_else(other));
+    }
+    all
+}
+
+/// Whether a cell has nothing that could be a kind of membership, such as `Junior`.
+pub fn has_only_usual(cell: &str) -> bool {
+    let offices = offices_in(cell);
+    offices.iter().all(|office| matches!(office, ListedOffice::Usual(_)))
+}

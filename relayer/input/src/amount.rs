@@ -107,13 +107,25 @@ impl<'a> AmountFormat<'a> {
     #[doc(hidden)]
     pub fn read_cell(self, cell: &str) -> Result<i64, AmountError> {
         let number = self.without_unit(cell);
-        let in_brackets = number.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
-        let negated = in_brackets.or_else(|| number.strip_prefix(['-', '−'])).or_else(|| number.strip_suffix('-').filter(|rest| !rest.ends_with([',', '.'])));
+        let in_brackets = number
+            .strip_prefix('(')
+            .and_then(|rest| rest.strip_suffix(')'));
+        let negated = in_brackets
+            .or_else(|| number.strip_prefix(['-', '−']))
+            .or_else(|| {
+                number
+                    .strip_suffix('-')
+                    .filter(|rest| !rest.ends_with([',', '.']))
+            });
         let digits = negated.unwrap_or(number).trim_end_matches('-');
         let has_unit = number != cell.trim() || self.without_unit(digits) != digits;
         let marks_thousands = has_unit || digits.contains(',') && self.decimal_mark != ',';
         let units = match self.read(digits) {
-            Err(AmountError::Ambiguous { thousands, .. }) if marks_thousands && self.decimals < 3 => self.read(&thousands)?,
+            Err(AmountError::Ambiguous { thousands, .. })
+                if marks_thousands && self.decimals < 3 =>
+            {
+                self.read(&thousands)?
+            }
             read => read?,
         };
         let units = i64::try_from(units).map_err(|_| AmountError::TooLarge)?;

@@ -28,6 +28,8 @@ struct Mailing {
     words: Words,
     group_name: String,
     inviter: String,
+    /// The paragraph about a new group's officers. It is empty for any other group.
+    officers: String,
     /// A new address for the only recipient.
     corrected_email: Option<String>,
     seed: Seed,
@@ -52,6 +54,7 @@ pub fn send_once_issued(
     view: &BatchView<'_>,
     draft: &Draft,
     corrected_email: Option<String>,
+    officers: &[String],
 ) {
     let resolver = cx.resolver();
     let mut recipients = Vec::from_iter(draft.people.iter().map(|invitee| Recipient {
@@ -71,6 +74,14 @@ pub fn send_once_issued(
         },
         group_name: view.group.name().to_owned(),
         inviter: inviter.map(|seat| seat.name.clone()).unwrap_or_default(),
+        officers: match officers {
+            [] => String::new(),
+            _ => format!(
+                "{}\n{}",
+                say!(cx.words, "mail-invitation-officers"),
+                officers.join("\n")
+            ),
+        },
         corrected_email,
         seed: draft.seed.clone(),
         expires: draft.expires,
@@ -210,7 +221,7 @@ impl Mailing {
         // Some mail filters remove the fragment of a link.
         let code = link.rsplit('#').next().unwrap_or_default();
         let code = format!("{}\n{code}", say!(words, "mail-invitation-code"));
-        let paragraphs = [
+        let mut paragraphs = vec![
             say!(
                 words,
                 "mail-greeting",
@@ -219,6 +230,7 @@ impl Mailing {
             say!(words, "mail-invitation", inviter = inviter, group = group),
             link,
             code,
+            self.officers.clone(),
             say!(
                 words,
                 "invitation-is-personal",
@@ -226,6 +238,7 @@ impl Mailing {
             ),
             say!(words, "mail-invitation-unknown"),
         ];
+        paragraphs.retain(|paragraph| !paragraph.is_empty());
         Letter::new(address, subject, paragraphs.join("\n\n")).with_id(&recipient.message_id)
     }
 }

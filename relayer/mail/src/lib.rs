@@ -6,6 +6,7 @@
 //! **This crate is internal and unsupported,** except for the items that `folkmoot-pages` exports.
 #![doc(hidden)]
 
+mod absent;
 mod address;
 mod config;
 pub mod confirmation;

@@ -87,6 +87,9 @@ impl Mailer {
                 up_to_date.insert(to, next_deadline);
             }
         }
+        for group in chain.groups.values() {
+            logged(crate::absent::send_news(&site, group, now, &mut round).await);
+        }
         // The secretary hears of a rejected address.
         for wallet in &round.rejected {
             self.edited_groups.note_groups_of(&chain, wallet);

@@ -144,10 +144,13 @@ fn csv(entries: &[RegisterEntry]) -> String {
     let has_departures = entries.iter().any(|entry| entry.left_at.is_some());
     let mut columns = Vec::from(COLUMNS.map(str::to_owned));
     columns.push("joined_utc".to_owned());
+    let has_earlier_dates = entries.iter().any(|entry| entry.member_since.is_some());
+    columns.extend(has_earlier_dates.then(|| "joined_organisation".to_owned()));
     columns.extend(has_departures.then(|| "left_utc".to_owned()));
     let rows = entries.iter().map(|entry| {
         let mut row = Vec::from(cells(entry));
         row.push(spreadsheet_time(entry.joined_at));
+        row.extend(has_earlier_dates.then(|| entry.member_since.clone().unwrap_or_default()));
         let left = entry.left_at.map(spreadsheet_time).unwrap_or_default();
         row.extend(has_departures.then_some(left));
         row

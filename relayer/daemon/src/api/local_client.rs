@@ -5,6 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
 use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::founding::SetUp;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
@@ -144,6 +145,17 @@ impl Intake for LocalClient {
             Some((batch, until)) => founding.with_invitations_and_bylaws(batch, until, bylaws),
             None => founding.batches_with_bylaws(None, bylaws).map(flatten),
         };
+        self.create(founding, messages).await
+    }
+
+    async fn found_with_set_up(
+        &self,
+        founding: &Founding,
+        invitations: Option<(BatchSpec, u64)>,
+        bylaws: Option<&Bylaws>,
+        set_up: SetUp,
+    ) -> Result<(), Refusal> {
+        let messages = founding.with_set_up(invitations, bylaws, set_up);
         self.create(founding, messages).await
     }
 

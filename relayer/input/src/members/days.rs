@@ -31,7 +31,9 @@ pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
             (Some(year), None) => (year, month(second)?),
             (None, Some(year)) => (year, month(first)?),
             // Excel writes May 2028 as `May-28`.
-            (None, None) if cell.contains('-') && second.len() == 2 => (2000 + second.parse::<i16>().ok()?, month_called(first)?),
+            (None, None) if cell.contains('-') && second.len() == 2 => {
+                (2000 + second.parse::<i16>().ok()?, month_called(first)?)
+            }
             (None, None) => return None,
         },
         _ => return None,
@@ -47,7 +49,10 @@ pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
 pub fn order_of_days<'a>(cells: &[&'a str]) -> Result<DateOrder, &'a str> {
     let mut doubtful = None;
     for cell in cells {
-        match (days_in(cell, DateOrder::DayFirst), days_in(cell, DateOrder::MonthFirst)) {
+        match (
+            days_in(cell, DateOrder::DayFirst),
+            days_in(cell, DateOrder::MonthFirst),
+        ) {
             (Some(_), None) => return Ok(DateOrder::DayFirst),
             (None, Some(_)) => return Ok(DateOrder::MonthFirst),
             // No country writes the month first with dots.

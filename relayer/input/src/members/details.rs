@@ -7,9 +7,11 @@ use super::offices::{BOARD, ListedOffice, offices_in};
 use super::values::standing_in_table;
 use crate::fold::{is_listed, key, words};
 
-const OFFICE: &str = "office offices officer officeheld boardrole boardposition committeerole cargo cargos amt";
+const OFFICE: &str =
+    "office offices officer officeheld boardrole boardposition committeerole cargo cargos amt";
 /// Read as the office only if the column names one of the usual offices.
-const MAYBE_OFFICE: &str = "role roles position post title function rol puesto funktion fonction functie";
+const MAYBE_OFFICE: &str =
+    "role roles position post title function rol puesto funktion fonction functie";
 const TERM_END: &str = "termends termend termenddate endofterm termexpires termexpiry termexpiration termuntil \
     officeuntil inofficeuntil findelmandato findemandato mandatohasta amtszeitbis findemandat";
 /// Read as the end of a term only if nobody but officers has one. Otherwise it may end a membership.
@@ -72,13 +74,19 @@ fn filled(row: &Row, column: usize) -> Option<&str> {
 fn headed(headings: &Headings<'_>, list: &str) -> Vec<usize> {
     let keys = Vec::from_iter(headings.cells.iter().map(|heading| {
         let mut words = words(heading.split('(').next().unwrap_or_default());
-        words.retain(|word| !is_listed("eur usd gbp chf cad aud", word) && word.parse::<u16>().is_err());
+        words.retain(|word| {
+            !is_listed("eur usd gbp chf cad aud", word) && word.parse::<u16>().is_err()
+        });
         words.concat()
     }));
     let mut columns = Vec::new();
     for wanted in list.split_ascii_whitespace() {
         // Of `Arrears 2026` and `Arrears 2027`, the later one is usually on the right.
-        columns.extend((0..keys.len()).rev().filter(|column| keys[*column] == wanted));
+        columns.extend(
+            (0..keys.len())
+                .rev()
+                .filter(|column| keys[*column] == wanted),
+        );
     }
     columns
 }
@@ -93,7 +101,9 @@ impl DetailColumns {
         let has_digit = |cell: &str| cell.contains(char::is_numeric);
         let has_usual = |cell: &str| {
             let offices = offices_in(cell);
-            offices.iter().any(|office| matches!(office, ListedOffice::Usual(_)))
+            offices
+                .iter()
+                .any(|office| matches!(office, ListedOffice::Usual(_)))
         };
         let is_tick = |cell: &str| is_listed(YES, &key(cell)) || is_listed(NO, &key(cell));
         let mut found = Self {
@@ -110,7 +120,9 @@ impl DetailColumns {
         };
         if found.share.is_none() {
             found.share = holding(SHARES, has_digit);
-            found.may_count_shares = found.share.is_some_and(|column| cells(column).all(|cell| cell.parse::<u32>().is_ok()));
+            found.may_count_shares = found
+                .share
+                .is_some_and(|column| cells(column).all(|cell| cell.parse::<u32>().is_ok()));
         }
         if found.term_end.is_none() {
             found.term_end = holding(MAYBE_TERM_END, has_digit).filter(|column| {
@@ -122,13 +134,25 @@ impl DetailColumns {
     }
 
     pub fn contains(&self, column: usize) -> bool {
-        [self.office, self.board, self.term_end, self.joined, self.share, self.owed].contains(&Some(column))
+        [
+            self.office,
+            self.board,
+            self.term_end,
+            self.joined,
+            self.share,
+            self.owed,
+        ]
+        .contains(&Some(column))
     }
 
     /// Whether a row adds up the others. It would otherwise be a member who owns every share again.
     pub fn is_total(&self, row: &Row) -> bool {
-        let has_amount = [self.share, self.owed].into_iter().flatten().any(|column| row.cell(column).is_some());
-        let others = (0..row.cells.len()).filter(|column| ![self.share, self.owed].contains(&Some(*column)));
+        let has_amount = [self.share, self.owed]
+            .into_iter()
+            .flatten()
+            .any(|column| row.cell(column).is_some());
+        let others =
+            (0..row.cells.len()).filter(|column| ![self.share, self.owed].contains(&Some(*column)));
         let mut labels = others.filter_map(|column| row.cell(column));
         has_amount && labels.all(|label| !label.contains(char::is_alphabetic) || is_total(label))
     }

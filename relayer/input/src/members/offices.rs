@@ -24,7 +24,8 @@ const SYNONYMS: [(&str, &str); 4] = [
 pub const BOARD: &str = "board boardmember boardofdirectors director directors directoratlarge memberatlarge trustee \
     committee committeemember junta juntadirectiva consejo consejorector consejero consejera vocal vorstand \
     vorstandsmitglied administrateur administratrice bestuur bestuurslid";
-const NO_OFFICE: &str = "member members ordinarymember none no na socio socia miembro ninguno mitglied membre lid";
+const NO_OFFICE: &str =
+    "member members ordinarymember none no na socio socia miembro ninguno mitglied membre lid";
 
 /// Internal. One of the offices in a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -70,5 +71,7 @@ pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
 /// Whether a cell has nothing that could be a kind of membership, such as `Junior`.
 pub fn has_only_usual(cell: &str) -> bool {
     let offices = offices_in(cell);
-    offices.iter().all(|office| matches!(office, ListedOffice::Usual(_)))
+    offices
+        .iter()
+        .all(|office| matches!(office, ListedOffice::Usual(_)))
 }

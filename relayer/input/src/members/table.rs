@@ -107,13 +107,23 @@ pub fn read(text: &str, headings: &Headings<'_>, scope: Scope, list: &mut Member
     list.note(Notice::Lapsed, lapsed);
 }
 
-fn ask_statuses(headings: &Headings<'_>, columns: &Columns, ignored: &BTreeSet<usize>, rows: &[&Row], list: &mut MemberList) {
+fn ask_statuses(
+    headings: &Headings<'_>,
+    columns: &Columns,
+    ignored: &BTreeSet<usize>,
+    rows: &[&Row],
+    list: &mut MemberList,
+) {
     let questions = |column| statuses::questions(&name_column(headings, column), column, rows);
     for &column in ignored.iter().take(MAX_ASKED_COLUMNS) {
         list.questions.extend(questions(column));
     }
     // A column such as `Role` can mix offices with kinds of membership.
-    if let Some(column) = columns.details.office.filter(|column| columns.standing != Some(*column)) {
+    if let Some(column) = columns
+        .details
+        .office
+        .filter(|column| columns.standing != Some(*column))
+    {
         let mut asked = questions(column);
         asked.retain(|question| !has_only_usual(&question.value));
         list.questions.extend(asked);
@@ -224,7 +234,12 @@ fn name_by_heading(headings: &Headings<'_>, rows: &[Row]) -> Vec<usize> {
 }
 
 impl Columns {
-    fn of(headings: &Headings<'_>, rows: &[Row], details: DetailColumns, notices: &mut Vec<Notice>) -> Self {
+    fn of(
+        headings: &Headings<'_>,
+        rows: &[Row],
+        details: DetailColumns,
+        notices: &mut Vec<Notice>,
+    ) -> Self {
         let named = |kind| headings.columns(kind).next();
         let holding = |kind, is_wanted: fn(&str) -> bool| {
             let holds = |column: &usize| {
@@ -281,7 +296,7 @@ impl Columns {
             .flat_map(|row| (0..row.cells.len()).filter(move |column| row.cell(*column).is_some()));
         filled
             .filter(|column| !self.name.contains(column) && !read.contains(&Some(*column)))
-.filter(|column| !self.details.contains(*column))
+            .filter(|column| !self.details.contains(*column))
             .collect()
     }
 
@@ -333,7 +348,9 @@ impl Columns {
         }
         let cell = |column: Option<usize>| row.cell(column?);
         let standing = match cell(self.standing) {
-            Some(cell) if self.standing == self.details.office && has_only_usual(cell) => Standing::Core,
+            Some(cell) if self.standing == self.details.office && has_only_usual(cell) => {
+                Standing::Core
+            }
             Some(cell) => {
                 values::standing_in_table(cell).ok_or_else(|| Fault::Standing(cell.to_owned()))?
             }

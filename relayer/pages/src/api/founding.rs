@@ -7,7 +7,8 @@ use folkmoot_protocol::site_api::founding::{
     CHECK_FOUNDER, CREATE, CreatedGroup, FounderCheck, GroupRequest,
 };
 use folkmoot_services::Error;
-use folkmoot_services::founding::{NewGroup, Person, links};
+use folkmoot_services::founding::routes::CREATE_COMPLETE;
+use folkmoot_services::founding::{CompleteGroupRequest, NewGroup, Person, Setup, links};
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
@@ -22,6 +23,7 @@ pub(super) fn operations() -> Vec<Operation> {
     vec![
         operation!(CHECK_FOUNDER, check_founder),
         operation!(CREATE, create),
+        operation!(CREATE_COMPLETE, create_complete),
     ]
 }
 
@@ -52,6 +54,22 @@ pub(super) fn read_email(typed: &str) -> Result<String, Error> {
 }
 
 async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGroup, Refusal> {
+    found(req, input, String::new(), None).await
+}
+
+async fn create_complete(
+    req: &RequestContext,
+    input: CompleteGroupRequest,
+) -> Result<CreatedGroup, Refusal> {
+    found(req, input.group, input.purpose, Some(input.setup)).await
+}
+
+async fn found(
+    req: &RequestContext,
+    input: GroupRequest,
+    purpose: String,
+    setup: Option<Setup>,
+) -> Result<CreatedGroup, Refusal> {
     let permission = creation::permission(req, input.link_secret.as_deref()).await?;
     if input.seed.len() < MIN_SEED {
         let detail = format!(
@@ -69,9 +87,10 @@ async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGrou
             standing: invitee.standing,
         });
     }
-    let bylaws = input
-        .bylaws
-        .then(|| folkmoot_presets::default_bylaws(&input.charter, ""));
+    let bylaws = input.bylaws.then(|| match setup {
+        Some(_) => folkmoot_presets::officers::bylaws(&input.charter, ""),
+        None => folkmoot_presets::default_bylaws(&input.charter, ""),
+    });
     let group = NewGroup {
         group: InstantiateMsg {
             name: input.name,
@@ -84,12 +103,16 @@ async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGrou
         profile: Profile {
             privacy: Privacy::Members,
             currency: input.currency.unwrap_or_default(),
+            purpose,
             ..Profile::default()
         },
         founder_email: input.email.as_deref().map(read_email).transpose()?,
     };
     let sponsor = creation::sponsor(req).await?;
-    let sealed = group.seal(req.services(), sponsor, &input.seed)?;
+    let sealed = match setup {
+        Some(setup) => group.seal_with(req.services(), sponsor, &input.seed, setup)?,
+        None => group.seal(req.services(), sponsor, &input.seed)?,
+    };
     let confirmation_sent = match input.dry_run {
         true => None,
         false => {

@@ -5,6 +5,7 @@ mod bank_account;
 mod books;
 mod comments;
 mod federation;
+mod first_steps;
 mod founding;
 mod groups;
 mod invitations;

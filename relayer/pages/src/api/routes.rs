@@ -31,6 +31,7 @@ const MAX_LARGE_BODY: usize = 3_000_000;
 pub(super) fn operations() -> Vec<Operation> {
     let mut all = Vec::new();
     all.extend(super::founding::operations());
+    all.extend(super::first_steps::operations());
     all.extend(super::invitations::operations());
     all.extend(super::texts::operations());
     all.extend(super::sign_in::operations());

@@ -144,8 +144,8 @@ fn group_routes() -> Router<Pages> {
         .route("/", page!(groups::overview::show, await))
         .route("/about", page!(groups::about::show, await))
         .route("/charter", page!(rules::screen::show))
-        .route("/seats", page!(members::list::show))
-        .route("/seats/{id}", page!(seats::show))
+        .route("/seats", page!(members::list::show, await))
+        .route("/seats/{id}", page!(seats::show, await))
         .route("/roles", page!(roles::show))
         .route("/proposals", page!(proposals::list::show, await))
         .route("/proposals/{id}", page!(proposals::show, await))
@@ -163,6 +163,7 @@ fn group_routes() -> Router<Pages> {
             page!(partner_votes::download_own, await),
         )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
+        .merge(first_steps_routes())
         .merge(election_routes())
         .merge(meeting_routes())
         .route("/house", page!(house::show, await))
@@ -292,6 +293,16 @@ fn meeting_routes() -> Router<Pages> {
         )
         .route("/meetings/{id}/notice", page!(notice::show, await))
         .route("/proposals/{id}/amend", page!(motions::amend, await))
+}
+
+fn first_steps_routes() -> Router<Pages> {
+    Router::new()
+        .route("/officers", page!(founding::officers::show, await))
+        .route("/opening", page!(books::opening::show, await))
+        .route(
+            "/joining-dates",
+            page!(register::joining_dates::show, await),
+        )
 }
 
 fn election_routes() -> Router<Pages> {

@@ -12,6 +12,7 @@ pub(crate) mod former;
 mod forms;
 pub(crate) mod fund;
 pub(crate) mod funding;
+pub(crate) mod opening;
 mod orders;
 pub(crate) mod parts;
 pub(crate) mod report;
@@ -36,7 +37,7 @@ impl RequestContext {
     }
 
     /// Formats an amount of a currency such as `EUR`, given in its smallest unit.
-    fn price(&self, units: i64, currency: &str) -> String {
+    pub(crate) fn price(&self, units: i64, currency: &str) -> String {
         let denom = folkmoot_api::books::denom(currency);
         self.words.price(
             units,

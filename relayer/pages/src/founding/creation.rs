@@ -85,6 +85,18 @@ async fn instantiate(
     let intake = &req.site.intake;
     let founding = &sealed.planned.founding;
     let wait_until = FOUNDING_WAIT.after(req.now());
+    if let Some(set_up) = sealed.set_up() {
+        // A federation waits for its voters instead, so that groups can link to it at once.
+        let wait_until = if set_up.voters.is_some() {
+            req.now()
+        } else {
+            wait_until
+        };
+        let invitations = sealed.invitations().zip(Some(wait_until));
+        return intake
+            .found_with_set_up(founding, invitations, bylaws.as_ref(), set_up.clone())
+            .await;
+    }
     match (bylaws, sealed.invitations()) {
         (Some(bylaws), batch) => {
             intake

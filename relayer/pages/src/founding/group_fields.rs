@@ -6,16 +6,17 @@ use folkmoot_api::charter::{CharterSpec, Covers};
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_input::members::has_email;
+use folkmoot_input::members::{Member, has_email};
 use folkmoot_mail::public_address;
-use folkmoot_presets::{Adjustment, Setting, deciding, default_bylaws};
+use folkmoot_presets::{Adjustment, DUES_FEDERATION, Setting, deciding, default_bylaws};
 use folkmoot_rules::{Preset, Ratio};
-use folkmoot_services::founding::{NewGroup, Person};
+use folkmoot_services::founding::{Listed, NewGroup};
 use folkmoot_words::{Language, Words, say};
 use iso_currency::Currency;
 
+use super::stage::{Mode, Stage};
 use crate::register::{Privacy, Profile};
-use crate::rules::charter::{JOINT_PRESETS, preset};
+use crate::rules::charter::JOINT_PRESETS;
 use crate::rules::joint_rule::JointRule;
 use crate::ui::{Control, Form, People};
 
@@ -69,52 +70,65 @@ pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
     labelled.collect()
 }
 
-/// Reads the fields of every step. All the members of a partner in a joint venture need a wallet. With
-/// `skips_summary`, notices about its list of members count as errors until they are confirmed.
+/// Returns the types of group that the wizard offers.
+pub(super) fn types(mode: Mode) -> Vec<folkmoot_presets::Preset> {
+    let mut all = Vec::from_iter(folkmoot_presets::Preset::all());
+    all.retain(|preset| matches!(preset, folkmoot_presets::Preset::Made(made) if !JOINT_PRESETS.contains(&made.name)));
+    all.extend(mode.is_complete().then_some(DUES_FEDERATION));
+    all
+}
+
+/// Reads the group and its members, and returns each person's row too. All the members of a partner in a joint venture need
+/// a wallet. If the summary is skipped, notices about that list count as errors until they are confirmed.
 ///
 /// A request without a privacy or a currency creates a public group without books, as programs expect. Likewise,
 /// a request without a rule for joint decisions or elections keeps the preset's.
-pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
+pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Vec<(Listed, Member)>)> {
+    let req = form.req;
     let name = form.line("name", MAX_NAME);
     let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
     let codes = all_currencies().map(|currency| currency.code());
     let currency = form.optional(|form| form.name_among("currency", codes));
     let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
     let denom = currency.as_deref().map(books::denom);
-    let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
+    let types = types(mode).into_iter();
+    let preset = form.choice(
+        "preset",
+        types.map(|preset| (preset, preset.name(), String::new())),
+    );
     let charter = charter(
         form,
         preset,
         denom.as_ref().unwrap_or(&form.req.site.settings.denom),
     );
-    let people = form.optional(|form| match (is_partner, skips_summary) {
+    let people = form.optional(|form| match (mode.is_partner, Stage::sent(req).is_none()) {
         (false, _) => form.people(),
         (true, true) => form.confirmed_members().map(People::from),
         (true, false) => form.members().map(People::from),
     });
-    let People {
-        seats,
-        mut invitees,
-        ..
-    } = people.unwrap_or_default();
-    let founder_email = form.optional(|form| founder_email(form, &mut invitees));
+    let mut people = people.unwrap_or_default();
+    let founder_email = form.optional(founder_email);
+    let own_row = take_own_row(form, mode, founder_email.as_deref(), &mut people);
     let privacy = privacy.unwrap_or_default();
-    let seats = with_founder(
-        form,
-        seats,
-        !invitees.is_empty() || privacy == Privacy::Members,
-    );
+    let is_needed = !people.invitees.is_empty() || privacy == Privacy::Members;
+    let seats = with_founder(form, people.seats, is_needed)?;
+    if seats.len() > people.seat_rows.len() {
+        people.seat_rows.insert(0, own_row);
+    }
+    let seated = (0..).map(Listed::Seat).zip(people.seat_rows);
+    let rows = Vec::from_iter(seated.chain((0..).map(Listed::Invitee).zip(people.rows)));
     let bylaws = bylaws(form, charter.as_ref());
-    let has_bylaws = !is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some();
-    Some(NewGroup {
+    let has_bylaws =
+        !mode.is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some();
+    let group = NewGroup {
         bylaws: bylaws.filter(|_| has_bylaws),
         group: InstantiateMsg {
             name: name?,
             charter: charter?,
-            seats: seats?,
+            seats,
             founded: false,
         },
-        invitees,
+        invitees: people.invitees,
         founder_email,
         profile: Profile {
             privacy,
@@ -122,7 +136,8 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
             purpose: purpose.unwrap_or_default(),
             ..Profile::default()
         },
-    })
+    };
+    Some((group, rows))
 }
 
 fn bylaws(form: &mut Form<'_>, charter: Option<&CharterSpec>) -> Option<Bylaws> {
@@ -140,20 +155,39 @@ fn bylaws(form: &mut Form<'_>, charter: Option<&CharterSpec>) -> Option<Bylaws> 
     Some(bylaws)
 }
 
-/// Reads the founder's address, and removes the founder's own row from the people to invite. The name must match too,
-/// because a household may share an address.
-fn founder_email(form: &mut Form<'_>, invitees: &mut Vec<Person>) -> Option<String> {
+fn founder_email(form: &mut Form<'_>) -> Option<String> {
     let req = form.req;
-    let email = form
-        .field("own-email", Control::Line(Vec::new()), |text| {
-            public_address(text).ok_or_else(|| req.t("fault-mail"))
-        })?
-        .to_string();
-    let name = form.text("own-name").to_lowercase();
-    invitees.retain(|person| {
-        person.name.to_lowercase() != name || !person.email.eq_ignore_ascii_case(&email)
-    });
-    Some(email)
+    form.field("own-email", Control::Line(Vec::new()), |text| {
+        let address = public_address(text).ok_or_else(|| req.t("fault-mail"))?;
+        Ok(address.to_string())
+    })
+}
+
+/// Removes the founder from the people to invite, and returns their row. The address isn't enough, because a household
+/// may share one. The name is enough if only one row has it, and no second address contradicts it.
+fn take_own_row(form: &Form<'_>, mode: Mode, email: Option<&str>, people: &mut People) -> Member {
+    let name = form.text("own-name");
+    let invitees = &people.invitees;
+    let namesakes = Vec::from_iter(
+        (0..invitees.len())
+            .filter(|index| invitees[*index].name.to_lowercase() == name.to_lowercase()),
+    );
+    let found =
+        namesakes
+            .iter()
+            .copied()
+            .find(|index| match (email, invitees[*index].email.as_str()) {
+                (None, _) | (_, "") => mode.is_complete() && namesakes.len() == 1,
+                (Some(own), listed) => own.eq_ignore_ascii_case(listed),
+            });
+    let mut row = Member::default();
+    if let Some(index) = found {
+        people.invitees.remove(index);
+        row = people.rows.remove(index);
+    }
+    row.name = name;
+    row.email = email.map(str::to_owned);
+    row
 }
 
 /// Puts the founder first, if they gave a name and aren't in the list. They must be a member to invite people, or to read a

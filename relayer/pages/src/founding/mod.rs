@@ -2,13 +2,21 @@
 //! group and pays for it. A founder has no more power in the group than any other member.
 
 pub(crate) mod creation;
+mod draft;
 mod founder_link;
 mod group;
 mod group_fields;
 mod joint;
+mod officer_rows;
+pub(crate) mod officers;
 mod partner;
 mod partnership;
+mod people;
 mod redirect;
+mod review;
+mod screen;
+mod stage;
+mod summary;
 
 use askama::Template;
 use folkmoot_api::msg::InstantiateMsg;

@@ -3,7 +3,9 @@
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
+use folkmoot_services::founding::{Checklist, checklist};
 use folkmoot_services::membership::has_closed;
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::remote;
 use folkmoot_words::say;
 
@@ -25,6 +27,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     /// Set for a group on another site.
     whereabouts: Option<String>,
+    checklist: Checklist,
     activity: Activity,
     plans: Vec<ProposalCard>,
     pager: Pager,
@@ -66,8 +69,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         true => meetings::list::next(req, group).await?,
         false => None,
     };
+    let checklist = match req.services().may(group, Operation::ReadInvitations) {
+        true => checklist(req.services(), group).await?,
+        false => Checklist::default(),
+    };
     page.screen(&Screen {
         req,
+        checklist,
         whereabouts: other_sites::whereabouts(req, group),
         lists: lists(req, group, activity.has_polls),
         activity,

@@ -3,6 +3,7 @@
 use folkmoot_mail::invitations::send_once_issued;
 use folkmoot_mail::public_address;
 use folkmoot_services::Error;
+use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::invitations::routes::{LinkAction, LinkRequest};
 use folkmoot_services::invitations::{self, BatchView, Draft, Invitee, Medium, Seed};
 use folkmoot_words::say;
@@ -83,12 +84,14 @@ impl Selection {
         };
         let draft = invitations::issue(view, self.people, medium).await?;
         if medium == Some(Medium::Mail) {
+            let officers = officers_for_invitee(req.services(), view.group).await?;
             send_once_issued(
                 req.site.clone(),
                 req.services(),
                 view,
                 &draft,
                 self.corrected_email,
+                &officers.unwrap_or_default(),
             );
         }
         Ok(draft)

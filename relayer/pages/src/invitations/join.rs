@@ -3,7 +3,9 @@
 use askama::Template;
 use folkmoot_api::invitation::Invitation;
 use folkmoot_mail::joined;
+use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::invitations::{self, Opened, Usability};
+use folkmoot_services::rules::Rulebook;
 use folkmoot_services::subscriptions::mail;
 use folkmoot_words::say;
 use serde_json::json;
@@ -11,8 +13,9 @@ use serde_json::json;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::rules::table::RulesTable;
 use crate::signing::{NewPasskey, public_point};
-use crate::ui::{Avatar, Page};
+use crate::ui::{Avatar, Page, Rules};
 
 #[derive(Template)]
 #[template(path = "screens/join.html")]
@@ -22,6 +25,36 @@ struct Screen<'a> {
     heading: String,
     purpose: String,
     step: Step<'a>,
+    terms: Option<Terms>,
+}
+
+/// The officers and the rules that a founder has chosen.
+struct Terms {
+    officers: Vec<String>,
+    table: RulesTable,
+    rules: Rules,
+}
+
+/// Only a link that still works shows them.
+async fn terms(req: &RequestContext, opened: &Opened<'_>) -> Result<Option<Terms>, Refusal> {
+    if !matches!(opened.usability, Usability::Open { .. }) {
+        return Ok(None);
+    }
+    let group = opened.group;
+    let officers = officers_for_invitee(req.services(), group).await?;
+    let absent = opened.batch.spec.count.saturating_sub(opened.batch.claimed);
+    let voters = group
+        .founding()
+        .voters
+        .unwrap_or(group.state.about.group.electorate.seats + absent);
+    Ok(officers.map(|officers| {
+        let rulebook = Rulebook::of(group);
+        Terms {
+            officers,
+            table: RulesTable::new(req, &rulebook, voters),
+            rules: Rules::new(&req.words, &rulebook.charter),
+        }
+    }))
 }
 
 enum Step<'a> {
@@ -92,6 +125,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             Step::Open(Box::new(offer))
         }
     };
+    let terms = terms(req, &opened).await?;
     page.screen(&Screen {
         req,
         avatar: req.group_avatar(group).large(),
@@ -103,6 +137,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ),
         purpose: words.foreign(&req.profile(group).purpose),
         step,
+        terms,
     });
     page.finish()
 }

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::Group;
+use folkmoot_services::founding::JoiningDates;
 use folkmoot_services::member_names;
 use folkmoot_services::membership::has_partners;
 use folkmoot_services::permissions::Operation;
@@ -38,8 +39,9 @@ struct Screen<'a> {
     former_pager: Pager,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "people"));
+    let dates = JoiningDates::visible(req.services(), group).await?;
     let (seats, sought) = (&group.state.seats, Query::new(req.query_param("search")));
     export(&mut page, group);
     let (count, (current, pager), former) = if sought.is_empty() {
@@ -59,7 +61,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let cards = |seats: Vec<&SeatView>| {
         seats
             .into_iter()
-            .map(|seat| card(req, group, seat))
+            .map(|seat| card(req, group, seat, &dates))
             .collect()
     };
     page.screen(&Screen {
@@ -122,7 +124,12 @@ fn former(group: &Group) -> Vec<&SeatView> {
     former
 }
 
-fn card(req: &RequestContext, group: &Group, seat: &SeatView) -> ProposalCard {
+fn card(
+    req: &RequestContext,
+    group: &Group,
+    seat: &SeatView,
+    dates: &JoiningDates,
+) -> ProposalCard {
     let (words, about, label) = (
         &req.words,
         &group.state.about,
@@ -147,7 +154,7 @@ fn card(req: &RequestContext, group: &Group, seat: &SeatView) -> ProposalCard {
             None => say!(
                 words,
                 "member-joined",
-                day = words.day(seat.since, req.now())
+                day = dates.shown(req.services(), seat)
             ),
         }),
         (!seat.standing.is_core()).then(|| words.term("standing", seat.standing.as_str())),

@@ -8,6 +8,7 @@ use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryPlan, Recover
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::founding::JoiningDates;
 use folkmoot_words::say;
 
 use super::holdings::holdings;
@@ -78,10 +79,11 @@ pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> 
         .noted(represents.unwrap_or_default())
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let seat = group.state.seats.get(req.id()?);
     let seat = seat.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let dates = JoiningDates::visible(req.services(), group).await?;
     let (name, keys) = (
         req.member_name(group, seat.seat),
         group.state.seats.keys(seat.seat),
@@ -106,7 +108,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         say!(
             words,
             "member-joined",
-            day = words.day(seat.since, req.now())
+            day = dates.shown(req.services(), seat)
         ),
     ];
     let mut pending = wallet_changes(req, group, seat, is_own);

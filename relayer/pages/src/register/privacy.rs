@@ -42,7 +42,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
                 req.words.foreign(&entry.name).into(),
                 entry.email.into(),
                 Text::of(entry.standing.as_str()),
-                req.instant(entry.joined_at),
+                match entry.member_since {
+                    Some(day) => req.instant(entry.joined_at).exported("organisation", day),
+                    None => req.instant(entry.joined_at),
+                },
                 entry.left_at.map(|at| req.instant(at)).unwrap_or_default(),
             ]
         });

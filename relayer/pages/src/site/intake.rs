@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::founding::SetUp;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
@@ -66,6 +67,18 @@ pub trait Intake: Send + Sync {
         _founding: &Founding,
         _bylaws: &Bylaws,
         _invitations: Option<(BatchSpec, u64)>,
+    ) -> Result<(), Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Internal. Like [`Self::found`], with the arguments of [`Founding::with_set_up`]. The default implementation refuses.
+    #[doc(hidden)]
+    async fn found_with_set_up(
+        &self,
+        _founding: &Founding,
+        _invitations: Option<(BatchSpec, u64)>,
+        _bylaws: Option<&Bylaws>,
+        _set_up: SetUp,
     ) -> Result<(), Refusal> {
         Err(Refusal::missing("no-such-path"))
     }

@@ -252,7 +252,7 @@ impl<'v> Form<'v> {
     }
 
     /// Returns what was posted, or else the initial values.
-    pub(super) fn values(&self) -> &Values {
+    pub(crate) fn values(&self) -> &Values {
         match self.is_sent() {
             true => &self.req.posted,
             false => &self.presets,

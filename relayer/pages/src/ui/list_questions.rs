@@ -89,11 +89,17 @@ impl<'t> AnsweredList<'t> {
         if read.needs_answer {
             return read;
         }
-        read.list = MemberList::parse(read.text);
+        let is_wizard = req.form_value("form") == "plan" && !req.form_value("stage").is_empty();
+        read.list = match is_wizard {
+            true => MemberList::parse_with_details(read.text),
+            false => MemberList::parse(read.text),
+        };
         // A program can't be asked. It wants JSON, or posts all of the wizard's steps at once.
         match req.form_value("form") {
             "invite" if !req.wants_json() => read.ask_statuses(req, false),
-            "plan" if !req.form_value("step").is_empty() => read.ask_statuses(req, true),
+            "plan" if is_wizard || !req.form_value("step").is_empty() => {
+                read.ask_statuses(req, true)
+            }
             _ => {}
         }
         read

@@ -30,6 +30,8 @@ const MAX_ERRORS: usize = 20;
 pub(crate) struct People {
     /// The rows with a wallet.
     pub(crate) seats: Vec<SeatSpec>,
+    /// The row of each seat.
+    pub(crate) seat_rows: Vec<Member>,
     pub(crate) invitees: Vec<Person>,
     /// The row of each invitee.
     pub(crate) rows: Vec<Member>,
@@ -176,6 +178,7 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
     }
     let repeats = list.repeated_invitees();
     let (mut rows, on_paper) = (list.take_invitees(), list.take_without_email());
+    let seat_rows = Vec::from_iter(list.people().cloned());
     let (seats, mut notices) = seats(req, text, list, "list-no-email")?;
     notices.extend(answered.notices);
     if !on_paper.is_empty() {
@@ -213,6 +216,7 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
     match errors.is_empty() {
         true => Ok(People {
             seats,
+            seat_rows,
             invitees,
             rows,
             notices,

@@ -22,7 +22,7 @@ pub(super) fn invalid(detail: String) -> Error {
 }
 
 /// Checks a required line of text.
-pub(super) fn check_line(field: &str, text: &str, limit: usize) -> Result<(), Error> {
+pub(crate) fn check_line(field: &str, text: &str, limit: usize) -> Result<(), Error> {
     if text.trim().is_empty() || text.contains('\n') {
         return Err(invalid(format!("the {field} must be one line of text")));
     }

@@ -9,7 +9,7 @@ use crate::federation::succession::Succession;
 /// Stored records and references depend on it, and on `MAX_INVITATIONS`.
 pub(super) const FIRST: SeatId = SeatId(4_000_000_000);
 
-pub(super) fn number(batch: u32, place: u32) -> Option<SeatId> {
+pub(crate) fn number(batch: u32, place: u32) -> Option<SeatId> {
     let offset = batch.checked_mul(MAX_INVITATIONS)?.checked_add(place)?;
     FIRST.0.checked_add(offset).map(SeatId)
 }
@@ -27,12 +27,12 @@ pub(super) fn seat_of(group: &Group, number: SeatId) -> SeatId {
 }
 
 /// Returns an account's current number. A co-op's account follows the co-op to its next seat.
-pub(super) fn resolve(group: &Group, number: SeatId) -> SeatId {
+pub(crate) fn resolve(group: &Group, number: SeatId) -> SeatId {
     Succession::of(group).latest(seat_of(group, number))
 }
 
 /// Whether a number belongs to a member, a former member or an invited person.
-pub(super) fn is_known(group: &Group, number: SeatId) -> bool {
+pub(crate) fn is_known(group: &Group, number: SeatId) -> bool {
     let Some((wanted, place)) = invitation(number) else {
         return group.state.seats.get(number).is_some();
     };

@@ -116,7 +116,7 @@ pub(super) async fn update_rows(
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Setting {
+pub(crate) enum Setting {
     /// Only release 0.1.1 wrote it.
     Dues,
     FirstMonth,
@@ -127,6 +127,10 @@ pub(super) enum Setting {
     ReceivedDues,
     /// When the members were first notified that an upgrade had changed their refund, by joint group.
     ChangedRefunds,
+    /// The founder's drafts of the books.
+    Opening,
+    Founding,
+    JoiningDates,
 }
 
 impl Setting {
@@ -139,10 +143,13 @@ impl Setting {
             Self::Layouts => "layouts",
             Self::ReceivedDues => "received-dues",
             Self::ChangedRefunds => "changed-refunds",
+            Self::Opening => "opening",
+            Self::Founding => "founding",
+            Self::JoiningDates => "joining-dates",
         }
     }
 
-    pub(super) async fn load<T: DeserializeOwned>(
+    pub(crate) async fn load<T: DeserializeOwned>(
         self,
         db: &Database,
         group: &str,
@@ -158,7 +165,13 @@ impl Setting {
         self.save_in(db.writer(), group, value).await
     }
 
-    pub(super) async fn save_in(
+    pub(crate) async fn delete(self, db: impl AnyExecutor<'_>, group: &str) -> sqlx::Result<()> {
+        let query = sqlx::query("DELETE FROM books_settings WHERE grp = $1 AND name = $2");
+        let query = query.bind(group).bind(self.name());
+        query.execute(db).await.map(drop)
+    }
+
+    pub(crate) async fn save_in(
         self,
         db: impl AnyExecutor<'_>,
         group: &str,

@@ -78,20 +78,26 @@ pub fn check_people(people: &[Person]) -> Result<(), Error> {
 }
 
 /// Puts people in an order that can't be guessed without the secret. A place becomes public when its invitation is
-/// claimed, so the order of the rows would tell a stranger who each member is.
-fn shuffle(people: Vec<Person>, secret: &str) -> Vec<Person> {
+/// claimed, so the order of the rows would tell a stranger who each member is. Also returns the place of each row.
+fn shuffle(people: Vec<Person>, secret: &str) -> (Vec<Person>, Vec<u32>) {
     let mut rows = Vec::from_iter(people.into_iter().enumerate());
     rows.sort_by_cached_key(|(row, person)| {
         let Person { name, email, .. } = person;
         Sha256::digest(format!("{secret} order {row} {name} {email}"))
     });
-    rows.into_iter().map(|(_, person)| person).collect()
+    let mut places = vec![0; rows.len()];
+    for (place, (row, _)) in (0..).zip(&rows) {
+        places[*row] = place;
+    }
+    (rows.into_iter().map(|(_, person)| person).collect(), places)
 }
 
 /// A list that hasn't been stored yet.
 pub struct NewList {
     /// In the order of their places. Each has the name that its seat will have on the chain.
     people: Vec<Person>,
+    /// The place of each person, in the order in which they were given.
+    pub(super) places: Vec<u32>,
     /// The private names, and last the record of the list.
     texts: Vec<PrivateText>,
     reference: Reference,
@@ -100,7 +106,7 @@ pub struct NewList {
 impl NewList {
     /// The same people and `secret` give the same list.
     pub fn new(people: Vec<Person>, privacy: Privacy, secret: &str) -> Self {
-        let mut people = shuffle(people, secret);
+        let (mut people, places) = shuffle(people, secret);
         let mut texts = Vec::new();
         for (place, person) in people
             .iter_mut()
@@ -119,6 +125,7 @@ impl NewList {
         texts.push(record);
         Self {
             people,
+            places,
             texts,
             reference,
         }

@@ -2,8 +2,9 @@
 
 use folkmoot_api::books;
 use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::founding::SetUp;
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE};
+use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_TITLE};
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_rules::SeatId;
 use folkmoot_words::Denomination;
@@ -12,9 +13,12 @@ use super::invitees::{NewList, Person, check_name, check_people, store_founder_e
 use super::links;
 use super::permission::Permission;
 use super::planned::{Planned, Sponsor};
+use super::setup::{Positions, SealedSetup};
+use super::types::Setup;
 use crate::context::Context;
 use crate::error::Error;
 use crate::hosting::record_founder;
+use crate::paths;
 use crate::register::{Privacy, Profile};
 
 /// The founder, and a full list of other members who have keys.
@@ -38,6 +42,7 @@ pub struct Sealed {
     pub founder_email: Option<String>,
     founder_seat: Option<SeatId>,
     list: Option<NewList>,
+    setup: Option<SealedSetup>,
 }
 
 fn invalid(detail: String) -> Error {
@@ -89,15 +94,54 @@ impl NewGroup {
             bylaws: self.bylaws,
             founder_email: founder_seat.and(self.founder_email),
             founder_seat,
+            setup: None,
         };
         if let Some(batch) = sealed.invitations() {
             sealed.planned.founding.salt.push_str(&batch.list.to_hex());
         }
         Ok(sealed)
     }
+
+    /// Like [`Self::seal`], for a group that starts with its purpose, its officers and drafts of its books.
+    pub fn seal_with(
+        self,
+        cx: Context<'_>,
+        sponsor: Sponsor,
+        seed: &str,
+        setup: Setup,
+    ) -> Result<Sealed, Error> {
+        let profile = self.profile.clone();
+        let secret = format!("{seed} {} purpose", self.group.name);
+        let mut sealed = self.seal(cx, sponsor, seed)?;
+        let positions = Positions {
+            seat_count: sealed.planned.names.len(),
+            places: sealed
+                .list
+                .as_ref()
+                .map(|list| list.places.as_slice())
+                .unwrap_or_default(),
+        };
+        let mut setup = SealedSetup::new(cx, setup, &positions, &profile)?;
+        sealed
+            .planned
+            .founding
+            .salt
+            .push_str(&serde_json::json!(setup.message).to_string());
+        if !profile.purpose.is_empty() {
+            crate::books::check_line("purpose", &profile.purpose, MAX_TITLE)?;
+            let uri = paths::documents("", &sealed.planned.address()?);
+            setup.add_purpose(&profile, uri, &secret);
+        }
+        sealed.setup = Some(setup);
+        Ok(sealed)
+    }
 }
 
 impl Sealed {
+    pub fn set_up(&self) -> Option<&SetUp> {
+        self.setup.as_ref().map(|setup| &setup.message)
+    }
+
     /// Returns the batch of invitations that the group starts with. The founder is its inviter.
     pub fn invitations(&self) -> Option<BatchSpec> {
         Some(self.list.as_ref()?.spec(self.founder_seat?))
@@ -119,6 +163,9 @@ impl Sealed {
         }
         if let Some((seat, email)) = self.founder_seat.zip(self.founder_email.as_ref()) {
             store_founder_email(db, &address, seat, email).await?;
+        }
+        if let Some(setup) = &self.setup {
+            setup.store(cx, db, &address).await?;
         }
         transaction.commit().await?;
         Ok(cx.registers.refresh(cx.db).await?)

@@ -4,6 +4,7 @@
 //! [issues](issue) new keys and signs their root. Once the chain has that root, the secrets are mailed or printed, and
 //! forgotten.
 
+mod absent;
 mod batch;
 mod cache;
 mod claim;
@@ -19,6 +20,7 @@ mod review;
 mod roster;
 pub mod routes;
 
+pub(crate) use absent::{count_expired, yet_to_join};
 pub use batch::{BatchView, batches, cancel, count_undelivered};
 pub use cache::InvitationCache;
 pub use claim::{Opened, Usability, is_usable, open};

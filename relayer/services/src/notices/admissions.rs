@@ -1,5 +1,6 @@
 //! The tasks of a member who brings people into a group.
 
+use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -69,7 +70,9 @@ pub(super) async fn notices(
 pub fn purpose_form(cx: Context<'_>, group: &Group) -> Option<String> {
     let profile = cx.profile(group);
     let purpose = Some(profile.purpose.as_str()).filter(|it| !it.is_empty())?;
-    if group.has_proposed_purpose() || waits_for_founders(cx, group) {
+    let mut documents = group.state.about.documents.iter();
+    let is_adopted = documents.any(|document| document.kind == DocumentKind::Purpose);
+    if is_adopted || group.has_proposed_purpose() || waits_for_founders(cx, group) {
         return None;
     }
     let title = say!(cx.words, "purpose-title");

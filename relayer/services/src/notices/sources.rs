@@ -77,6 +77,8 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(representatives::vacancy(cx, group, seat));
     all.extend(money(cx, funding::notices(cx, group, seat)));
     all.extend(admissions::notices(cx, group, seat).await?);
+    all.extend(Box::pin(crate::founding::notices(cx, group)).await?);
+    all.extend(Box::pin(crate::books::opening::task(cx, group)).await?);
     all.extend(crate::delegations::notices(cx, group, seat));
     all.extend(crate::subscriptions::reach::notices(cx, group).await?);
     all.extend(crate::hosting::move_task(cx, group, seat).await?);

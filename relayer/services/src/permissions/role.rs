@@ -37,7 +37,7 @@ pub enum Role {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Office {
-    /// The treasurer, or any core member while there is none.
+    /// The treasurer, or any core member while the office is neither filled nor reserved.
     Treasurer,
     /// The secretary or a membership officer. While there is neither, the latest inviter who is still a member, or else
     /// any core member.
@@ -134,6 +134,7 @@ impl Office {
             true if self == Self::Any => {
                 longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
             }
+            true if self == Self::Treasurer && group.is_reserved(TREASURER_ROLE, now) => false,
             true => self != Self::Inviter && seat.standing.is_core(),
             false => holders.contains(&seat.seat),
         }

@@ -9,10 +9,11 @@ use super::types::{MembershipData, OwnData, OwnPost, rfc3339};
 use super::{books, contact, notifications, posts, texts, tokens};
 use crate::api_tokens;
 use crate::archive::awaits_import;
-use crate::books::accounts;
+use crate::books::{accounts, opening};
 use crate::context::Context;
 use crate::discussion::Post;
 use crate::error::Error;
+use crate::founding::JoiningDates;
 use crate::invitations::Invitee;
 use crate::register::{Reference, is_erased, unsigned};
 
@@ -115,12 +116,14 @@ async fn membership(
     let join_requests = contact::join_requests(db, subject, email.as_deref().unwrap_or_default());
     let join_requests = join_requests.await?;
     let stakes = subject.group.state.treasury.stakes.get(&subject.seat.seat);
+    let dates = JoiningDates::load(db, subject.group).await?;
     Ok(MembershipData {
         group: subject.group.name().to_owned(),
         address: subject.address().to_owned(),
         member_number: subject.seat.seat.0,
         name_on_chain: subject.seat.name.clone(),
         joined: rfc3339(subject.seat.since),
+        member_since: dates.of(subject.seat.seat).map(str::to_owned),
         left: subject.seat.left_at.map(rfc3339),
         names,
         email,
@@ -133,6 +136,7 @@ async fn membership(
         money: books::money(cx, subject).await?,
         stakes: stakes.map(|stakes| stakes.to_vec()).unwrap_or_default(),
         account: accounts::export_lines(cx, subject.group, subject.seat.seat).await?,
+        account_drafts: opening::of_member(cx, subject.group, subject.seat.seat).await?,
         join_requests,
         founder_links: contact::founder_links(db, subject).await?,
         subscriptions: notifications::subscriptions(db, subject, cx.wallet()?).await?,

@@ -13,7 +13,7 @@ use sqlx::AssertSqlSafe;
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
-use crate::founding::founder_email;
+use crate::founding::{JoiningDates, founder_email};
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::permissions::Operation;
 
@@ -29,6 +29,9 @@ pub struct RegisterEntry {
     pub standing: Standing,
     /// In Unix seconds.
     pub joined_at: u64,
+    /// When the member joined the organisation, if that was recorded, such as `2019-05-01`. It gives no right to vote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member_since: Option<String>,
     /// In Unix seconds.
     pub left_at: Option<u64>,
 }
@@ -65,12 +68,14 @@ async fn entries(
         return Ok(Vec::new());
     };
     let mut emails = emails(db, group, first.seat, last.seat).await?;
+    let dates = JoiningDates::load(db, group).await?;
     let entries = seats.iter().map(|seat| RegisterEntry {
         number: seat.seat.0,
         name: seat.name.clone(),
         email: emails.remove(&seat.seat).unwrap_or_default(),
         standing: seat.standing,
         joined_at: seat.since,
+        member_since: dates.of(seat.seat).map(str::to_owned),
         left_at: seat.left_at,
     });
     Ok(entries.collect())

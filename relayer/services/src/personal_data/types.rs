@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::api_tokens::routes::ApiToken;
-use crate::books::accounts::AccountLine;
+use crate::books::accounts::{AccountAmount, AccountLine};
 use crate::books::funding::OwnMoney;
 use crate::register::unsigned::UnsignedText;
 
@@ -40,6 +40,9 @@ pub struct MembershipData {
     /// A reference, unless the group is public.
     pub name_on_chain: String,
     pub joined: String,
+    /// The day on which the member joined the organisation, if that was recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member_since: Option<String>,
     pub left: Option<String>,
     /// Current, former and proposed names.
     pub names: Vec<String>,
@@ -64,6 +67,9 @@ pub struct MembershipData {
     /// The member's dues and share capital. It is left out if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub account: Vec<AccountLine>,
+    /// The share and the arrears in the founder's list, until the treasurer has entered them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub account_drafts: Vec<AccountAmount>,
     /// The names under which the member's address has asked to join.
     pub join_requests: Vec<String>,
     /// The host's labels of the links with which the member created the group.

@@ -14,7 +14,7 @@ fn parse_units(req: &RequestContext, text: &str, denom: &str) -> Result<i64, Str
 }
 
 /// An amount that may be 0.
-pub(super) fn amount(form: &mut Form<'_>, name: &'static str, denom: &str) -> Option<u64> {
+pub(crate) fn amount(form: &mut Form<'_>, name: &'static str, denom: &str) -> Option<u64> {
     let req = form.req;
     let units = form.field(name, Control::Number, |text| parse_units(req, text, denom));
     form.in_unit(req.words.denomination(denom));

@@ -3,7 +3,7 @@
 pub(crate) mod account;
 pub(crate) mod card;
 mod corrections;
-mod fields;
+pub(crate) mod fields;
 mod group_payment;
 pub(crate) mod lists;
 pub(crate) mod overview;

@@ -11,7 +11,9 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::store;
-use super::types::{AccountChange, Corrected, CorrectionAnswer, Fund, NewCorrection};
+use super::types::{
+    AccountAmount, AccountChange, Corrected, CorrectionAnswer, Fund, NewCorrection,
+};
 use super::waiting::visible;
 use crate::books::access::{require_books, require_statement};
 use crate::books::input::{check_line, invalid};
@@ -112,15 +114,102 @@ pub async fn correct(
     group: &Group,
     new: NewCorrection,
 ) -> Result<Corrected, Error> {
-    Box::pin(submit(cx, group, new, None)).await
+    Box::pin(submit(cx, group, new, Origin::Treasurer)).await
 }
 
-/// `prepared` is the number of the site's own request that this one replaces.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::books) enum ImportState {
+    /// It was never requested, or has been discarded.
+    Absent,
+    Waiting,
+    Applied,
+}
+
+fn state_in(ledger: &Ledger, parts: &[AccountAmount]) -> ImportState {
+    let mut state = ImportState::Absent;
+    let mut number = None;
+    for line in &ledger.lines {
+        match &line.event {
+            Event::Requested {
+                change: AccountChange::Add(added),
+                ..
+            } if added == parts => {
+                number = Some(line.number);
+                state = ImportState::Waiting;
+            }
+            Event::Answered {
+                request,
+                is_applied,
+            } if Some(*request) == number => match is_applied {
+                true => return ImportState::Applied,
+                false => state = ImportState::Absent,
+            },
+            _ => {}
+        }
+    }
+    state
+}
+
+pub(in crate::books) async fn import_state(
+    cx: Context<'_>,
+    group: &Group,
+    parts: &[AccountAmount],
+) -> Result<ImportState, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    Ok(state_in(&ledger, parts))
+}
+
+/// Asks a second member to confirm amounts from the founder's list. Repeating it changes nothing.
+pub(in crate::books) async fn import(
+    cx: Context<'_>,
+    group: &Group,
+    parts: Vec<AccountAmount>,
+    reason: String,
+) -> Result<(), Error> {
+    let ledger = load(cx, group, Purpose::Change).await?;
+    if state_in(&ledger, &parts) != ImportState::Absent {
+        return Ok(());
+    }
+    let new = NewCorrection {
+        change: AccountChange::Add(parts),
+        reason,
+        version: Some(ledger.version),
+    };
+    drop(ledger);
+    Box::pin(submit(cx, group, new, Origin::Import))
+        .await
+        .map(drop)
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Origin {
+    Treasurer,
+    /// It replaces the site's own request with this number.
+    Prepared(u32),
+    Import,
+}
+
+impl Origin {
+    /// Returns the line that ends the request which the correction replaces.
+    const fn answer(self, now: u64) -> Option<Line> {
+        let Self::Prepared(request) = self else {
+            return None;
+        };
+        Some(Line::new(
+            Event::Answered {
+                request,
+                is_applied: true,
+            },
+            now,
+        ))
+    }
+}
+
 async fn submit(
     cx: Context<'_>,
     group: &Group,
     new: NewCorrection,
-    prepared: Option<u32>,
+    origin: Origin,
 ) -> Result<Corrected, Error> {
     require_statement(cx, group)?;
     let NewCorrection {
@@ -145,12 +234,8 @@ async fn submit(
         ledger: &ledger,
     };
     let mut lines = effects.of(&change, by, &reason)?;
-    let answer = prepared.map(|request| Event::Answered {
-        request,
-        is_applied: true,
-    });
-    let answer = answer.map(|event| Line::new(event, cx.now()));
-    if !needs_second(effects, &change, &lines) {
+    let answer = origin.answer(cx.now());
+    if origin != Origin::Import && !needs_second(effects, &change, &lines) {
         lines.extend(answer);
         append(cx, group, &ledger, &lines).await?;
         return Ok(Corrected { is_waiting: false });
@@ -227,7 +312,7 @@ pub async fn answer_correction(
             reason: String::new(),
             version: None,
         };
-        return Box::pin(submit(cx, group, new, Some(answer.id))).await;
+        return Box::pin(submit(cx, group, new, Origin::Prepared(answer.id))).await;
     }
     Effects {
         cx,

@@ -40,6 +40,7 @@ mod waiting;
 mod wording;
 
 pub(crate) use cache::AccountsCache;
+pub(super) use corrections::{ImportState, import, import_state};
 pub use corrections::{answer_correction, correct};
 pub use directory::{Directory, own_accounts};
 pub(crate) use dues::latest_rate;

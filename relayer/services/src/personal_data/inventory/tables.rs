@@ -110,7 +110,13 @@ pub const WEB_APP: &[Class<&str>] = &[
             ..OF_THE_GROUP
         },
     ),
-    (&["books_settings"], OF_THE_GROUP),
+    (
+        &["books_settings"],
+        Treatment {
+            export: Partly("a member gets their joining date, and the drafts of their account"),
+            ..OF_THE_GROUP
+        },
+    ),
     (
         &["payments_made"],
         Treatment {

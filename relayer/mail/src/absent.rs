@@ -1,0 +1,86 @@
+//! Mails the news of a group's first officers to the invited people who haven't joined.
+
+use std::sync::Arc;
+
+use folkmoot_journal::Group;
+use folkmoot_services::founding::absent::{News, Stage};
+use folkmoot_services::founding::officers_for_invitee;
+use folkmoot_services::secret::id_of;
+use folkmoot_services::{Context, Error};
+use folkmoot_words::{Words, say};
+
+use crate::letter::Letter;
+use crate::round::Round;
+use crate::site::Site;
+
+/// A long list takes several rounds, so that other notices don't wait for it.
+const MAX_PER_ROUND: usize = 200;
+
+pub(crate) async fn send_news(
+    site: &Arc<dyn Site>,
+    group: &Group,
+    now: u64,
+    round: &mut Round<'_>,
+) -> Result<(), Error> {
+    let db = site.db();
+    let news = News::due(db, group, now).await?;
+    let Some(news) = news.filter(|_| !site.is_suspended(group.address())) else {
+        return Ok(());
+    };
+    let words = Words {
+        language: news.language,
+        ..Words::default()
+    };
+    let view = Arc::clone(site).visitors_view(&words);
+    let (subject, body) = write(view.reader().cx, group, news.stage).await?;
+    let keys = [news.key.clone()];
+    let mut attempts = 0;
+    let mut is_complete = true;
+    for invitee in &news.invitees {
+        if attempts == MAX_PER_ROUND {
+            return Ok(());
+        }
+        let Some(recipient) = news.recipient(db, invitee).await? else {
+            continue;
+        };
+        if !round.admits(&invitee.email) {
+            is_complete = false;
+            continue;
+        }
+        attempts += 1;
+        let id = id_of(&format!("{} {}", invitee.token, news.key));
+        let letter = Letter::new(&invitee.email, subject.clone(), body.clone()).with_id(&id);
+        is_complete &= round
+            .send_and_record(db, &letter, &recipient, &keys, now)
+            .await?;
+    }
+    if is_complete {
+        news.finish(db, group).await?;
+    }
+    Ok(())
+}
+
+/// Returns the subject and the body.
+async fn write(cx: Context<'_>, group: &Group, stage: Stage) -> Result<(String, String), Error> {
+    let words = cx.words;
+    let name = words.foreign(group.name());
+    let (subject, lead) = match stage {
+        Stage::Confirming => ("mail-officers-confirming", "mail-absent-confirming"),
+        Stage::Confirmed => ("mail-officers-confirmed", "mail-absent-confirmed"),
+    };
+    let officers = officers_for_invitee(cx, group).await?.unwrap_or_default();
+    let paragraphs = [
+        say!(
+            words,
+            lead,
+            group = name,
+            joined = group.state.seats.held_count()
+        ),
+        officers.join("\n"),
+        say!(words, "mail-absent-join"),
+    ];
+    Ok((
+        format!("{name}: {}", say!(words, subject)),
+        paragraphs.join("\n\n"),
+    ))
+}

@@ -1,0 +1,214 @@
+//! Builds a complete group from the wizard's answers: its rules, its officers and the drafts of its books.
+
+use folkmoot_api::books;
+use folkmoot_api::charter::{CharterSpec, Filling};
+use folkmoot_api::limits::{MAX_PLACES, MAX_TERM_SECONDS};
+use folkmoot_api::msg::Standing;
+use folkmoot_api::special_rules::SpecialRules;
+use folkmoot_presets::DUES_FEDERATION;
+use folkmoot_presets::officers::{self, Offices};
+use folkmoot_rules::Seconds;
+use folkmoot_services::books::opening::OpeningMoney;
+use folkmoot_services::founding::{Listed, NewGroup, Setup};
+use folkmoot_services::rules::Rulebook;
+
+use super::group_fields;
+use super::officer_rows::{OfficerRows, TERM_SLACK};
+use super::people::FoundingMembers;
+use super::stage::Mode;
+use crate::books::opening::money_fields;
+use crate::request::RequestContext;
+use crate::rules::editor;
+use crate::ui::{Control, Form};
+
+const YEAR: Seconds = Seconds::days(365);
+
+/// The group as far as the answers describe it. It is valid only if the form has no errors.
+pub(super) struct Draft {
+    pub(super) group: NewGroup,
+    pub(super) complete: Option<Complete>,
+}
+
+/// The parts that only a [complete](Mode::is_complete) group has.
+pub(super) struct Complete {
+    pub(super) members: FoundingMembers,
+    pub(super) officers: OfficerRows,
+    /// The rules before the founder's edits.
+    pub(super) base: Rulebook,
+    pub(super) rules: Rulebook,
+    /// `None` if the group keeps no books.
+    pub(super) denom: Option<String>,
+    money: OpeningMoney,
+    federation_voters: Option<u32>,
+}
+
+pub(super) fn is_federation(form: &Form<'_>) -> bool {
+    form.raw("preset") == DUES_FEDERATION.name()
+}
+
+impl Draft {
+    pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<Self> {
+        let req = form.req;
+        let (mut group, rows) = group_fields::read(form, mode)?;
+        if !mode.is_released && !is_federation(form) {
+            add_offices(&mut group.group.charter, !form.raw("rotation").is_empty());
+        }
+        if !mode.is_complete() {
+            return Some(Self {
+                group,
+                complete: None,
+            });
+        }
+        let currency = &group.profile.currency;
+        let denom = (!currency.is_empty()).then(|| books::denom(currency));
+        let mut members = FoundingMembers::read(form, rows, denom.as_deref());
+        let known = editor::edited(req, &base_rules(form, &group.group.charter));
+        let officers = OfficerRows::read(req, &members.all, &known.charter);
+        fit_roles(req, &mut group.group.charter, &officers);
+        let base = base_rules(form, &group.group.charter);
+        let rules = editor::edited(req, &base);
+        let mut errors = officers.assign(req, &mut members.all, &rules.charter);
+        let federation_voters = is_federation(form).then(|| seat_federation(&mut group, &members));
+        errors.extend((federation_voters == Some(0)).then(|| req.t("fault-first-cooperatives")));
+        if !members.all.is_empty() && form.error_of("members").is_empty() {
+            report(form, "first-officers", errors.join("\n"));
+        }
+        report(
+            form,
+            "first-rules",
+            rules.check(&req.words).err().unwrap_or_default(),
+        );
+        group.group.charter = rules.charter.clone();
+        group.bylaws.clone_from(&rules.bylaws);
+        let money = denom
+            .as_deref()
+            .map(|denom| money_fields(form, denom))
+            .unwrap_or_default();
+        let complete = Complete {
+            members,
+            officers,
+            base,
+            rules,
+            denom,
+            money,
+            federation_voters,
+        };
+        Some(Self {
+            group,
+            complete: Some(complete),
+        })
+    }
+
+    /// Counts the people who will have a vote once everybody has joined.
+    pub(super) fn voter_count(&self) -> u32 {
+        count_voters(&self.group)
+    }
+}
+
+impl Complete {
+    pub(super) fn setup(&self) -> Setup {
+        Setup {
+            special_rules: Some(self.rules.special.clone())
+                .filter(|rules| *rules != SpecialRules::default()),
+            meetings: self.rules.meetings,
+            federation_voters: self.federation_voters,
+            people: self
+                .members
+                .all
+                .iter()
+                .map(|member| member.details.clone())
+                .collect(),
+            money: self.money.clone(),
+        }
+    }
+}
+
+/// A preset whose offices rotate already keeps the lengths of their turns.
+fn add_offices(charter: &mut CharterSpec, rotation: bool) {
+    let names = [officers::CHAIR, officers::SECRETARY, officers::TREASURER];
+    let rotates = |name| {
+        charter
+            .role(name)
+            .is_some_and(|role| role.filling == Filling::Rotation)
+    };
+    if !(rotation && names.into_iter().all(rotates)) {
+        officers::add_offices(
+            charter,
+            Offices {
+                board: None,
+                rotation,
+            },
+        );
+    }
+}
+
+/// Adds an error that belongs to a whole section. An empty one counts as none.
+fn report(form: &mut Form<'_>, name: &'static str, error: String) {
+    form.optional(|form| form.field(name, Control::Area, |_| Ok(())));
+    form.add_error(name, error);
+}
+
+/// Lets the first meeting decide and elect. The ballot box can't count groups, so a federation has no elections.
+fn base_rules(form: &Form<'_>, charter: &CharterSpec) -> Rulebook {
+    let usual = officers::set_up(charter);
+    let has_people = !is_federation(form);
+    let mut bylaws = officers::bylaws(charter, "");
+    bylaws.secret_elections =
+        form.raw("election-ballots") == group_fields::ElectionBallots::Secret.as_str();
+    Rulebook {
+        charter: charter.clone(),
+        special: usual.special_rules.unwrap_or_default(),
+        meetings: usual.meetings.filter(|_| has_people),
+        bylaws: (has_people && form.req.site.intake.chain().is_some()).then_some(bylaws),
+    }
+}
+
+/// Gives each office a place for every holder, and a term of as many years as the latest of them has left.
+fn fit_roles(req: &RequestContext, charter: &mut CharterSpec, rows: &OfficerRows) {
+    for row in rows.filled() {
+        let is_new = row.role == officers::BOARD || rows.unknown.contains(&row.role);
+        if is_new && charter.role(&row.role).is_none() {
+            charter.roles.push(officers::office(&row.role));
+        }
+    }
+    for role in &mut charter.roles {
+        let holders = Vec::from_iter(rows.filled().filter(|row| row.role == role.name));
+        if holders.is_empty() {
+            continue;
+        }
+        role.places = u32::try_from(holders.len())
+            .unwrap_or(MAX_PLACES)
+            .min(MAX_PLACES);
+        let latest = holders
+            .iter()
+            .filter_map(|row| row.end(req))
+            .max()
+            .unwrap_or_default();
+        let remaining = latest.saturating_sub(TERM_SLACK.after(req.now()));
+        if role.term.is_some_and(|term| term.0 < remaining) {
+            role.term = Some(Seconds(
+                remaining.next_multiple_of(YEAR.0).min(MAX_TERM_SECONDS),
+            ));
+        }
+    }
+}
+
+/// Only cooperatives vote in a federation, so its founder and its officers don't. Returns the number of cooperatives.
+fn seat_federation(group: &mut NewGroup, members: &FoundingMembers) -> u32 {
+    for member in &members.all {
+        let is_founder = member.details.person == Listed::Seat(0);
+        if is_founder || !member.details.offices.is_empty() {
+            match member.details.person {
+                Listed::Seat(index) => group.group.seats[index].standing = Standing::Contributor,
+                Listed::Invitee(index) => group.invitees[index].standing = Standing::Contributor,
+            }
+        }
+    }
+    count_voters(group)
+}
+
+fn count_voters(group: &NewGroup) -> u32 {
+    let seats = group.group.seats.iter().map(|seat| seat.standing);
+    let all = seats.chain(group.invitees.iter().map(|person| person.standing));
+    all.map(|standing| u32::from(standing.is_core())).sum()
+}

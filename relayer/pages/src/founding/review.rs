@@ -1,0 +1,134 @@
+//! Shows the founder how the list of members was read, and asks who the officers are.
+
+use askama::Template;
+use folkmoot_services::founding::PersonDetails;
+use folkmoot_services::secret::id_of;
+use folkmoot_words::say;
+
+use super::draft::Complete;
+use super::people::FoundingMember;
+use crate::request::RequestContext;
+
+/// The table adds up the rest in one row.
+const MAX_ROWS: usize = 12;
+/// With more people, an officer's name is typed and completed instead of chosen.
+const MAX_OPTIONS: usize = 200;
+
+#[derive(Template)]
+#[template(path = "components/founding_review.html")]
+pub(super) struct Review<'a> {
+    pub(super) req: &'a RequestContext,
+    pub(super) draft: &'a Complete,
+    /// The officers' errors.
+    pub(super) error: String,
+}
+
+impl askama::filters::HtmlSafe for Review<'_> {}
+
+struct Column {
+    heading: String,
+    cells: Vec<String>,
+}
+
+impl Review<'_> {
+    /// Changes with the list, so that the founder sees every version before going on.
+    pub(super) fn fingerprint(&self) -> String {
+        let people =
+            self.draft
+                .members
+                .all
+                .iter()
+                .map(|FoundingMember { label, details, .. }| {
+                    (label, &details.joined_on, details.share, details.owed)
+                });
+        id_of(&serde_json::json!([self.draft.officers.source, Vec::from_iter(people)]).to_string())
+    }
+
+    fn heading(&self) -> String {
+        say!(
+            self.req.words,
+            "wizard-read",
+            count = self.draft.members.all.len()
+        )
+    }
+
+    /// Returns the columns that have content.
+    fn columns(&self) -> Vec<Column> {
+        let words = &self.req.words;
+        let all = &self.draft.members.all;
+        let (shown, rest) = all.split_at(all.len().min(MAX_ROWS));
+        let column = |name: &str, cell: &dyn Fn(&FoundingMember) -> String, last: String| {
+            let mut cells = Vec::from_iter(shown.iter().map(cell));
+            cells.extend((!rest.is_empty()).then_some(last));
+            Column {
+                heading: words.term("wizard-column", name),
+                cells,
+            }
+        };
+        let money = |name, amount: fn(&PersonDetails) -> i64| {
+            let total = rest
+                .iter()
+                .map(|member| amount(&member.details))
+                .fold(0, i64::saturating_add);
+            column(
+                name,
+                &|member| self.price(amount(&member.details)),
+                self.price(total),
+            )
+        };
+        let mut columns = vec![
+            column(
+                "name",
+                &|member| words.foreign(&member.row.name),
+                say!(words, "wizard-more-people", count = rest.len()),
+            ),
+            column(
+                "email",
+                &|member| words.foreign(member.row.email.as_deref().unwrap_or_default()),
+                String::new(),
+            ),
+            column(
+                "joined",
+                &|member| self.day(member.details.joined_on.as_deref().unwrap_or_default()),
+                String::new(),
+            ),
+            money("share", |details| details.share),
+            money("owed", |details| details.owed),
+        ];
+        columns.retain(|column| column.cells.iter().any(|cell| !cell.is_empty()));
+        columns
+    }
+
+    fn row_count(&self) -> usize {
+        self.draft.members.all.len().min(MAX_ROWS + 1)
+    }
+
+    fn day(&self, day: &str) -> String {
+        let words = &self.req.words;
+        words
+            .read_date(day)
+            .map_or_else(|| day.to_owned(), |at| words.full_date(at))
+    }
+
+    fn price(&self, units: i64) -> String {
+        let denom = self.draft.denom.as_deref().filter(|_| units != 0);
+        denom
+            .map(|denom| self.req.price(units, &self.req.words.denomination(denom)))
+            .unwrap_or_default()
+    }
+
+    const fn is_long(&self) -> bool {
+        self.draft.members.all.len() > MAX_OPTIONS
+    }
+
+    fn unknown_titles(&self) -> Option<String> {
+        let words = &self.req.words;
+        let officers = &self.draft.officers;
+        let unused = officers
+            .unknown
+            .iter()
+            .filter(|title| officers.filled().all(|row| row.role != **title));
+        let titles = words.list(unused.map(|title| words.quoted(title)));
+        (!titles.is_empty()).then(|| say!(words, "wizard-unknown-offices", titles = titles))
+    }
+}

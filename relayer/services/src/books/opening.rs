@@ -1,0 +1,319 @@
+//! The founder's drafts of a new group's balance, bank account, dues, shares and arrears.
+//!
+//! A draft has no effect. The treasurer checks it and enters it with the usual operations, so a second member confirms the
+//! balance, the bank account, the shares and the arrears. Each operation can be repeated safely after an interruption.
+
+use folkmoot_api::books::TREASURER_ROLE;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+use jiff::civil::Date;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::AnyConnection;
+
+use super::access::require_statement;
+use super::accounts::{self, AccountAmount, DuesRate, Fund, ImportState, MAX_PARTS, NewDues};
+use super::income::record_income;
+use super::input::{check_amount, check_bank_details, checked_date, invalid};
+use super::second_member::require_session;
+use super::store::Setting;
+use super::types::{DraftEntry, NewIncome};
+use super::{bank_account, invited};
+use crate::context::Context;
+use crate::error::Error;
+use crate::notices::Notice;
+use crate::paths;
+use crate::permissions::Operation;
+use crate::secret::random_token;
+
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct OpeningMoney {
+    /// The money in the bank, in the currency's smallest unit.
+    pub balance: u64,
+    /// The day of that balance, such as `2027-01-04`. By default, today.
+    pub balance_day: Option<String>,
+    pub bank_details: String,
+    pub dues: Option<DuesRate>,
+}
+
+/// The drafts that have yet to be entered.
+#[derive(Default, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "OpeningDrafts")]
+pub struct Opening {
+    pub money: OpeningMoney,
+    /// The members' shares and arrears. They return here if a second member discards them.
+    pub accounts: Vec<AccountAmount>,
+}
+
+#[derive(Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct OpeningChanges {
+    /// Replaces the draft's. By default, the draft is entered as it is.
+    pub money: Option<OpeningMoney>,
+    /// Each replaces one of the draft's amounts. 0 removes it.
+    pub accounts: Vec<AccountAmount>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Progress {
+    Drafted,
+    /// Shares or arrears wait for a second member.
+    Waiting,
+    Done,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Stored {
+    draft: Opening,
+    /// The corrections that have been requested.
+    submitted: Vec<Vec<AccountAmount>>,
+    /// The references of the entries that have been prepared for the balance. Signing any of them ends its draft.
+    entries: Vec<String>,
+    /// The secret from which those references are derived.
+    key: String,
+}
+
+impl OpeningMoney {
+    pub const fn is_empty(&self) -> bool {
+        self.balance == 0 && self.bank_details.is_empty() && self.dues.is_none()
+    }
+
+    pub(crate) fn check(&self, cx: Context<'_>) -> Result<(), Error> {
+        check_amount(self.balance.max(1))?;
+        checked_date(cx, self.balance_day.as_deref())?;
+        if let Some(rate) = &self.dues {
+            check_amount(rate.amount)?;
+            if rate.first_day.parse::<Date>().is_err() {
+                return Err(invalid(say!(
+                    cx.words,
+                    "fault-listed-day",
+                    cell = cx.words.quoted(&rate.first_day)
+                )));
+            }
+        }
+        check_bank_details(cx, &self.bank_details)
+    }
+}
+
+pub(crate) fn check_part(part: AccountAmount) -> Result<(), Error> {
+    match part.fund == Fund::Capital && part.amount < 0 {
+        true => Err(Error::invalid("negative-share").because(part.amount)),
+        false => check_amount(part.amount.unsigned_abs().max(1)),
+    }
+}
+
+impl Stored {
+    /// Leaves out whatever has reached the books, and deletes the record once everything has.
+    async fn load(cx: Context<'_>, group: &Group) -> Result<Option<Self>, Error> {
+        let Some(mut stored) = Setting::Opening
+            .load::<Self>(cx.db, group.address())
+            .await?
+        else {
+            return Ok(None);
+        };
+        let mut recorded = group.history.entries().iter();
+        if recorded.any(|recorded| stored.entries.contains(&recorded.entry.reference)) {
+            stored.draft.money.balance = 0;
+        }
+        for parts in std::mem::take(&mut stored.submitted) {
+            match accounts::import_state(cx, group, &parts).await? {
+                ImportState::Absent => stored.draft.accounts.extend(parts),
+                ImportState::Waiting => stored.submitted.push(parts),
+                ImportState::Applied => {}
+            }
+        }
+        if stored.progress() == Progress::Done {
+            Setting::Opening
+                .delete(cx.db.writer(), group.address())
+                .await?;
+            return Ok(None);
+        }
+        Ok(Some(stored))
+    }
+
+    async fn drafted(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
+        require_keeper(cx, group)?;
+        let stored = Self::load(cx, group).await?;
+        stored
+            .filter(|stored| stored.progress() == Progress::Drafted)
+            .ok_or_else(|| Error::missing("no-drafts"))
+    }
+
+    async fn save(&self, cx: Context<'_>, group: &Group) -> sqlx::Result<()> {
+        Setting::Opening
+            .save(cx.db, group.address(), json!(self))
+            .await
+    }
+
+    const fn progress(&self) -> Progress {
+        if !self.draft.money.is_empty() || !self.draft.accounts.is_empty() {
+            Progress::Drafted
+        } else if self.submitted.is_empty() {
+            Progress::Done
+        } else {
+            Progress::Waiting
+        }
+    }
+}
+
+pub(crate) async fn store(
+    cx: Context<'_>,
+    db: &mut AnyConnection,
+    group: &str,
+    money: &OpeningMoney,
+    accounts: &[AccountAmount],
+) -> Result<(), Error> {
+    let mut money = money.clone();
+    money.balance_day = Some(checked_date(cx, money.balance_day.as_deref())?.to_string());
+    let stored = Stored {
+        draft: Opening {
+            money,
+            accounts: accounts.to_vec(),
+        },
+        submitted: Vec::new(),
+        entries: Vec::new(),
+        key: random_token(),
+    };
+    match stored.progress() {
+        // An earlier attempt to create the group may have left drafts.
+        Progress::Done => Setting::Opening.delete(db, group).await?,
+        _ => Setting::Opening.save_in(db, group, json!(stored)).await?,
+    }
+    Ok(())
+}
+
+/// Admits the treasurer, or another officer if there is none. A founder who is still alone needs no second member, and
+/// so has to wait for the others.
+pub(crate) fn require_keeper(cx: Context<'_>, group: &Group) -> Result<(), Error> {
+    cx.require(group, Operation::ReadBooks)?;
+    let waits = group
+        .founding()
+        .waits_until
+        .is_some_and(|until| !cx.has_reached(until));
+    let is_vacant = group.holders_of(TREASURER_ROLE, cx.now()).is_empty();
+    if waits || is_vacant && group.is_reserved(TREASURER_ROLE, cx.now()) {
+        return Err(Error::conflict("drafts-wait"));
+    }
+    require_statement(cx, group)?;
+    cx.require(group, Operation::ReadArrears)
+}
+
+pub(crate) async fn progress(cx: Context<'_>, group: &Group) -> Result<Progress, Error> {
+    let stored = Stored::load(cx, group).await?;
+    Ok(stored.map_or(Progress::Done, |stored| stored.progress()))
+}
+
+/// Returns the drafts about one member, for their own download.
+pub(crate) async fn of_member(
+    cx: Context<'_>,
+    group: &Group,
+    seat: SeatId,
+) -> Result<Vec<AccountAmount>, Error> {
+    let stored: Option<Stored> = Setting::Opening.load(cx.db, group.address()).await?;
+    let mut parts = stored
+        .map(|stored| stored.draft.accounts)
+        .unwrap_or_default();
+    let invitation = group.invitation_of(seat);
+    let earlier = invitation.and_then(|(batch, place)| invited::number(batch.batch, place));
+    parts.retain(|part| part.account == seat || Some(part.account) == earlier);
+    Ok(parts)
+}
+
+pub async fn show(cx: Context<'_>, group: &Group) -> Result<Opening, Error> {
+    Ok(Stored::drafted(cx, group).await?.draft)
+}
+
+pub async fn discard(cx: Context<'_>, group: &Group) -> Result<(), Error> {
+    require_keeper(cx, group)?;
+    require_session(cx)?;
+    Ok(Setting::Opening
+        .delete(cx.db.writer(), group.address())
+        .await?)
+}
+
+fn apply(
+    group: &Group,
+    accounts: &mut Vec<AccountAmount>,
+    change: AccountAmount,
+) -> Result<(), Error> {
+    check_part(change)?;
+    if !invited::is_known(group, change.account) {
+        return Err(Error::missing("no-such-account").because(change.account));
+    }
+    let account = invited::resolve(group, change.account);
+    accounts.retain(|part| part.fund != change.fund || part.account != account);
+    accounts.extend((change.amount != 0).then_some(AccountAmount { account, ..change }));
+    Ok(())
+}
+
+/// Enters the drafts. Returns the entry of the balance, which stays a draft until the caller has signed it.
+pub async fn enter(
+    cx: Context<'_>,
+    group: &Group,
+    changes: OpeningChanges,
+) -> Result<Option<DraftEntry>, Error> {
+    require_session(cx)?;
+    let mut stored = Stored::drafted(cx, group).await?;
+    let Opening {
+        money,
+        mut accounts,
+    } = std::mem::take(&mut stored.draft);
+    let money = changes.money.unwrap_or(money);
+    money.check(cx)?;
+    for part in &mut accounts {
+        part.account = invited::resolve(group, part.account);
+    }
+    for change in changes.accounts {
+        apply(group, &mut accounts, change)?;
+    }
+    if let Some(rate) = money.dues {
+        let dues = NewDues {
+            rate,
+            bank_details: money.bank_details,
+        };
+        Box::pin(accounts::set_dues(cx, group, dues)).await?;
+    } else {
+        bank_account::set_with_dues(cx, group, &money.bank_details).await?;
+    }
+    let mut entry = None;
+    if money.balance > 0 {
+        let income = NewIncome {
+            amount: money.balance,
+            description: say!(cx.words, "opening-entry"),
+            payer: None,
+            date: money.balance_day.clone(),
+        };
+        let prepared = record_income(cx, group, income, &stored.key).await?;
+        stored.entries.push(prepared.entry.reference.clone());
+        stored.entries.dedup();
+        entry = Some(prepared);
+    }
+    stored.draft.money.balance = money.balance;
+    stored.draft.money.balance_day = money.balance_day;
+    stored
+        .submitted
+        .extend(accounts.chunks(MAX_PARTS).map(<[_]>::to_vec));
+    stored.save(cx, group).await?;
+    for parts in stored.submitted {
+        accounts::import(cx, group, parts, say!(cx.words, "opening-reason")).await?;
+    }
+    Ok(entry)
+}
+
+pub(crate) async fn task(cx: Context<'_>, group: &Group) -> Result<Option<Notice>, Error> {
+    if require_keeper(cx, group).is_err() || progress(cx, group).await? != Progress::Drafted {
+        return Ok(None);
+    }
+    let path = paths::below(group.address(), "opening");
+    Ok(Some(Notice::need(
+        cx,
+        group,
+        "opening",
+        "",
+        say!(cx.words, "opening-from-founder"),
+        path,
+    )))
+}

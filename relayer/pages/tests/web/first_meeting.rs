@@ -9,12 +9,12 @@ use super::{Browser, Club, DAY, between};
 /// Takes Eve to the wizard's summary.
 async fn plan(club: &Club, ballots: &str) -> Browser {
     let mut eve = club.member("Eve").await;
-    eve.open("/found/group").await;
-    press(&mut eve, "next", &[("name", "Corner Shop")])
+    eve.open("/found/group")
         .await
         .shows(200, "name=\"election-ballots\" value=\"open\" checked");
     save_page(&eve, "wizard-elections");
     let kind = [
+        ("name", "Corner Shop"),
         ("preset", "association"),
         ("currency", "EUR"),
         ("election-ballots", ballots),
@@ -25,9 +25,8 @@ async fn plan(club: &Club, ballots: &str) -> Browser {
         ("members", LIST),
         ("privacy", "members"),
     ];
-    press(&mut eve, "next", &people)
-        .await
-        .shows(200, "Step 4 of 4");
+    press(&mut eve, "next", &people).await;
+    press(&mut eve, "next", &[]).await.shows(200, "Step 3 of 3");
     eve
 }
 
@@ -61,7 +60,7 @@ async fn a_new_association_elects_its_treasurer_and_signs_minutes_without_an_ear
         .shows(200, "Call an election")
         .lacks("pill warn");
     save_page(ada, "first-elections");
-    let start = coop.club.world.now().await + 8 * DAY;
+    let start = coop.club.world.now().await + 15 * DAY;
     let meeting = call(ada, &coop.group, start).await;
     let fields = [
         ("title", "Treasurer"),
@@ -77,7 +76,7 @@ async fn a_new_association_elects_its_treasurer_and_signs_minutes_without_an_ear
         coop.act(voter, "proposals/1", "ballot", &[("candidate-3", "1")])
             .await;
     }
-    coop.wait(8 * DAY).await;
+    coop.wait(DAY).await;
     let ada = &mut members[0];
     ada.open(&coop.at(&format!("meetings/{meeting}")))
         .await

@@ -44,7 +44,7 @@ async fn a_link_creates_one_group_and_allows_nothing_else() {
     let expired = link(&club, "expired", 0).await;
     let mut ada = stranger_at(&club, "Ada", &first).await;
     let mut bo = stranger_at(&club, "Bo", &first).await;
-    bo.shows(200, "Step 1 of 4");
+    bo.shows(200, "Step 1 of 3");
 
     club.while_polling(ada.send("plan", &answers("Choir", &[])))
         .await
@@ -64,7 +64,7 @@ async fn a_link_creates_one_group_and_allows_nothing_else() {
 
     bo.open(&expired).await.shows(404, UNUSABLE);
     bo.open("/start/guess").await.shows(404, UNUSABLE);
-    bo.open(&second).await.shows(200, "Step 1 of 4");
+    bo.open(&second).await.shows(200, "Step 1 of 3");
 }
 
 #[tokio::test]

@@ -87,11 +87,11 @@ async fn only_the_latest_link_names_the_host_who_manages_founders() {
         eve.api_post("/api/v1/founder-check", &json!({})).await.0,
         403
     );
-    eve.open(&links[1]).await.shows(200, "Step 1 of 4");
+    eve.open(&links[1]).await.shows(200, "Step 1 of 3");
     host.send("restore-founder", &[("id", &key)])
         .await
         .lacks("Revoked");
-    eve.open("/found/group").await.shows(200, "Step 1 of 4");
+    eve.open("/found/group").await.shows(200, "Step 1 of 3");
     assert!(host.crawl("/host").await >= 2);
 }
 
@@ -184,7 +184,7 @@ async fn a_suspended_group_takes_no_action_and_its_partner_goes_on() {
     hana.open("/found/group")
         .await
         .shows(403, "one of your groups is suspended");
-    hugo.open("/found/group").await.shows(200, "Step 1 of 4");
+    hugo.open("/found/group").await.shows(200, "Step 1 of 3");
 
     for page in [
         "",

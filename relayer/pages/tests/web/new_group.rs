@@ -1,59 +1,246 @@
-//! The four steps of creating a group of people.
+//! The three steps of creating a group of people.
+
+use std::collections::BTreeMap;
 
 use folkmoot_api::changes::{ProcedureSetting, RuleChange};
+use folkmoot_api::charter::Filling;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{CharterView, ContentView, QueryMsg};
 use folkmoot_rules::{ProposalId, Rule, Seconds};
 
+use super::first_officers::{role, site};
 use super::{Browser, Club, between, ethereum};
 
-/// Presses a button of the current step, and sends the form's hidden fields as a browser does.
+/// Returns the fields that a browser would send for a form, after `typed` has been entered.
+pub(super) fn fields_of(html: &str, id: &str, typed: &[(&str, &str)]) -> BTreeMap<String, String> {
+    let form = between(html, &format!("id=\"form-{id}\""), "</form>");
+    let mut fields = BTreeMap::new();
+    let mut name = "";
+    for element in form.split('<').skip(1) {
+        let (tag, text) = element.split_once('>').unwrap();
+        let attribute = |start: &str| tag.contains(start).then(|| between(tag, start, "\""));
+        name = attribute(" name=\"").unwrap_or(name);
+        let value = match (tag.split(' ').next().unwrap(), attribute(" type=\"")) {
+            ("textarea", _) => Some(text),
+            ("input", None | Some("hidden" | "date")) => attribute(" value=\""),
+            _ if tag.ends_with(" checked") || tag.ends_with(" selected") => attribute(" value=\""),
+            _ => None,
+        };
+        fields.extend(value.map(|value| (name.to_owned(), unescaped(value))));
+    }
+    fields.extend(
+        typed
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned())),
+    );
+    fields
+}
+
+fn unescaped(html: &str) -> String {
+    "\"'<>&".chars().fold(html.to_owned(), |text, character| {
+        text.replace(
+            &format!("&#{};", u32::from(character)),
+            &character.to_string(),
+        )
+    })
+}
+
+/// Presses a button of the current step.
 pub(super) async fn press<'b>(
     browser: &'b mut Browser,
     button: &str,
     typed: &[(&str, &str)],
 ) -> &'b mut Browser {
-    let form = between(&browser.html, "id=\"form-new-group\"", "</form>").to_owned();
-    let hidden = form.split("type=\"hidden\" name=\"").skip(1);
-    let hidden = hidden.map(|rest| (between(rest, "", "\""), between(rest, "value=\"", "\"")));
-    let fields: Vec<_> = hidden
-        .chain(typed.iter().copied())
-        .chain([("button", button)])
-        .collect();
+    let shown = fields_of(&browser.html, "new-group", typed);
+    let mut fields = Vec::from_iter(
+        shown
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str())),
+    );
+    fields.push(("button", button));
     browser.send("plan", &fields).await
+}
+
+/// Returns Eve's browser on the second step.
+async fn describe(club: &Club) -> Browser {
+    let mut eve = club.member("Eve").await;
+    eve.open("/found/group").await;
+    press(&mut eve, "next", &[]).await.shows(422, "Step 1 of 3");
+    let group = [
+        ("name", "Corner Shop"),
+        ("purpose", "Fresh food for all"),
+        ("preset", "worker-cooperative"),
+        ("currency", "EUR"),
+    ];
+    press(&mut eve, "next", &group)
+        .await
+        .shows(200, "Step 2 of 3")
+        .lacks("class=\"fault\"");
+    eve
 }
 
 #[tokio::test]
 async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     let club = Club::open().await;
-    let mut eve = Browser::of(&club.relay, "Eve").await;
-    eve.sign_in("/found/group").await.shows(200, "Step 1 of 4");
-    press(&mut eve, "next", &[]).await.shows(422, "Step 1 of 4");
-    let name = [("name", "Corner Shop"), ("purpose", "Fresh food for all")];
-    (press(&mut eve, "next", &name).await).shows(200, "A quarter of the members must vote");
-    assert!(!eve.html.contains("class=\"fault\""));
-    let kind = [("preset", "consumer-cooperative"), ("period", "5")];
-    press(&mut eve, "next", &kind)
+    let mut eve = describe(&club).await;
+    let people = [("own-name", "Eve"), ("members", "Jo <b>\tjo@example.org")];
+    press(&mut eve, "next", &people)
         .await
-        .shows(200, "Step 3 of 4");
-    let others = format!("Jo\t{}", ethereum("Jo").address());
-    let members = [("own-name", "Eve"), ("members", &others)];
-    (press(&mut eve, "back", &members).await)
-        .shows(200, "value=\"consumer-cooperative\" required checked");
-    (press(&mut eve, "back", &kind).await).shows(200, "value=\"Fresh food for all\" dir");
-    press(&mut eve, "next", &name).await;
-    (press(&mut eve, "next", &kind).await).shows(200, &format!("{others}</textarea>"));
-    (press(&mut eve, "next", &members).await)
-        .shows(200, "<dd>Eve, Jo</dd>")
-        .shows(200, "up to 5 days")
+        .shows(200, "Your list has 2 names")
+        .lacks("<b>");
+    press(
+        &mut eve,
+        "more-officers",
+        &[("first-officer-2-person", "Jo <b>")],
+    )
+    .await;
+    let director = [
+        ("first-officer-3-person", "Eve"),
+        ("first-officer-3-until", "2027-06-30"),
+    ];
+    press(&mut eve, "next", &director)
+        .await
+        .shows(200, "Step 3 of 3");
+    press(&mut eve, "found", &[("balance", "lots"), ("dues", "12")])
+        .await
+        .shows(422, "value=\"lots\"");
+    press(&mut eve, "back", &[("balance", "300")]).await;
+    press(&mut eve, "back", &[])
+        .await
+        .shows(200, "value=\"worker-cooperative\" required checked");
+    press(&mut eve, "next", &[]).await;
+    press(&mut eve, "next", &[])
+        .await
+        .shows(
+            200,
+            "Eve: board until 30 June 2027\nJo &#60;b&#62;: treasurer",
+        )
+        .shows(200, "value=\"300\"")
         .shows(200, "so nobody would");
     assert_eq!(club.world.transactions("carrier").await, 0);
 
     club.while_polling(press(&mut eve, "found", &[])).await;
-    let group = between(&eve.path, "/groups/", "/").to_owned();
+    let group = between(&eve.shows(200, "Fresh food for all").path, "/groups/", "/").to_owned();
     let query = QueryMsg::Charter { version: None };
     let view: CharterView = club.world.client.smart(&group, &query).await.unwrap();
     assert_eq!(view.charter.heir, folkmoot_words::nobody("wasm"));
+}
+
+#[tokio::test]
+async fn a_doubtful_cell_is_asked_about_or_refused_with_its_row() {
+    let club = Club::open().await;
+    let mut eve = describe(&club).await;
+    for (headings, cells, answer, status, text) in [
+        (
+            "Joined",
+            "03/04/2020",
+            None,
+            422,
+            "What comes first in the date “03/04/2020”?",
+        ),
+        (
+            "Joined",
+            "03/04/2020",
+            Some(("list-dates", "month")),
+            200,
+            "4 March 2020",
+        ),
+        ("Joined", "31/02/2020", None, 422, "Row 2, “Jo”"),
+        (
+            "Joined",
+            "2030-01-01",
+            None,
+            422,
+            "but this is “2030-01-01”",
+        ),
+        ("Shares", "3", None, 422, "seems to count shares"),
+        ("Shares", "3", Some(("share-value", "25")), 200, "€75"),
+        ("Share", "-3", None, 422, "t be negative"),
+        ("Owes", "$3", None, 422, "as an amount in EUR"),
+        (
+            "Office;Until",
+            "Chair;2025-05-01",
+            None,
+            422,
+            "This term ended on 1 May 2025",
+        ),
+        (
+            "Office;Until",
+            "Chair;2040-05-01",
+            None,
+            422,
+            "the rules allow it only until",
+        ),
+        ("Office", "Vice chair", None, 200, "also has “vice chair”"),
+        (
+            "Office",
+            "Vice chair",
+            Some(("first-officer-0-role", "vice chair")),
+            200,
+            "Jo: vice chair",
+        ),
+    ] {
+        let list = format!("Name;Email;{headings}\nJo;jo@example.org;{cells}");
+        let mut typed = vec![("own-name", "Eve"), ("members", list.as_str())];
+        typed.extend(answer);
+        press(&mut eve, "next", &typed).await.shows(status, text);
+    }
+}
+
+#[tokio::test]
+async fn every_type_of_group_has_three_facts_and_can_elect_three_officers() {
+    let site = site().await;
+    let mut eve = site.signed_in("Eve").await;
+    let cards = between(
+        &eve.open("/found/group").await.html,
+        "class=\"presets\"",
+        "</fieldset>",
+    );
+    assert_eq!(cards.matches("<small>").count(), 3 * 9);
+    assert!(!cards.contains("fact-"), "a message is missing: {cards}");
+    let list = "Name,Email,Office\nMaya,maya@example.org,Chair\nMill,mill@example.org,";
+    for rest in cards.split("value=\"").skip(1) {
+        let preset = between(rest, "", "\"");
+        let (group, mut maya) = site.create_complete(&[("preset", preset)], list).await;
+        maya.open(&format!("/groups/{group}/roles")).await;
+        for office in ["chair", "secretary", "treasurer"] {
+            assert_eq!(
+                role(&site, &group, office).await.role.filling,
+                Filling::Decision
+            );
+        }
+        if preset != "federation-with-dues" {
+            maya.shows(200, "propose/election?role=treasurer");
+        }
+    }
+    let (group, _) = site.create_complete(&[("rotation", "yes")], list).await;
+    assert_eq!(
+        role(&site, &group, "chair").await.role.filling,
+        Filling::Rotation
+    );
+}
+
+#[tokio::test]
+async fn the_fields_of_an_earlier_release_create_the_plain_preset() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    let fields = [
+        ("step", "3"),
+        ("name", "Corner Shop"),
+        ("purpose", "Fresh food for all"),
+        ("preset", "association"),
+        ("own-name", "Eve"),
+        ("button", "found"),
+    ];
+    club.while_polling(eve.open("/found/group").await.send("plan", &fields))
+        .await;
+    let group = between(&eve.path, "/groups/", "/").to_owned();
+    let query = QueryMsg::Charter { version: None };
+    let view: CharterView = club.world.client.smart(&group, &query).await.unwrap();
+    assert_eq!(
+        view.charter.role("chair").unwrap().filling,
+        Filling::Rotation
+    );
 
     let form = between(&eve.html, "propose/document?", "\"").replace("&#38;", "&");
     eve.open(&format!("/groups/{group}/propose/document?{form}"))
@@ -99,23 +286,10 @@ async fn members_need_real_names_and_the_founder_need_not_be_one() {
 }
 
 #[tokio::test]
-async fn every_type_of_group_has_three_facts() {
-    let club = Club::open().await;
-    let mut eve = Browser::of(&club.relay, "Eve").await;
-    eve.sign_in("/found/group").await;
-    press(&mut eve, "next", &[("name", "Elm")]).await;
-    let cards = between(&eve.html, "class=\"presets\"", "</fieldset>");
-    assert_eq!(cards.matches("type=\"radio\"").count(), 8);
-    assert_eq!(cards.matches("<small>").count(), 3 * 8);
-    assert!(!cards.contains("fact-"), "a message is missing: {cards}");
-}
-
-#[tokio::test]
 async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
-    eve.open("/found/group").await;
-    press(&mut eve, "next", &[("name", "Elm")])
+    eve.open("/found/group")
         .await
         .shows(200, "name=\"joint-rule\" value=\"ordinary\" checked");
     let mut group = String::new();

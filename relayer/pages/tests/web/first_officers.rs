@@ -1,0 +1,271 @@
+//! The officers whom a founder names: the invitation, their confirmation, and the people who haven't joined.
+
+use folkmoot_group::msg::{QueryMsg, RoleView};
+use folkmoot_pages::ANYBODY;
+use folkmoot_rules::Seconds;
+use serde_json::json;
+
+use super::joining::link_in;
+use super::venture::{Venture, at};
+use super::{Browser, DAY, between};
+
+const BOARD: &str = "Name;Email;Role;Term ends\n\
+    Maya Okafor;maya@example.org;Secretary, board;May 2027\n\
+    Luis Ortega;luis@example.org;President / Director;2026-05-31\n\
+    Tom Becker;tom@example.org;Treasurer & board member;31/05/2028\n\
+    Priya Shah;priya@example.org;Member;\n\
+    Wes Hill;wes@example.org;;";
+
+pub(super) async fn site() -> Venture {
+    Venture::empty(vec![ANYBODY.to_owned()]).await
+}
+
+pub(super) async fn role(site: &Venture, group: &str, name: &str) -> RoleView {
+    let client = &site.club.world.client;
+    let roles: Vec<RoleView> = client.smart(group, &QueryMsg::Roles {}).await.unwrap();
+    roles
+        .into_iter()
+        .find(|view| view.role.name == name)
+        .unwrap()
+}
+
+async fn holders(site: &Venture, group: &str, name: &str) -> Vec<u32> {
+    let view = role(site, group, name).await;
+    let mut seats = Vec::from_iter(view.holders.iter().map(|holder| holder.seat.0));
+    seats.sort_unstable();
+    seats
+}
+
+async fn mail_invitations(
+    site: &Venture,
+    group: &str,
+    founder: &mut Browser,
+    count: usize,
+) -> Vec<String> {
+    site.act(
+        founder,
+        &at(group, "invitations/1"),
+        "issue",
+        &[("button", "mail")],
+    )
+    .await;
+    site.club.mails(count).await
+}
+
+fn mail_to<'a>(mails: &'a [String], name: &str) -> &'a str {
+    let to = format!("To: {}@", name.to_lowercase());
+    mails.iter().find(|mail| mail.contains(&to)).unwrap()
+}
+
+#[tokio::test]
+async fn a_worker_cooperative_seats_its_board_on_the_first_day_without_a_proposal() {
+    let site = site().await;
+    let start = site.club.world.now().await;
+    let (group, mut members) = site
+        .gather_complete(&[("preset", "worker-cooperative")], BOARD)
+        .await;
+    assert!(holders(&site, &group, "board").await.is_empty());
+    for member in &mut members {
+        member
+            .open(&at(&group, "books"))
+            .await
+            .lacks("form-record-income");
+        member.open("/").await.shows(200, "Confirm the officers");
+    }
+    assert!(
+        site.club
+            .mail_for("Wes")
+            .await
+            .contains("Confirm the officers")
+    );
+    members[2]
+        .open(&at(&group, "officers"))
+        .await
+        .send("confirm-officers", &[("has-joined-3", "on")])
+        .await
+        .shows(409, "at least one officer");
+
+    site.confirm_officers(&group, &mut members[3..4]).await;
+    assert!(holders(&site, &group, "board").await.is_empty());
+    members[3]
+        .open(&at(&group, "officers"))
+        .await
+        .shows(200, "Confirmed by Priya Shah (1 of 2)");
+    site.confirm_officers(&group, &mut members[4..]).await;
+
+    assert_eq!(holders(&site, &group, "board").await, [1, 2, 3]);
+    assert_eq!(holders(&site, &group, "chair").await, [2]);
+    let board = role(&site, &group, "board").await;
+    assert_eq!(board.role.term, Some(Seconds::days(3 * 365)));
+    let days = board
+        .holders
+        .iter()
+        .map(|holder| folkmoot_words::Words::default().full_date(holder.until.unwrap()));
+    assert_eq!(
+        Vec::from_iter(days),
+        ["31 May 2027", "31 May 2026", "31 May 2028"]
+    );
+    assert_eq!(site.view(&group).await.proposals, 0);
+    assert!(site.club.world.now().await < start + DAY);
+    assert!(
+        site.club
+            .mail_for("Wes")
+            .await
+            .contains("Tom Becker (treasurer)")
+    );
+    members[2]
+        .open(&at(&group, "books"))
+        .await
+        .shows(200, "form-record-income");
+    members[0].open("/").await.lacks("Confirm the officers");
+}
+
+#[tokio::test]
+async fn the_invitation_shows_the_officers_and_the_rules_but_the_chain_has_no_name() {
+    let site = site().await;
+    let (group, mut maya) = site
+        .create_complete(&[("purpose", "Bread for everybody")], BOARD)
+        .await;
+    let mails = mail_invitations(&site, &group, &mut maya, 4).await;
+    let officer = "Tom Becker: treasurer and board until 31 May 2028";
+    assert!(mail_to(&mails, "Wes").contains(officer), "{mails:?}");
+    let link = link_in(mail_to(&mails, "Wes"));
+    let path = between(&link, "", "#");
+    let mut stranger = site.signed_in("Mallory").await;
+    stranger
+        .open(path)
+        .await
+        .shows(200, officer)
+        .shows(200, "id=\"who-decides\"")
+        .lacks("Priya");
+    let mut wes = site.club.try_to_join(&group, &link, "Wes").await;
+    stranger.open(path).await.lacks("Becker");
+    for page in ["officers", "opening", "joining-dates"] {
+        stranger.open(&at(&group, page)).await.shows(403, "");
+    }
+    wes.open(&format!("/groups/{group}"))
+        .await
+        .shows(200, "Bread for everybody")
+        .shows(200, "1 of 4 invited people have joined");
+    wes.open(&at(&group, "about"))
+        .await
+        .shows(200, "Bread for everybody")
+        .lacks("proposals/0");
+    let state = site.club.world.raw_state(&group).await;
+    assert!(!state.contains("Becker") && !state.contains("Bread"));
+}
+
+#[tokio::test]
+async fn an_officer_can_decline_and_the_others_still_take_office() {
+    let site = site().await;
+    let (group, mut members) = site.gather_complete(&[("balance", "50")], BOARD).await;
+    let decline = at(&group, "do/resign?role=treasurer");
+    members[2]
+        .open(&at(&group, "officers"))
+        .await
+        .shows(200, &decline);
+    site.act(
+        &mut members[2],
+        &decline,
+        "review",
+        &[("role", "treasurer")],
+    )
+    .await;
+    site.confirm_officers(&group, &mut members).await;
+    assert!(holders(&site, &group, "treasurer").await.is_empty());
+    assert_eq!(holders(&site, &group, "board").await, [1, 2, 3]);
+    members[1]
+        .open("/")
+        .await
+        .shows(200, "Check the opening figures");
+    members[4].open(&at(&group, "opening")).await.shows(403, "");
+}
+
+#[tokio::test]
+async fn forty_of_two_hundred_confirm_the_officers_after_two_weeks_and_everybody_is_told() {
+    let site = site().await;
+    let names = Vec::from_iter((1..=200).map(|number| &*format!("Person{number}").leak()));
+    let mut list = vec!["Name,Email,Office,Share\nMaya,maya@example.org,Chair,100".to_owned()];
+    for name in &names {
+        let office = match *name {
+            "Person1" => "Treasurer",
+            "Person200" => "Secretary",
+            _ => "",
+        };
+        list.push(format!(
+            "{name},{}@example.org,{office},100",
+            name.to_lowercase()
+        ));
+    }
+    let (group, mut maya) = site
+        .create_complete(&[("preset", "consumer-cooperative")], &list.join("\n"))
+        .await;
+    let invitations = mail_invitations(&site, &group, &mut maya, 200).await;
+    let mut members = Vec::new();
+    for name in &names[..40] {
+        members.push(
+            site.club
+                .try_to_join(&group, &link_in(mail_to(&invitations, name)), name)
+                .await,
+        );
+    }
+    let api = |route: &str| format!("/api/v1{}", at(&group, route));
+    let count =
+        |mails: &[String], text: &str| mails.iter().filter(|mail| mail.contains(text)).count();
+
+    site.wait(13 * DAY).await;
+    let (status, refusal) = members[5]
+        .api_post(
+            &api("first-officers/confirm"),
+            &json!({ "members": [1, 2] }),
+        )
+        .await;
+    assert_eq!(
+        (status, &refusal["type"]),
+        (409, &json!("/problems/officers-wait"))
+    );
+    assert_eq!(count(&site.club.mail().await, "officers"), 0);
+
+    site.wait(DAY + 3_600).await;
+    let mails = site.club.mail().await;
+    assert_eq!(count(&mails, "has stopped waiting"), 160);
+    assert_eq!(count(&mails, "Confirm the officers"), 40);
+    maya.open("/").await.shows(200, "Send new links");
+
+    site.confirm_officers(&group, &mut members[5..7]).await;
+    assert_eq!(holders(&site, &group, "treasurer").await, [2]);
+    let mails = site.club.mail().await;
+    assert_eq!(count(&mails, "have confirmed officers"), 160);
+    assert_eq!(count(&mails, "Now in office"), 40);
+    assert!(mail_to(&mails, "Person199").contains("Person1: treasurer"));
+    assert_eq!(site.club.mail().await.concat(), "");
+    let (_, officers) = maya.api_get(&api("first-officers")).await;
+    assert_eq!(officers["waiting"][0]["name"], "Person200");
+
+    site.enter_drafts(&group, &mut members[0], &[]).await;
+    let (_, waiting) = maya.api_get(&api("books/corrections")).await;
+    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
+    maya.api_post(&api("books/corrections/answer"), &answer)
+        .await;
+    members[0]
+        .open(&at(&group, "dues"))
+        .await
+        .shows(200, "$20,100");
+
+    let renewed = mail_invitations(&site, &group, &mut maya, 160).await;
+    let late = site
+        .club
+        .try_to_join(
+            &group,
+            &link_in(mail_to(&renewed, "Person200")),
+            "Person200",
+        )
+        .await;
+    assert_eq!(
+        late.api_get(&api("books/accounts/42")).await.1["capital"],
+        10_000
+    );
+    site.confirm_officers(&group, &mut members[5..7]).await;
+    assert_eq!(holders(&site, &group, "secretary").await, [42]);
+    assert_eq!(site.view(&group).await.proposals, 0);
+}

@@ -1,0 +1,247 @@
+//! The balance, dues, shares, arrears and joining dates that a founder brings.
+
+use folkmoot_presets::officers::{Offices, add_offices};
+use serde_json::{Value, json};
+
+use super::books::form;
+use super::first_officers::site;
+use super::venture::at;
+use super::{Browser, signer};
+
+const LIST: &str = "Name\tEmail\tOffice\tMember since\tShare capital\tArrears\n\
+    Maya Okafor\tmaya@example.org\tChair\t3/14/85\t$1,000\t-\n\
+    Tom Becker\ttom@example.org\tTreasurer\t2019\t$100.00\t($5.00)\n\
+    Priya Shah\tpriya@example.org\t\t4/5/2021\t100\t60\n\
+    Total\t\t\t\t1200\t55";
+const MONEY: [(&str, &str); 4] = [
+    ("balance", "2500"),
+    ("bank-details", "Riverside, 12345678"),
+    ("dues", "20"),
+    ("dues-every", "month"),
+];
+
+async fn get(member: &Browser, group: &str, route: &str) -> Value {
+    let (status, body) = member
+        .api_get(&format!("/api/v1{}", at(group, route)))
+        .await;
+    assert_eq!(status, 200, "{body}");
+    body
+}
+
+async fn post(member: &Browser, group: &str, route: &str, body: Value) -> (u16, Value) {
+    member
+        .api_post(&format!("/api/v1{}", at(group, route)), &body)
+        .await
+}
+
+/// Returns each member's share capital and debt, in cents.
+async fn balances(officer: &Browser, group: &str) -> Vec<[i64; 2]> {
+    let mut all = Vec::new();
+    for number in 1..=3 {
+        let account = get(officer, group, &format!("books/accounts/{number}")).await;
+        all.push(["capital", "owed"].map(|field| account[field].as_i64().unwrap()));
+    }
+    all
+}
+
+/// Confirms or discards the only waiting correction.
+async fn answer(officer: &Browser, group: &str, confirm: bool) {
+    let waiting = get(officer, group, "books/corrections").await;
+    assert_eq!(waiting["items"].as_array().unwrap().len(), 1);
+    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": confirm });
+    assert_eq!(
+        post(officer, group, "books/corrections/answer", answer)
+            .await
+            .0,
+        200
+    );
+}
+
+#[tokio::test]
+async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agreed() {
+    let site = site().await;
+    let (group, mut members) = site.gather_complete(&MONEY, LIST).await;
+    members[1]
+        .open(&at(&group, "opening"))
+        .await
+        .shows(409, "treasurer has been confirmed");
+    site.confirm_officers(&group, &mut members).await;
+    let [maya, tom, priya] = members.as_mut_slice() else {
+        panic!("the totals became a member");
+    };
+    let overview = format!("/groups/{group}");
+    priya.open(&at(&group, "opening")).await.shows(403, "");
+    assert_eq!(post(maya, &group, "books/opening", json!({})).await.0, 403);
+    priya
+        .open(&overview)
+        .await
+        .shows(200, "The treasurer has yet to check");
+    tom.open("/").await.shows(200, "Check the opening figures");
+    assert!(get(priya, &group, "books/dues").await["terms"].is_null());
+
+    // Tom is interrupted before he signs, and starts again.
+    let (status, prepared) = post(tom, &group, "books/opening", json!({})).await;
+    assert!(
+        status == 200 && prepared["balance"].is_object(),
+        "{prepared}"
+    );
+    site.enter_drafts(&group, tom, &[]).await;
+    tom.open("/").await.lacks("Check the opening figures");
+    assert_eq!(balances(tom, &group).await, [[0, 0]; 3]);
+    priya
+        .open(&overview)
+        .await
+        .shows(200, "yet to confirm the balance")
+        .lacks("$2,500");
+    let books = at(&group, "books");
+    let confirm = form(priya.open(&books).await, "confirm-entry");
+    site.act(priya, &books, &confirm, &[]).await;
+    priya
+        .open(&overview)
+        .await
+        .shows(200, "$2,500")
+        .shows(200, "yet to confirm the shares");
+
+    // Maya finds a mistake, and Tom has to type only that amount again.
+    answer(maya, &group, false).await;
+    tom.open("/").await.shows(200, "Check the opening figures");
+    site.enter_drafts(&group, tom, &[("corrected-arrears", "Priya Shah: 40")])
+        .await;
+    answer(maya, &group, true).await;
+    assert_eq!(
+        balances(tom, &group).await,
+        [[100_000, 0], [10_000, -500], [10_000, 4_000]]
+    );
+    assert_eq!(post(tom, &group, "books/opening", json!({})).await.0, 404);
+    let terms = &get(priya, &group, "books/dues").await["terms"];
+    assert_eq!(terms["next_day"], "2026-02-01");
+    assert_eq!(terms["bank_details"], "Riverside, 12345678");
+    assert_eq!(
+        get(tom, &group, "books/member-payments/to-review").await["items"],
+        json!([])
+    );
+
+    site.act(
+        priya,
+        &at(&group, "propose/statement"),
+        "review",
+        &[("title", "Hello")],
+    )
+    .await;
+    priya.open(&overview).await.lacks("First steps");
+}
+
+#[tokio::test]
+async fn a_joining_date_is_shown_and_can_be_corrected_but_gives_no_vote() {
+    let site = site().await;
+    let (group, mut maya) = site.create_complete(&[], LIST).await;
+    site.wait(15 * super::DAY).await;
+    site.act(
+        &mut maya,
+        &at(&group, "propose/statement"),
+        "review",
+        &[("title", "Hello")],
+    )
+    .await;
+    site.wait(60).await;
+    let mut members = site.club.invite(&mut maya, &group, &["Tom", "Priya"]).await;
+    let priya = &mut members[1];
+    priya
+        .open(&at(&group, "seats"))
+        .await
+        .shows(200, "5 April 2021")
+        .shows(200, "14 March 1985");
+    priya
+        .open(&at(&group, "proposals/1"))
+        .await
+        .shows(200, "Hello")
+        .lacks("id=\"form-vote\"");
+    maya.open(&at(&group, "proposals/1"))
+        .await
+        .shows(200, "id=\"form-vote\"");
+
+    let earlier = json!({ "dates": [{ "member": 3, "day": "1999-01-01" }] });
+    assert_eq!(post(priya, &group, "joining-dates", earlier).await.0, 403);
+    maya.open(&at(&group, "joining-dates")).await;
+    maya.send(
+        "joining-dates",
+        &[("joining-dates", "Priya Shah: 2031-05-04")],
+    )
+    .await
+    .shows(422, "must be from 1900-01-01 to 2026-01-16");
+    maya.send(
+        "joining-dates",
+        &[("joining-dates", "Priya Shah: 2021-05-04")],
+    )
+    .await
+    .shows(200, "4 May 2021");
+    maya.open(&at(&group, "privacy?table=register&format=csv"))
+        .await
+        .shows(200, "2021-05-04");
+    let (_, data) = priya.api_get("/api/v1/my-data").await;
+    assert_eq!(data["groups"][0]["member_since"], "2021-05-04");
+    assert_eq!(data["groups"][0]["account_drafts"][1]["amount"], 6_000);
+}
+
+#[tokio::test]
+async fn a_program_founds_a_complete_group() {
+    let site = site().await;
+    let mut eve = site.signed_in("Eve").await;
+    let mut charter = super::charter(3);
+    add_offices(&mut charter, Offices::default());
+    let mut request = json!({
+        "group": {
+            "name": "Mill",
+            "charter": charter,
+            "seats": [signer("Eve")],
+            "invitees": [{ "name": "Tom", "email": "tom@example.org" }],
+            "currency": "EUR",
+            "seed": "a".repeat(32),
+        },
+        "setup": {
+            "people": [{ "person": { "invitee": 1 }, "offices": [{ "role": "treasurer" }], "owed": 700 }],
+            "money": { "balance": 5_000 },
+        },
+    });
+    let (_, refusal) = eve.api_post("/api/v1/complete-groups", &request).await;
+    assert_eq!(refusal["type"], "/problems/founding-person-unknown");
+    request["setup"]["people"][0]["person"]["invitee"] = json!(0);
+    let (status, created) = site
+        .club
+        .while_polling(eve.api_post("/api/v1/complete-groups", &request))
+        .await;
+    assert_eq!(status, 200, "{created}");
+    assert_eq!(
+        eve.api_post("/api/v1/complete-groups", &request).await.1["resumed"],
+        true
+    );
+    let group = created["address"].as_str().unwrap();
+    let tom = site.club.invite(&mut eve, group, &["Tom"]).await.remove(0);
+    let (_, prepared) = post(
+        &eve,
+        group,
+        "first-officers/confirm",
+        json!({ "members": [2] }),
+    )
+    .await;
+    assert_eq!(
+        prepared["act"],
+        json!({ "confirm_officers": { "seats": [2] } })
+    );
+    site.confirm_officers(group, &mut [eve]).await;
+    assert_eq!(
+        get(&tom, group, "checklist").await["steps"][1]["is_done"],
+        true
+    );
+    assert_eq!(
+        get(&tom, group, "books/opening").await["accounts"][0]["amount"],
+        700
+    );
+    assert_eq!(
+        post(&tom, group, "books/opening/discard", json!({}))
+            .await
+            .0,
+        200
+    );
+    assert_eq!(post(&tom, group, "books/opening", json!({})).await.0, 404);
+}

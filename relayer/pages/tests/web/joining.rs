@@ -26,7 +26,18 @@ impl Club {
         group: &str,
         people: &[&'static str],
     ) -> Vec<Browser> {
-        let page = format!("/groups/{group}/invitations/1");
+        self.invite_batch(founder, group, 1, people).await
+    }
+
+    /// Like [`Self::invite`], for any batch and its inviter.
+    pub(super) async fn invite_batch(
+        &self,
+        founder: &mut Browser,
+        group: &str,
+        batch: u32,
+        people: &[&'static str],
+    ) -> Vec<Browser> {
+        let page = format!("/groups/{group}/invitations/{batch}");
         founder.open(&page).await;
         founder.send("issue", &[("button", "mail")]).await;
         self.while_polling(founder.sign()).await;

@@ -29,6 +29,7 @@ mod discussions;
 mod elections;
 mod escaping;
 mod every_proposal;
+mod federation;
 mod file_migration;
 mod files;
 mod first_meeting;

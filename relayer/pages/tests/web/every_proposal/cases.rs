@@ -169,6 +169,8 @@ pub(super) const CASES: &[Case] = &[
 /// The cases after which the group's pages offer little. They run after those pages have been visited.
 #[rustfmt::skip]
 pub(super) const LAST_CASES: &[Case] = &[
+    case("federation/become", &[("dues-currency", "USD")], Shows("seats", "Member co-ops")).on("about"),
+    case("federation/end", &[], Shows("about", "Have co-ops as members")).on("about"),
     case("propose/end-committee", &[], More("charter", "\"sunset\":1")).on("about"),
     case("books/close", &[], Fewer("joint_books", "\"running\"")).on("treasury"),
 ];

@@ -1,0 +1,6 @@
+//! Federations that live on dues.
+
+mod becoming;
+mod delegates;
+mod groups;
+mod valley;

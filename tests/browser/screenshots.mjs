@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { linkFor, mail, setUp } from './lib/cooperative.mjs';
 import { duesReference, importStatement, setDues } from './lib/dues.mjs';
+import { BAKERY, bakeryTakesOver, foundFederation, opensCoops } from './lib/federation.mjs';
 import { callMeeting, openMeeting, proposeMotion, waitForMeeting } from './lib/meetings.mjs';
 import { VOTE, browser } from './lib/person.mjs';
 import { demo, hosted } from './lib/site.mjs';
@@ -292,7 +293,20 @@ async function runCircle(host, members) {
   await stranger.close();
 }
 
+/**
+ * @param {Host} host
+ * @param {Visitor[]} people
+ */
+async function runFederation(host, [tess, dana, milo, finn]) {
+  await found(BAKERY, [dana], founderLink(host, BAKERY));
+  await foundFederation(host, tess, [dana, milo, finn]);
+  await bakeryTakesOver([dana]);
+  await opensCoops(finn);
+  await saveDownTo(finn.page, 'federation', 'main .card.focus');
+}
+
 const scenes = {
+  federation: () => onNewSite(['Tess Arden', 'Dana Rye', 'Milo Stone', 'Finn Dale'], runFederation),
   circle: () => onNewSite(['Ann Reed', 'Ben Cho', 'Cleo Park', 'Dan Moss', 'Eva Stone'], runCircle),
   cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),
   oversight: () => onNewSite(['Gia Romano', 'Hal Berg', 'Val Tanaka'], reviewPayment),

@@ -75,17 +75,15 @@ test('the landing page and each step of creating a group are accessible', async 
   await person.open('/');
   await person.press('Try the demo');
   await person.open('/found/group');
-  await person.fill({ name: 'Corner Shop', purpose: 'Fresh food for all' });
-  await person.press('Continue');
   await auditSent(person, 'new-group-type');
-  await person.fill({ preset: 'consumer-cooperative' });
+  await person.fill({ name: 'Corner Shop', purpose: 'Fresh food for all', preset: 'consumer-cooperative' });
   await person.press('Continue');
   await auditSent(person, 'new-group-members');
   await person.fill({ 'own-name': 'Amara' });
-  await person.press('Continue', 'Back', 'Continue');
+  await person.press('Continue', 'Continue', 'Back', 'Continue');
   await auditSent(person, 'new-group-summary');
-  await person.press('Create group', 'Propose the purpose');
-  assert.equal(await person.page.locator('[name=document]').inputValue(), 'Fresh food for all');
+  await person.press('Create group');
+  await person.page.getByText('Fresh food for all').first().waitFor();
 });
 
 test('a member is found by searching a long list, and stays chosen', async () => {

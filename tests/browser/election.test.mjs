@@ -78,7 +78,7 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
   await maya.fill({ 'public-url': site, 'mail-server': mail.url, 'mail-from': 'vote@example.coop' });
   await maya.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
   const members = ['Name\tEmail', ...NAMES.map((name) => `${name}\t${emailOf(name)}`)].join('\n');
-  for (const answers of [{ name: 'Riverside Food Co-op' }, { preset: 'Consumer cooperative', 'election-ballots': 'By secret ballot' }, { 'own-name': 'Maya Okafor', members }]) {
+  for (const answers of [{ name: 'Riverside Food Co-op', preset: 'Consumer cooperative', 'election-ballots': 'By secret ballot' }, { 'own-name': 'Maya Okafor', members }, {}]) {
     await maya.fill(answers);
     await maya.press('Continue');
   }

@@ -63,7 +63,7 @@ async function handOver(day, successors) {
 step('the founder and two invited members each start in a different role', async () => {
   const administrator = await setUp(host);
   await administrator.context.close();
-  await Promise.all([found(FELLOWSHIP, members, founderLink(host, FELLOWSHIP)), found(NEIGHBOURS, [wren], founderLink(host, NEIGHBOURS))]);
+  await Promise.all([found(FELLOWSHIP, members, founderLink(host, FELLOWSHIP), 'Association', ['Take turns']), found(NEIGHBOURS, [wren], founderLink(host, NEIGHBOURS))]);
 
   await ada.follows(FELLOWSHIP, /^People$/);
   const links = await ada.page.locator('main a[href*="/seats/"]').evaluateAll((all) => all.map((link) => [link.textContent, link.getAttribute('href')]));

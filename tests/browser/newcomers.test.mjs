@@ -155,7 +155,7 @@ test('a joint venture of three new groups is founded and decides within ten minu
 
 test('an office goes round, and a round is shared', async () => {
   const ann = await Person.with(await cosmos('Ann'), site);
-  await ann.open('/found/group');
+  await ann.open('/found/group?rotation=yes');
   await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
   const { group } = ann;
   await ann.press(/^People$/, /^Roles$/, 'Start my turn', 'Confirm');

@@ -202,8 +202,7 @@ step('each club has its fair amount, and nobody has a task or a debt', async () 
   await inspect(maya, 'finished');
   for (const member of [...outdoors, ...swimmers, ...paddlers]) {
     await member.follows(/^Home/);
-    // An association's rotating offices have nothing to do with the venture.
-    await member.waitsUntilGone('#needs li:not(:has-text("Your turn as"))');
+    await member.waitsUntilGone('#needs li');
   }
   assert.deepEqual([...log.jargon], []);
 });

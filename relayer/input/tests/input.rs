@@ -6,6 +6,7 @@ mod input {
     mod blt;
     mod documents;
     mod exports;
+    mod member_details;
     mod member_questions;
     mod members;
     mod statement_answers;

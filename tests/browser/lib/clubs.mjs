@@ -1,8 +1,11 @@
 // The steps that the stories on the default site share: founding a club, and voting in it.
 import { linkFor, mail } from './cooperative.mjs';
+import { confirmEntry, createComplete } from './founding.mjs';
 import { VOTE, confirmationOf } from './person.mjs';
 import { folkmoot } from './site.mjs';
 import { log } from './visitor.mjs';
+
+export { confirmEntry };
 
 /**
  * Returns the first link in a mail that has a path.
@@ -24,23 +27,11 @@ export const founderLink = (host, club) => JSON.parse(folkmoot('site', 'founder-
  * @param {{ name: string, email: string }[]} others
  * @param {string} link
  * @param {string} kind
+ * @param {string[]} [options] The labels to tick under More options.
  */
-export async function createAndInvite(name, founder, others, link, kind) {
-  await founder.opens(link);
-  await founder.follows(/^Sign in$/, 'Create a passkey');
-  await founder.types({ Name: name });
-  await founder.follows('Continue');
-  await founder.ticks(kind);
-  if (kind === 'Consumer cooperative') await founder.ticks('By secret ballot');
-  await founder.selects('Currency', 'USD');
-  await founder.follows('Continue');
-  await founder.types({ 'Your name': founder.name, 'Your email address': founder.email });
-  const rows = others.map((member) => `${member.name}\t${member.email}`);
-  if (rows.length > 0) await founder.types({ 'Other members': ['Name\tEmail', ...rows].join('\r\n') });
-  await founder.follows('Continue');
-  await founder.sees('Members only', 'USD');
-  await founder.follows('Create group');
-  if (rows.length > 0) await founder.follows(`Email ${rows.length} invitation`, 'Sign with my passkey');
+export async function createAndInvite(name, founder, others, link, kind, options = kind === 'Consumer cooperative' ? ['By secret ballot'] : []) {
+  const list = others.map((member) => `${member.name}\t${member.email}`).join('\r\n');
+  await createComplete(founder, { name, link, list, kind, options });
 }
 
 /**
@@ -49,9 +40,10 @@ export async function createAndInvite(name, founder, others, link, kind) {
  * @param {import('./visitor.mjs').Visitor[]} members
  * @param {string} link
  * @param {string} [kind]
+ * @param {string[]} [options]
  */
-export async function found(name, [founder, ...others], link, kind = 'Association') {
-  await createAndInvite(name, founder, others, link, kind);
+export async function found(name, [founder, ...others], link, kind = 'Association', options = undefined) {
+  await createAndInvite(name, founder, others, link, kind, options);
   if (others.length === 0) return;
 
   await Promise.all(
@@ -96,13 +88,6 @@ export async function foundWithMoney(name, members, link) {
   await founder.follows('Record income');
   await founder.signs();
   await confirmEntry(second);
-}
-
-/** @param {import('./visitor.mjs').Visitor} member */
-export async function confirmEntry(member) {
-  await member.takesUp('Confirm an entry in the books');
-  await member.follows('Confirm entry');
-  await member.signs();
 }
 
 /**

@@ -34,11 +34,11 @@ export async function invite(secretary, rows) {
   await follow('Create a group');
   await follow('A group of people');
   await paste('name', GROUP);
-  await follow('Continue');
   await secretary.clicks(page.getByText('Consumer cooperative'));
   await follow('Continue');
   await paste('own-name', SECRETARY);
   await paste('members', ['Name\tEmail', ...rows.map(({ name, email }) => `${name}\t${email}`), ''].join('\r\n'));
+  await follow('Continue');
   await follow('Continue');
   await secretary.sees(rows[0].name, 'Members only', 'EUR');
   await follow('Create group');

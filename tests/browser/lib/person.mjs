@@ -225,9 +225,9 @@ export class Person {
     await this.press('Skip ahead');
   }
 
-  /** From the first step of creating a group of people to its summary. */
+  /** Fills in the first two steps of creating a group of people. */
   async describes(name, preset, members, more = {}) {
-    for (const step of [{ name }, { preset }, { members: members.map((one) => `${one.name}\t${one.address}`).join('\n'), ...more }]) {
+    for (const step of [{ name, preset }, { members: members.map((one) => `${one.name}\t${one.address}`).join('\n'), ...more }]) {
       await this.fill(step);
       await this.press('Continue');
     }
@@ -242,6 +242,7 @@ export class Person {
   /** Creates a group of members who have wallets. `othersVote` doesn't sign in, so it needs a public group. */
   async founds(name, preset, members, privacy = 'public') {
     await this.describes(name, preset, members, { privacy });
+    await this.press('Continue');
     await this.sees('pays the fees', members.at(-1).address);
     await this.press('Create group');
   }

@@ -1,0 +1,109 @@
+//! The offices, dates and amounts in a founder's list.
+
+use folkmoot_input::AmountFormat;
+use folkmoot_input::members::ListedOffice::{Other, Usual};
+use folkmoot_input::members::{Member, MemberList, Notice, days_in, order_of_days};
+use folkmoot_input::statement::DateOrder;
+
+fn rows(text: &str) -> Vec<Member> {
+    MemberList::parse_with_details(text).members().unwrap().0
+}
+
+#[test]
+fn a_cell_can_name_several_offices() {
+    for (cell, expected) in [
+        (
+            "Secretary-Treasurer",
+            vec![Usual("secretary"), Usual("treasurer")],
+        ),
+        ("Chair of the Board", vec![Usual("chair"), Usual("board")]),
+        ("Director (President)", vec![Usual("board"), Usual("chair")]),
+        ("Tesorero/a", vec![Usual("treasurer")]),
+        ("Former treasurer", vec![Other("Former treasurer".into())]),
+        (
+            "Vice-chair, trustee",
+            vec![Other("Vice-chair".into()), Usual("board")],
+        ),
+        ("N/A", vec![]),
+        ("Member", vec![]),
+    ] {
+        let list = format!("Name;Email;Office\nJo;jo@example.org;{cell}");
+        assert_eq!(rows(&list)[0].details.offices, expected, "{cell}");
+    }
+}
+
+#[test]
+fn a_column_of_roles_keeps_its_other_meanings() {
+    let list = "Name,Email,Role,Board\nJo,jo@example.org,Chair,x\nAl,al@example.org,Observer,";
+    let read = rows(list);
+    assert_eq!(read[0].details.offices, [Usual("chair"), Usual("board")]);
+    assert!(read[1].details.offices.is_empty() && !read[1].standing.is_core());
+    let questions =
+        MemberList::parse_with_details(&list.replace("Observer", "Junior")).take_questions();
+    assert_eq!(
+        Vec::from_iter(questions.iter().map(|question| question.value.as_str())),
+        ["Junior"]
+    );
+}
+
+#[test]
+fn the_end_of_a_term_isnt_the_end_of_a_membership() {
+    let list = "Name,Email,Office,Expires\nJo,jo@example.org,Chair,2028\nAl,al@example.org,,";
+    assert_eq!(rows(list)[0].details.term_end.as_deref(), Some("2028"));
+    assert_eq!(rows(list)[0].last_day, None);
+    let everybody_expires = rows(&format!("{list}2027"));
+    assert_eq!(everybody_expires[0].details.term_end, None);
+    assert!(everybody_expires[1].last_day.is_some());
+}
+
+#[test]
+fn totals_are_skipped_with_a_notice() {
+    let list =
+        "Name;Email;Capital (€);Arrears 2026\nJo;jo@example.org;100;5\nTOTAL:;;100;5\n;;100;";
+    let (members, notices) = MemberList::parse_with_details(list).members().unwrap();
+    assert_eq!(members.len(), 1);
+    assert_eq!(members[0].details.owed.as_deref(), Some("5"));
+    assert_eq!(notices, [Notice::SkippedLines(vec![3, 4])]);
+}
+
+#[test]
+fn a_date_may_be_a_month_or_a_year() {
+    for cell in [
+        "31.05.2028",
+        "May 2028",
+        "May-28",
+        "05/2028",
+        "2028-05",
+        "mayo de 2028",
+        "46904",
+    ] {
+        let (_, last) = days_in(cell, DateOrder::DayFirst).unwrap();
+        assert_eq!(last.to_string(), "2028-05-31", "{cell}");
+    }
+    for cell in ["May 28", "next AGM", "2028-13", "3 years"] {
+        assert_eq!(days_in(cell, DateOrder::DayFirst), None, "{cell}");
+    }
+    assert_eq!(order_of_days(&["2019", "3/4/20"]), Err("3/4/20"));
+    assert_eq!(
+        order_of_days(&["3/4/20", "3/14/20"]),
+        Ok(DateOrder::MonthFirst)
+    );
+}
+
+#[test]
+fn amounts_are_read_as_spreadsheets_format_them() {
+    let format = AmountFormat::new("EUR", 2, '.');
+    for (cell, cents) in [
+        ("1,500", Some(150_000)),
+        ("1.500 €", Some(150_000)),
+        ("1.500,00", Some(150_000)),
+        ("50,-", Some(5_000)),
+        ("(€20.00)", Some(-2_000)),
+        ("€ -20", Some(-2_000)),
+        ("20-", Some(-2_000)),
+        ("33.333", None),
+        ("$20", None),
+    ] {
+        assert_eq!(format.read_cell(cell).ok(), cents, "{cell}");
+    }
+}

@@ -118,11 +118,9 @@ step('in the autumn, they discuss the dues, share the accounts and find a date',
   await inspect(rosa, 'date-poll');
 });
 
-step('the meeting is called, and the members let voting close with it', async () => {
+step('the meeting is called, and its notice is mailed', async () => {
   await meetings.callMeeting(maya, COOP, { title: MEETING, days: FIRST_DATE, place: 'Village hall', topics: ["Treasurer's report"] });
-  await meetings.proposeMeetingRules(maya);
   await host.pass(7.1);
-  await vote('Let voting close with the meeting', 'yes', [maya, nils]);
   await mail.mailTo(rosa.email, /The accounts are ready/, 'Please read them before the annual meeting.');
   await mail.mailTo(rosa.email, /Notice of meeting/, 'Village hall');
   await host.pass(14.1);

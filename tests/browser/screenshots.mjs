@@ -7,6 +7,7 @@ import { createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } fro
 import { linkFor, mail, setUp } from './lib/cooperative.mjs';
 import { duesReference, importStatement, setDues } from './lib/dues.mjs';
 import { BAKERY, bakeryTakesOver, foundFederation, opensCoops } from './lib/federation.mjs';
+import { createComplete } from './lib/founding.mjs';
 import { callMeeting, openMeeting, proposeMotion, waitForMeeting } from './lib/meetings.mjs';
 import { VOTE, browser } from './lib/person.mjs';
 import { demo, hosted } from './lib/site.mjs';
@@ -305,12 +306,31 @@ async function runFederation(host, [tess, dana, milo, finn]) {
   await saveDownTo(finn.page, 'federation', 'main .card.focus');
 }
 
+/**
+ * @param {Host} host
+ * @param {Visitor[]} people
+ */
+async function bringCooperative(host, [founder]) {
+  const year = new Date().getFullYear();
+  const list = [
+    'Name;Email;Office;Term ends;Joined;Share;Owes',
+    `Maya Okafor;maya@example.org;Secretary, board;May ${year + 1};2015-03-14;100;`,
+    `Luis Ortega;luis@example.org;Chair, board;May ${year + 2};2011-09-02;100;`,
+    `Tom Becker;tom@example.org;Treasurer, board;May ${year + 1};2019-06-20;100;`,
+    'Priya Shah;priya@example.org;;;2021-04-05;100;60',
+  ].join('\n');
+  const atOfficers = () => saveDownTo(founder.page, 'founding', '#first-officer-2-until');
+  await createComplete(founder, { name: COOP, link: founderLink(host, COOP), list, kind: 'Consumer cooperative', atOfficers });
+}
+
 const scenes = {
   federation: () => onNewSite(['Tess Arden', 'Dana Rye', 'Milo Stone', 'Finn Dale'], runFederation),
   circle: () => onNewSite(['Ann Reed', 'Ben Cho', 'Cleo Park', 'Dan Moss', 'Eva Stone'], runCircle),
   cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),
   oversight: () => onNewSite(['Gia Romano', 'Hal Berg', 'Val Tanaka'], reviewPayment),
   sharing: () => onNewSite(['Ada Quinn', 'Joe Marsh'], bookVan),
+  // It has the same founder as the cooperative, whose mail it must not precede.
+  founding: () => onNewSite(['Maya Okafor'], bringCooperative),
   // The demo keeps running until this process exits, so it comes last.
   demo: visitDemo,
 };

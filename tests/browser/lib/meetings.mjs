@@ -44,16 +44,6 @@ export async function callMeeting(organiser, club, { title, days, place, topics 
 }
 
 /**
- * From any page of a group, proposes that voting closes with meetings. It is a rule change, which must have passed before
- * any motion is proposed, and motions then need 14 days of notice.
- * @param {Visitor} member
- */
-export async function proposeMeetingRules(member) {
-  await member.follows(/^About$/, 'Let voting close with the meeting', /^Review/);
-  await member.signs();
-}
-
-/**
  * From a meeting's page, proposes a motion. Returns its title.
  * @param {Visitor} member
  * @param {(string | RegExp)[]} links The links from the menu of proposals to the form.

@@ -18,6 +18,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/welcome.ftl")),
             include_str!(concat!("../locales/", $code, "/founding.ftl")),
             include_str!(concat!("../locales/", $code, "/members.ftl")),
+            include_str!(concat!("../locales/", $code, "/board.ftl")),
             include_str!(concat!("../locales/", $code, "/books.ftl")),
             include_str!(concat!("../locales/", $code, "/transfers.ftl")),
             include_str!(concat!("../locales/", $code, "/partners.ftl")),

@@ -10,6 +10,7 @@ use super::types::{
 };
 use super::{progress, wording};
 use crate::context::Context;
+use crate::deciding::{appeals, offices};
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
 
@@ -56,6 +57,8 @@ pub fn proposal(cx: Context<'_>, address: &str, id: ProposalId) -> Result<Propos
         text,
         actions,
         rule: proposal.view.rule,
+        applied_rule: proposal.applied_rule().cloned(),
+        appeal_until: appeals::open_until(proposal),
         is_secret: progress::is_secret(proposal),
         result: result(group, proposal),
     })
@@ -97,6 +100,7 @@ fn summarize(cx: Context<'_>, group: &Group, proposal: &Proposal) -> ProposalSum
         closes_at: proposal.closes_at(),
         voted: progress::turnout(proposal).try_into().unwrap_or(u32::MAX),
         electorate: view.electorate,
+        office: offices::office_of(proposal).map(str::to_owned),
         joint: original.map(|(joint, decision)| JointResult {
             group: joint.address().to_owned(),
             proposal: decision.view.proposal,

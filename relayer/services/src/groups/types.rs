@@ -5,6 +5,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::ElectionResult;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{Cast, LinkState, Origin, Standing, TextView};
+use folkmoot_api::special_rules::AppliedRule;
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::{Electorate, Outcome, ProposalId, Rule, SeatId, Status, Tally};
 use schemars::JsonSchema;
@@ -137,6 +138,9 @@ pub struct ProposalSummary {
     /// that counts. Absent if this site can't read the joint proposal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub joint: Option<JointResult>,
+    /// The role whose holders vote on it, such as `board`. Absent if the members vote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub office: Option<String>,
 }
 
 /// The state of a joint proposal, in the highest group that decides it.
@@ -161,6 +165,12 @@ pub struct ProposalDetails {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub actions: Option<Vec<Action>>,
     pub rule: Rule,
+    /// The special rules that apply, and any appeal. Absent if only the charter applies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub applied_rule: Option<AppliedRule>,
+    /// Until when members can appeal by proposing `rescind`, in Unix seconds. Absent if they can't.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub appeal_until: Option<u64>,
     pub is_secret: bool,
     pub result: ProposalResult,
 }

@@ -13,6 +13,7 @@ use folkmoot_words::{Words, say};
 use super::progress::{result, stage};
 use crate::books::member_name;
 use crate::context::Context;
+use crate::deciding::offices::office_of;
 
 /// The most partners that a sentence names.
 const MAX_NAMED: usize = 3;
@@ -64,8 +65,15 @@ pub fn abstention(words: &Words, proposal: &Proposal) -> Option<String> {
     })
 }
 
-/// Names the kind of vote, unless it is an open vote on a motion.
+/// Names the kind of vote, unless it is the members' open vote on a motion.
 pub fn kind(words: &Words, proposal: &Proposal) -> Option<String> {
+    if let Some(office) = office_of(proposal) {
+        return Some(say!(
+            words,
+            "vote-kind-office",
+            office = words.preset_label(office)
+        ));
+    }
     let found = proposal.formalities()?;
     let key = match (&found.election, found.secret) {
         _ if found.runoff_of.is_some() => "vote-kind-runoff",

@@ -3,6 +3,7 @@
 //! Notices aren't stored. Each is derived from the current state, for one reader, so it ends when its cause does.
 
 mod admissions;
+mod appeals;
 pub mod changes;
 mod committees;
 mod deadline;

@@ -7,6 +7,7 @@ use folkmoot_words::say;
 use super::decisions::is_for_former_partner;
 use super::notice::{Delivery, InMail, Kind, Notice};
 use super::reader::Reader;
+use crate::deciding::offices::office_of;
 use crate::groups::wording;
 use crate::paths;
 use crate::subscriptions::held_seats;
@@ -100,9 +101,13 @@ fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
         NewsKind::Decided(proposal) => ("news-decided", proposal),
         NewsKind::Vetoed(proposal) => ("news-vetoed", proposal),
         NewsKind::OfficeEnding(role, until) => {
+            let message = match group.special_rules().holds_over(role) {
+                true => "news-office-stays",
+                false => "news-office",
+            };
             let role = words.quoted_name(role);
             let at = words.full_moment(until);
-            let sentence = say!(words, "news-office", group = name, role = role, at = at);
+            let sentence = say!(words, message, group = name, role = role, at = at);
             return (sentence, paths::below(group.address(), "roles"));
         }
     };
@@ -113,9 +118,16 @@ fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
     if let Some(progress) = wording::joint_progress(reader.cx, group, proposal) {
         outcome = format!("{}. {progress}", outcome.trim_end_matches('.'));
     }
+    let office = office_of(proposal).map(|office| words.preset_label(office));
+    let message = match message {
+        "news-opened" if office.is_some() => "news-office-opened",
+        "news-decided" if office.is_some() => "news-office-decided",
+        other => other,
+    };
     let sentence = say!(
         words,
         message,
+        office = office.unwrap_or_default(),
         group = name,
         title = reader.quoted_title(group, proposal),
         from = words.full_moment(wording::opens_at(proposal).unwrap_or(view.opened_at)),

@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use super::notice::{Delivery, Notice};
 use super::reader::Reader;
 use super::{
-    admissions, committees, decisions, discussion, funding, offers, oversight, plans,
+    admissions, appeals, committees, decisions, discussion, funding, offers, oversight, plans,
     representatives, silence, terms,
 };
 use crate::context::Context;
@@ -58,6 +58,7 @@ async fn of_membership(
     }
     if membership.is_direct() {
         all.extend(Box::pin(of_seat(cx, group)).await?);
+        all.extend(appeals::notices(reader, group, membership.seat));
         all.extend(oversight::notices(reader, group, membership.seat));
         for team in overseen_by(cx.model, group) {
             all.extend(discussion::for_attendee(reader, team).await?);

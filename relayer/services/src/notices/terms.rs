@@ -1,16 +1,20 @@
-//! Notices about roles: a member's turn, terms that end soon, and vacancies.
+//! Notices about roles: a member's turn, terms that end soon or are overdue, and vacancies.
 
 use folkmoot_api::msg::{RoleView, SeatView};
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
+use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::say;
 
 use super::notice::Notice;
 use crate::books::member_name;
 use crate::context::Context;
-use crate::paths;
+use crate::deciding::offices;
 use crate::turns::{self, Ending};
 use crate::updates::RECENT;
+use crate::{paths, terms};
+
+/// How often the members hear that a successor is overdue.
+const OVERDUE_INTERVAL: Seconds = Seconds::days(28);
 
 /// One role, as one member sees it.
 struct RoleNews<'a> {
@@ -39,6 +43,9 @@ pub(super) fn notices(cx: Context<'_>, group: &Group, seat: &SeatView) -> Vec<No
                 Some(next) if next == seat.seat => Some(news.own_turn()),
                 next => news.vacancy(next),
             });
+        }
+        if terms::pending_choice(group, &role.role.name).is_none() {
+            all.extend(news.election());
         }
         for ending in turns::endings(cx, role) {
             all.extend(news.ending(&ending, successor.take()));
@@ -94,6 +101,41 @@ impl RoleNews<'_> {
             .then(|| self.update("vacant", label, at))
     }
 
+    /// Asks for an election in good time, and again every four weeks while a holder stays on without one.
+    fn election(&self) -> Option<Notice> {
+        let cx = self.cx;
+        let mut due = Vec::from_iter(&self.role.holders);
+        due.retain(|holder| {
+            terms::due_from(self.role, holder).is_some_and(|at| cx.has_reached(at))
+        });
+        let first = due.iter().min_by_key(|holder| holder.until)?;
+        let until = first.until?;
+        let (message, at) = if cx.has_reached(until) {
+            let latest = cx.now() - (cx.now() - until) % OVERDUE_INTERVAL.0;
+            cx.note_deadline(OVERDUE_INTERVAL.after(latest));
+            ("term-overdue", latest)
+        } else {
+            ("term-due", terms::due_from(self.role, first)?)
+        };
+        let names = due
+            .iter()
+            .map(|holder| member_name(cx.words, self.group, holder.seat));
+        let label = say!(
+            cx.words,
+            message,
+            names = cx.words.list(names),
+            role = self.name(),
+            at = cx.words.full_moment(until)
+        );
+        let mut notice = self.update(message, label, at);
+        let mut rules = self.group.offices().iter();
+        let office = rules.find(|view| view.office == self.role.role.name);
+        notice
+            .details
+            .extend(office.and_then(|view| offices::inability(cx.words, view)));
+        Some(notice)
+    }
+
     /// The holder has a reminder of their own among the news.
     fn ending(&self, ending: &Ending, successor: Option<SeatId>) -> Option<Notice> {
         let cx = self.cx;
@@ -101,6 +143,9 @@ impl RoleNews<'_> {
             _ if ending.holder == self.member => return None,
             Some(next) if next == self.member => "turn-begins",
             Some(_) => "term-ends-next",
+            None if self.group.special_rules().holds_over(&self.role.role.name) => {
+                "term-ends-stays"
+            }
             None => "term-ends",
         };
         let next = successor.map(|next| member_name(cx.words, self.group, next));

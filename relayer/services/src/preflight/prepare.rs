@@ -54,6 +54,21 @@ pub async fn check(
     let mut act: GroupMsg = act.into();
     crate::rules::require_readable_act(cx, group, &act)?;
     let texts = conceal(cx, group, &mut act);
+    let checked = check_sealed(cx, relayer, group, wallet, act).await?;
+    if mode == Mode::Store {
+        texts.store().await?;
+    }
+    Ok(checked)
+}
+
+/// Like [`check`], for an action whose texts have been sealed already.
+pub async fn check_sealed(
+    cx: Context<'_>,
+    relayer: &Relayer<'_>,
+    group: &Group,
+    wallet: &Wallet,
+    act: GroupMsg,
+) -> Result<Checked, Problem> {
     let mut request = GroupOrderRequest::new(wallet.key(), act);
     // A random number makes each order distinct, so a member can do the same thing twice.
     request.number = Some(u64::from(rand::random::<u32>()));
@@ -82,9 +97,6 @@ pub async fn check(
         }
         Verdict::Unchecked => None,
     };
-    if mode == Mode::Store {
-        texts.store().await?;
-    }
     Ok(Checked {
         order,
         form,
@@ -118,6 +130,8 @@ pub async fn prepare(
         act,
         is_checked: false,
         warnings: Vec::new(),
+        deciders: Vec::new(),
+        why_members_decide: None,
     };
     if let Some(
         ExecuteMsg::Vote { proposal, .. }

@@ -5,6 +5,7 @@ use folkmoot_api::msg::Standing;
 use folkmoot_journal::Group;
 
 use crate::context::Context;
+use crate::deciding::appeals::may_appeal;
 use crate::error::Error;
 use crate::membership::{Membership, proposer};
 
@@ -19,7 +20,18 @@ pub fn may_propose(member: &Membership<'_>, now: u64) -> bool {
         Proposers::Role(role) => member.home.holders_of(role, now).contains(&seat.seat),
     };
     let mut procedures = member.home.state.about.charter.charter.procedures.iter();
+    let mut offices = member.home.offices().iter();
     seat.standing.is_core()
+        || offices.any(|view| {
+            member
+                .home
+                .holders_of(&view.office, now)
+                .contains(&seat.seat)
+        })
+        || member
+            .home
+            .approved()
+            .any(|decision| may_appeal(decision, seat))
         || !member.is_direct() && member.is_representative()
         || procedures.any(|procedure| is_allowed(&procedure.proposers))
 }

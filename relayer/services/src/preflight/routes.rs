@@ -40,6 +40,24 @@ pub struct PreparedAct {
     pub is_checked: bool,
     /// What would go wrong if the proposal passed today, in the caller's language.
     pub warnings: Vec<String>,
+    /// Who can decide the proposal, if there is a choice. The site's forms choose the first. To choose one, sign its
+    /// `act` instead.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub deciders: Vec<Decider>,
+    /// Why a board or an officer can't decide, although such matters are theirs, in the caller's language.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub why_members_decide: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct Decider {
+    /// The name of a special rule. Absent for the members' usual rule.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rule: Option<String>,
+    /// The role whose holders vote. Absent if the members vote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub office: Option<String>,
+    pub act: GroupMsg,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

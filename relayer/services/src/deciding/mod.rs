@@ -1,0 +1,7 @@
+//! Who decides a proposal: the members, the members under a stricter rule, or an office such as the board.
+
+pub mod appeals;
+pub mod choices;
+pub mod offices;
+pub mod prediction;
+pub mod routes;

@@ -1,5 +1,7 @@
 //! Reads groups, members, proposals, ballots and the inbox.
 
+use folkmoot_services::deciding::offices;
+use folkmoot_services::deciding::routes::{OFFICES, Offices};
 use folkmoot_services::groups::types::{
     GroupDetails, GroupMember, InboxEntry, InboxKind, MemberQuery, OwnGroup, ProposalDetails,
     ProposalQuery, ProposalSummary, RecordedBallot,
@@ -20,6 +22,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::OWN, own).filters_by_token(),
         operation!(routes::DETAILS, details),
         operation!(routes::MEMBERS, members),
+        operation!(OFFICES, list_offices),
         operation!(routes::PROPOSALS, proposals),
         operation!(routes::PROPOSAL, proposal),
         operation!(routes::BALLOTS, ballots),
@@ -41,6 +44,10 @@ async fn members(req: &RequestContext, query: MemberQuery) -> Result<Paged<Group
         req.segment("group"),
         query,
     )?)
+}
+
+async fn list_offices(req: &RequestContext, (): ()) -> Result<Offices, Refusal> {
+    Ok(offices::list(req.services(), req.segment("group"))?)
 }
 
 async fn proposals(

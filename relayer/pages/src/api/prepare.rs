@@ -1,10 +1,11 @@
 //! Seals and checks an action for a program that will sign it.
 
 use folkmoot_api::msg::GroupMsg;
+use folkmoot_services::deciding::choices;
+use folkmoot_services::preflight::Mode;
 use folkmoot_services::preflight::routes::{
     ActToPrepare, GroupPrivacy, PREPARE, PRIVACY, PreparedAct,
 };
-use folkmoot_services::preflight::{self, Mode};
 use folkmoot_services::register::unsigned::Prepared;
 
 use super::operation::{Operation, operation};
@@ -33,7 +34,16 @@ pub(super) async fn prepare_in(
     let act: GroupMsg = act.into();
     let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
     let group = req.group_at(group)?;
-    Ok(preflight::prepare(req.services(), &req.relayer(), group, wallet, act, mode).await?)
+    let relayer = req.relayer();
+    Ok(Box::pin(choices::prepare(
+        req.services(),
+        &relayer,
+        group,
+        wallet,
+        act,
+        mode,
+    ))
+    .await?)
 }
 
 /// Like [`prepare_in`], for an action whose records this request has just stored. After a refusal the caller never

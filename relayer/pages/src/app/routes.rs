@@ -23,7 +23,7 @@ use crate::error::Refusal;
 use crate::groups::health;
 use crate::home::search;
 use crate::host_page::setup;
-use crate::members::{delegations, roles, seats};
+use crate::members::{board, delegations, roles, seats};
 use crate::money::dues;
 use crate::oversight::house;
 use crate::proposals::{partner_votes, record};
@@ -146,6 +146,7 @@ fn group_routes() -> Router<Pages> {
         .route("/charter", page!(rules::screen::show))
         .route("/seats", page!(members::list::show, await))
         .route("/seats/{id}", page!(seats::show, await))
+        .route("/board", page!(board::show, await))
         .route("/roles", page!(roles::show))
         .route("/proposals", page!(proposals::list::show, await))
         .route("/proposals/{id}", page!(proposals::show, await))

@@ -15,12 +15,12 @@ use crate::meetings::minutes;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::advice::wallet_apps;
 use crate::signing::buttons::wallet_buttons;
-use crate::signing::card;
 use crate::signing::challenge::check_origin;
 use crate::signing::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use crate::signing::request::{SigningKind, SigningRequest, parse_answer};
 use crate::signing::screens::{Manual, SignScreen};
 use crate::signing::session::{back, start_session};
+use crate::signing::{card, deciders};
 use crate::site::token::id_of;
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
 use crate::{books, paths};
@@ -49,6 +49,9 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         return Ok(Answer::json(&request.message.text));
     }
     let mut page = Page::named(req, if is_sign_in { "sign-in" } else { "sign" });
+    if !req.form_value(deciders::FIELD).is_empty() {
+        page.attempt(Box::pin(deciders::change(req, token)).await);
+    }
     let is_ballot = matches!(request.kind, SigningKind::Ballot { .. });
     let mut form = Form::new(req, "sign");
     let answer = form.field("signature", Control::Area, |answer| Ok(answer.to_owned()));
@@ -93,12 +96,16 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         page.warning(say!(req.words, "prepared-elsewhere"));
     }
     request.restore_form(req).await;
-    // A visitor who isn't signed in has no plans, and sees the addresses.
-    let partners = match request.kind {
+    let partners = partners_to_name(req, &request).await;
+    show(page, &request, form, &partners)
+}
+
+/// A visitor who isn't signed in has no plans, and sees the addresses.
+async fn partners_to_name(req: &RequestContext, request: &SigningRequest) -> Vec<PlannedPartner> {
+    match request.kind {
         SigningKind::Order { .. } => planned_partners(req.services()).await.unwrap_or_default(),
         _ => Vec::new(),
-    };
-    show(page, &request, form, &partners)
+    }
 }
 
 /// A site's own chain counts a ballot at once, so after this wait the first view of the receipt is usually the last.

@@ -2,6 +2,7 @@
 
 use folkmoot_api::msg::{ExecuteMsg, Hindrance, Order};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_services::deciding::choices::rule_of;
 use folkmoot_services::preflight::{Warning, warning_sentence};
 use folkmoot_words::{Words, say};
 
@@ -9,6 +10,7 @@ use crate::describe::effects::Effects;
 use crate::describe::preview::Preview;
 use crate::error::Refusal;
 use crate::request::RequestContext;
+use crate::signing::deciders;
 use crate::signing::request::{SigningKind, SigningRequest};
 use crate::signing::screens::Summary;
 use crate::site::sessions::SESSION_LIFETIME;
@@ -69,6 +71,7 @@ pub(super) fn summarise<'v>(
             name,
             summary,
             warnings,
+            ..
         } => {
             let (facts, preview) = describe_order(req, request, order, summary)?;
             Summary {
@@ -149,7 +152,11 @@ fn describe_order<'v>(
     fields: &[(String, String)],
 ) -> Result<(Facts, Option<Preview<'v>>), Refusal> {
     if let Some(spec) = order.act.proposal() {
-        let preview = Preview::new(req, req.group_at(&request.group)?, spec);
+        let group = req.group_at(&request.group)?;
+        let mut preview = Preview::under(req, group, spec, rule_of(&order.act));
+        if let SigningKind::Order { choices, .. } = &request.kind {
+            preview.offer_deciders(choices.obstacle.clone(), deciders::buttons(req, request));
+        }
         let opens = order.act.meeting().map(|meeting| {
             let opens = req.words.full_moment(meeting.opens_at);
             (req.t("motion-voting-opens"), Text::from(opens))
@@ -157,8 +164,12 @@ fn describe_order<'v>(
         return Ok((Facts(Vec::from_iter(opens)), Some(preview)));
     }
     Ok(match order.act.base() {
-        Some(ExecuteMsg::Amend { spec, .. }) => {
-            let preview = Preview::new(req, req.group_at(&request.group)?, spec);
+        Some(ExecuteMsg::Amend { proposal, spec }) => {
+            let group = req.group_at(&request.group)?;
+            let rule = group
+                .proposal(*proposal)
+                .and_then(|old| old.applied_rule()?.chosen.as_deref());
+            let preview = Preview::under(req, group, spec, rule);
             (Facts::default(), Some(preview))
         }
         Some(

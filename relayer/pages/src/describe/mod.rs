@@ -3,6 +3,7 @@
 pub(crate) mod authors;
 pub(crate) mod cards;
 mod conflicts;
+pub(crate) mod deciders;
 pub(crate) mod description;
 pub(crate) mod diff;
 pub(crate) mod effects;

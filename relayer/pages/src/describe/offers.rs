@@ -1,5 +1,7 @@
 //! Decides which proposals a page may offer. Each page asks for those that change the thing it shows.
 
+use folkmoot_api::limits::MAX_ACTIONS;
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_services::membership::has_closed;
 use folkmoot_services::remote::has_page;
@@ -23,7 +25,32 @@ const WORK_ACROSS_SITES: [&str; 11] = [
     "dismiss-house",
 ];
 
+/// The field of the forms that suspend and restore votes.
+pub(crate) const VOTERS_FIELD: &str = "voters";
+
+/// A venture's partners vote for as long as they share its money.
+pub(crate) fn has_suspendable_vote(group: &Group, seat: &SeatView) -> bool {
+    seat.left_at.is_none() && (!seat.holder.is_group() || group.is_federation())
+}
+
 impl RequestContext {
+    /// Links to the form `suspend` or `restore-vote`, with as many of these members ticked as one proposal can have.
+    pub(crate) fn offer_for_voters<'s>(
+        &self,
+        group: &Group,
+        kind: &str,
+        members: impl IntoIterator<Item = &'s SeatView>,
+    ) -> Option<Text> {
+        let members = members
+            .into_iter()
+            .filter(|seat| has_suspendable_vote(group, seat));
+        let names = members.map(|seat| format!("{VOTERS_FIELD}-{}", seat.seat));
+        let names = Vec::from_iter(names.take(MAX_ACTIONS));
+        let fields = Vec::from_iter(names.iter().map(|name| (name.as_str(), "on")));
+        self.offer(group, kind, &fields)
+            .filter(|_| !fields.is_empty())
+    }
+
     /// Whether the group takes new proposals, and the visitor isn't just reading it from another group.
     pub(crate) fn is_open_to_proposals(&self, group: &Group) -> bool {
         !has_closed(group)

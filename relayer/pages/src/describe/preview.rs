@@ -1,18 +1,19 @@
 //! A proposal that hasn't been opened yet, with the procedure that would decide it.
 
 use askama::Template;
-use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::{Group, reveal_proposal};
-use folkmoot_protocol::procedure::effective_procedure;
+use folkmoot_services::deciding::prediction::{Vote, predict};
 use folkmoot_services::meetings::can_rescind;
 use folkmoot_services::ventures::PlannedPartner;
 use folkmoot_words::Seated;
 
+use super::deciders;
 use super::description::Description;
 use super::effects::Effects;
 use crate::request::RequestContext;
-use crate::ui::Sentence;
+use crate::ui::{Form, Sentence};
 
 #[derive(Template)]
 #[template(path = "components/preview.html")]
@@ -22,40 +23,35 @@ pub(crate) struct Preview<'a> {
     description: Description,
     effects: Effects<'a>,
     requirements: Vec<Sentence>,
+    /// Says who decides, and why. It is empty if no special rule matters.
+    deciders: Vec<String>,
+    other_deciders: Vec<Form<'a>>,
 }
 
 impl askama::filters::HtmlSafe for Preview<'_> {}
 
 impl<'a> Preview<'a> {
     pub(crate) fn new(req: &'a RequestContext, group: &Group, spec: &ProposalSpec) -> Self {
-        let (resolver, mut spec) = (req.resolver(), spec.clone());
-        reveal_proposal(&mut spec, &resolver);
-        let (charter, first) = (&group.state.about.charter.charter, spec.actions.first());
-        let procedure = || {
-            let bill = Bill::of(&spec.actions).ok()?;
-            let (place, one) = charter.procedure_for(first.and_then(Action::kind), &bill)?;
-            let one = effective_procedure(charter, one, &spec.actions, &group.state.about.houses);
-            Some((req.words.procedure(place + 1, &one, Some(seated(group)))).lines)
-        };
-        let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
-        let bylaws = bylaws
-            .map(|bylaws| req.words.bylaws(bylaws))
-            .unwrap_or_default();
-        let requirements = match first {
-            Some(Action::Rescind { proposal })
-                if group
-                    .proposal(*proposal)
-                    .is_some_and(|motion| can_rescind(group, motion)) =>
-            {
-                vec![req.t("motion-rescind-requirements")]
-            }
-            Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
-            Some(Action::AmendMotion { .. }) => vec![req.t("amendment-requirements")],
-            Some(Action::Elect(_)) => bylaws,
-            _ => [procedure().unwrap_or_default(), bylaws].concat(),
-        };
+        Self::under(req, group, spec, None)
+    }
+
+    /// `rule` is the special rule that the proposer has named.
+    pub(crate) fn under(
+        req: &'a RequestContext,
+        group: &Group,
+        spec: &ProposalSpec,
+        rule: Option<&str>,
+    ) -> Self {
+        let mut spec = spec.clone();
+        reveal_proposal(&mut spec, &req.resolver());
+        let vote = predict(group, &spec.actions, rule, req.now());
+        let requirements = requirements(req, group, &spec.actions, vote.as_ref());
         Self {
             req,
+            deciders: vote
+                .map(|vote| who_decides(req, group, &vote))
+                .unwrap_or_default(),
+            other_deciders: Vec::new(),
             title: req.words.foreign(&req.draft_title(&spec)),
             description: Description::quoted(req, &spec.text),
             effects: Effects::proposed(req, group, &spec.actions),
@@ -66,9 +62,69 @@ impl<'a> Preview<'a> {
         }
     }
 
+    /// `obstacle` says why no office can decide.
+    pub(crate) fn offer_deciders(&mut self, obstacle: Option<String>, buttons: Vec<Form<'a>>) {
+        if self.deciders.is_empty() && (obstacle.is_some() || !buttons.is_empty()) {
+            self.deciders.push(self.req.t("decides-members"));
+        }
+        self.deciders.extend(obstacle);
+        self.other_deciders = buttons;
+    }
+
     pub(crate) fn name_partners(&mut self, partners: &[PlannedPartner]) {
         self.effects.name_partners(partners);
     }
+}
+
+fn requirements(
+    req: &RequestContext,
+    group: &Group,
+    actions: &[Action],
+    vote: Option<&Vote>,
+) -> Vec<String> {
+    let words = &req.words;
+    let procedure = vote.map(|vote| {
+        words
+            .procedure(1, &vote.procedure, Some(seated(group)))
+            .lines
+    });
+    let procedure = procedure.unwrap_or_default();
+    if vote.is_some_and(|vote| vote.applied.office.is_some() || vote.applied.appeal_of.is_some()) {
+        return procedure;
+    }
+    let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
+    let bylaws = bylaws
+        .map(|bylaws| words.bylaws(bylaws))
+        .unwrap_or_default();
+    match actions.first() {
+        Some(Action::Rescind { proposal })
+            if group
+                .proposal(*proposal)
+                .is_some_and(|motion| can_rescind(group, motion)) =>
+        {
+            vec![req.t("motion-rescind-requirements")]
+        }
+        Some(Action::Rescind { .. }) if vote.is_some() => procedure,
+        Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
+        Some(Action::AmendMotion { .. }) => vec![req.t("amendment-requirements")],
+        Some(Action::Elect(_)) => bylaws,
+        _ => [procedure, bylaws].concat(),
+    }
+}
+
+fn who_decides(req: &RequestContext, group: &Group, vote: &Vote) -> Vec<String> {
+    let applied = &vote.applied;
+    if applied.rules.is_empty() && applied.appeal_of.is_none() && !vote.recalls_founding_officer {
+        return Vec::new();
+    }
+    let holders = group.holders_of(applied.office.as_deref().unwrap_or_default(), req.now());
+    let mut sentences = vec![deciders::sentence(req, group, applied, &holders)];
+    sentences.extend(applied.waits.then(|| req.t("appeal-follows")));
+    sentences.extend(
+        vote.recalls_founding_officer
+            .then(|| req.t("decides-probation")),
+    );
+    sentences
 }
 
 pub(crate) fn seated(group: &Group) -> Seated {

@@ -9,6 +9,9 @@ use folkmoot_words::{Language, Words, say};
 
 use crate::request::RequestContext;
 
+/// The most members that a title names.
+const MAX_NAMED: usize = 3;
+
 /// Returns the kind of form that proposes an action, if that form can also write a new version of the proposal.
 pub(crate) fn form_of(action: &Action) -> Option<&'static str> {
     Some(match action {
@@ -78,6 +81,9 @@ fn subject(req: &RequestContext, action: &Action) -> Option<String> {
 
 /// Returns a title such as "Appoint Ben as treasurer", if the proposal is about a member and its form wrote its title.
 pub(crate) fn with_name(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
+    if let Some(title) = with_voters(words, group, proposal) {
+        return Some(title);
+    }
     let [action] = proposal.content.actions.as_slice() else {
         return None;
     };
@@ -89,14 +95,7 @@ pub(crate) fn with_name(words: &Words, group: &Group, proposal: &Proposal) -> Op
         _ => return None,
     };
     let kind = form_of(action)?;
-    let is_written_in = |language| {
-        let words = Words {
-            language,
-            ..Words::default()
-        };
-        words.term("propose", kind) == proposal.view.title
-    };
-    if !Language::ALL.into_iter().any(is_written_in) {
+    if !is_written_by(kind, proposal) {
         return None;
     }
     let words = without_isolates(words);
@@ -107,6 +106,53 @@ pub(crate) fn with_name(words: &Words, group: &Group, proposal: &Proposal) -> Op
     let name = member_name(&words, group, seat);
     let role = words.preset_text(role.unwrap_or_default());
     Some(say!(words, key, name = name, role = role))
+}
+
+/// Names the members whose votes a proposal suspends or restores, if it does nothing else.
+fn with_voters(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
+    let change = |action: &Action| match action {
+        Action::ChangeSeat {
+            seat,
+            standing: Some(standing),
+            name: None,
+            holder: None,
+            weight: None,
+            ..
+        } => Some((*seat, standing.is_core())),
+        _ => None,
+    };
+    let changes: Vec<_> = proposal
+        .content
+        .actions
+        .iter()
+        .map(change)
+        .collect::<Option<_>>()?;
+    let (_, restores) = *changes.first()?;
+    let kind = if restores { "restore-vote" } else { "suspend" };
+    if changes.iter().any(|(_, other)| *other != restores) || !is_written_by(kind, proposal) {
+        return None;
+    }
+    let words = without_isolates(words);
+    let names = match changes.len() {
+        ..=MAX_NAMED => words.list(
+            changes
+                .iter()
+                .map(|(seat, _)| member_name(&words, group, *seat)),
+        ),
+        count => say!(words, "count-members", count = count),
+    };
+    Some(say!(words, format!("titled-{kind}"), names = names))
+}
+
+/// Whether a proposal has the title that this kind of form writes, in any language.
+fn is_written_by(kind: &str, proposal: &Proposal) -> bool {
+    Language::ALL.into_iter().any(|language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        words.term("propose", kind) == proposal.view.title
+    })
 }
 
 /// A title can't contain invisible characters, which include bidirectional isolates.

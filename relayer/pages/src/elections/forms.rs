@@ -4,10 +4,11 @@ use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
 use folkmoot_api::charter::Role;
 use folkmoot_api::limits::{MAX_CANDIDATES, MAX_TELLERS};
-use folkmoot_api::msg::ProposalSpec;
+use folkmoot_api::msg::{ProposalSpec, RoleView};
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::bylaws_action;
 use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_services::terms;
 use folkmoot_words::say;
 
 use super::setup::{self, MIN_TELLERS};
@@ -86,9 +87,17 @@ fn unfilled(req: &RequestContext, group: &Group) -> Option<(usize, Vec<SeatId>)>
 fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let (req, role) = (form.req, role(form.req, group)?);
     let holders = group.holders_of(&role.name, req.now());
-    let (open_places, ending) =
-        unfilled(req, group).unwrap_or_else(|| (role.places as usize, holders.clone()));
-    let outgoing = form.seats("outgoing", group, &holders, &ending);
+    let view = group
+        .state
+        .about
+        .roles
+        .iter()
+        .find(|view| view.role.name == role.name)?;
+    let (open_places, ending) = unfilled(req, group).unwrap_or_else(|| {
+        let ending = terms::next_outgoing(view, req.now());
+        (view.vacancies as usize + ending.len(), ending)
+    });
+    let outgoing = outgoing(form, group, view, &ending);
     let room = u64::from(role.places).saturating_sub((holders.len() - outgoing.len()) as u64);
     if room == 0 {
         form.add_error("outgoing", req.t("fault-no-vacancy"));
@@ -128,6 +137,23 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         method,
         outgoing,
     })))
+}
+
+/// Reads the holders whose places are up for election. Each is shown with the end of their term.
+fn outgoing(form: &mut Form<'_>, group: &Group, role: &RoleView, preset: &[SeatId]) -> Vec<SeatId> {
+    let req = form.req;
+    let mut holders = Vec::from_iter(&role.holders);
+    holders.sort_by_key(|holder| holder.seat);
+    let options = holders.into_iter().map(|holder| {
+        let seat = holder.seat;
+        let mut label = req.member_name(group, seat);
+        if let Some(until) = holder.until {
+            let day = req.words.day(until, req.now());
+            label = say!(req.words, "term-of", name = label, day = day);
+        }
+        (seat, seat.to_string(), label, preset.contains(&seat))
+    });
+    form.checkboxes("outgoing", options)
 }
 
 fn tellers(form: &mut Form<'_>, group: &Group) -> Option<Action> {

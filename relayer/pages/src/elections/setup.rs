@@ -21,12 +21,12 @@ pub(super) struct Step {
     pub(super) action: Option<Text>,
 }
 
-/// Returns the roles that an election can fill. The rotating roles come last, because they don't need one.
+/// An election can fill any role. The roles that don't need one come last.
 pub(super) fn roles(group: &Group) -> impl Iterator<Item = &Role> {
     let all = group.state.about.roles.iter().map(|one| &one.role);
-    let rotating = all.clone().filter(|role| role.filling == Filling::Rotation);
+    let others = all.clone().filter(|role| role.filling != Filling::Decision);
     all.filter(|role| role.filling == Filling::Decision)
-        .chain(rotating)
+        .chain(others)
 }
 
 pub(crate) fn has_bylaws(group: &Group) -> bool {

@@ -16,6 +16,11 @@ pub(super) fn offers(req: &RequestContext, group: &Group, member: &SeatView) -> 
     if !member.holder.is_group() {
         links = role_offers(req, group, member);
     }
+    let kind = match member.standing.is_core() {
+        true => "suspend",
+        false => "restore-vote",
+    };
+    links.extend(req.offer_for_voters(group, kind, [member]));
     for kind in ["change", "remove"] {
         links.extend(req.offer(group, kind, &[("seat", &number)]));
     }
@@ -34,7 +39,12 @@ fn role_offers(req: &RequestContext, group: &Group, member: &SeatView) -> Vec<Te
         let is_holder = view.holders.iter().any(|held| held.seat == member.seat);
         if is_holder || view.apprentices.contains(&member.seat) {
             let role = req.words.foreign(&req.words.preset_text(&view.role.name));
-            let label = say!(req.words, "member-release", role = role);
+            let key = if is_holder {
+                "member-recall"
+            } else {
+                "member-release"
+            };
+            let label = say!(req.words, key, role = role);
             let form = req.offer(group, "release", &[seat, ("role", &view.role.name)]);
             links.extend(form.map(|form| Text::link(label, form.href)));
         }

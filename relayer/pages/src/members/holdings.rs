@@ -34,7 +34,7 @@ pub(crate) fn holdings(
             add(
                 say!(words, "has-role", role = words.quoted_name(&role.role.name)),
                 "roles",
-                holder.until,
+                holder.until.filter(|until| *until > req.now()),
             );
         }
     }

@@ -1,15 +1,17 @@
 //! The People tab: a group's officers, members and committees.
 
 use askama::Template;
-use folkmoot_api::msg::{LinkState, SeatView};
+use folkmoot_api::msg::{LinkState, RoleView, SeatView};
 use folkmoot_journal::Group;
 use folkmoot_services::founding::JoiningDates;
 use folkmoot_services::member_names;
 use folkmoot_services::membership::has_partners;
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::turns;
 use folkmoot_words::say;
 
 use super::seats::standing;
+use super::terms;
 use crate::committees::section::Committees;
 use crate::elections::setup::uses_elections;
 use crate::paths;
@@ -110,6 +112,7 @@ fn features(req: &RequestContext, group: &Group) -> Buttons {
     let about = &group.state.about;
     let pages = [
         ("roles", !about.roles.is_empty()),
+        ("board", !group.offices().is_empty()),
         ("elections", uses_elections(group)),
         ("delegations", !about.delegations.is_empty()),
     ];
@@ -207,9 +210,7 @@ fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
     let holders = roles.flat_map(|role| role.holders.iter().map(move |holder| (role, holder)));
     let cards = holders.map(|(role, holder)| {
         let label = req.member_name(group, holder.seat);
-        let until = holder
-            .until
-            .map(|at| say!(words, "until", at = words.day(at, req.now())));
+        let until = holder.until.map(|_| terms::describe(req, holder));
         ProposalCard {
             avatar: Some(Avatar::person(&label)),
             title: Link {
@@ -221,9 +222,40 @@ fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
                 .chain(until)
                 .collect(),
             bar: None,
-            chip: None,
+            chip: terms::chip(req, role, holder),
             action: None,
         }
     });
-    cards.collect()
+    let open = group
+        .state
+        .about
+        .roles
+        .iter()
+        .filter_map(|role| open_places(req, group, role));
+    cards.chain(open).collect()
+}
+
+/// Lists a role whose founding officer is awaited, or that has lost a holder.
+fn open_places(req: &RequestContext, group: &Group, role: &RoleView) -> Option<ProposalCard> {
+    let (page, label) = if group.is_reserved(&role.role.name, req.now()) {
+        ("officers", req.t("roles-reserved"))
+    } else {
+        turns::vacancy(group, role, req.now())?;
+        (
+            "roles",
+            say!(req.words, "roles-vacancies", count = role.vacancies),
+        )
+    };
+    let title = Link {
+        label: say!(
+            req.words,
+            "roles-named",
+            role = req.words.preset_label(&role.role.name)
+        ),
+        href: paths::below(group.address(), page),
+    };
+    Some(ProposalCard {
+        chip: Some(Chip::new(label, Tone::Warn)),
+        ..ProposalCard::new(title)
+    })
 }

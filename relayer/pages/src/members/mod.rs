@@ -1,5 +1,6 @@
 //! A group's members, their roles and their delegates.
 
+pub(crate) mod board;
 mod changes;
 pub(crate) mod delegations;
 pub(crate) mod holdings;
@@ -7,3 +8,5 @@ pub(crate) mod list;
 pub(crate) mod names;
 pub(crate) mod roles;
 pub(crate) mod seats;
+mod terms;
+pub(crate) mod voting_rights;

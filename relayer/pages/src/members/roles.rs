@@ -4,13 +4,16 @@ use askama::Template;
 use folkmoot_api::charter::Filling;
 use folkmoot_api::msg::{NominationView, RoleView};
 use folkmoot_journal::Group;
+use folkmoot_presets::officers::BOARD;
 use folkmoot_rules::SeatId;
+use folkmoot_services::deciding::offices;
 use folkmoot_services::turns;
 use folkmoot_words::say;
 
-use crate::elections::setup::can_elect;
+use super::terms;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
+use crate::rules::built_in_roles;
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Text, Tone};
 
 #[derive(Template)]
@@ -25,6 +28,7 @@ struct Screen<'a> {
 struct Role {
     name: String,
     vacancies: Option<Chip>,
+    warning: Option<String>,
     duties: Text,
     /// The time that the role takes, and the allowance that is left.
     notes: Vec<String>,
@@ -94,15 +98,12 @@ impl Role {
     fn new(req: &RequestContext, group: &Group, view: &RoleView) -> Self {
         let (words, role) = (&req.words, &view.role);
         let holders = view.holders.iter().map(|holder| {
-            let (key, at) =
-                (holder.until).map_or(("roles-since", holder.since), |at| ("roles-until", at));
+            let seat = holder.seat.to_string();
+            let recall = req.offer(group, "release", &[("role", &role.name), ("seat", &seat)]);
             Person {
-                detail: say!(words, key, day = words.day(at, req.now())),
-                action: req.offer(
-                    group,
-                    "release",
-                    &[("role", &role.name), ("seat", &holder.seat.to_string())],
-                ),
+                detail: terms::describe(req, holder),
+                chip: terms::chip(req, view, holder),
+                action: recall.map(|form| req.link("roles-recall", form.href)),
                 ..Person::new(req, group, holder.seat, None)
             }
         });
@@ -116,15 +117,16 @@ impl Role {
             Some(words.preset_label(&role.commitment)).filter(|text| !text.is_empty()),
             left.map(|amount| say!(words, "roles-left", amount = amount)),
             turns::waits_for_members(group, view, req.now()).then(|| req.t("turn-waits")),
+            (view.vacancies > 0 && view.next.is_some()).then(|| req.t("turn-moves-on")),
+            group
+                .special_rules()
+                .holds_over(&role.name)
+                .then(|| req.t("after-term-stays")),
         ];
         Self {
             name: words.preset_label(&role.name),
-            vacancies: (view.vacancies > 0).then(|| {
-                Chip::new(
-                    say!(words, "roles-vacancies", count = view.vacancies),
-                    Tone::Warn,
-                )
-            }),
+            vacancies: vacancies(req, group, view),
+            warning: warning(req, group, &role.name),
             duties: Text::quote(&words.preset_text(&role.duties)),
             notes: notes.into_iter().flatten().collect(),
             people: holders
@@ -136,6 +138,27 @@ impl Role {
             rules: words.role(role),
         }
     }
+}
+
+fn vacancies(req: &RequestContext, group: &Group, view: &RoleView) -> Option<Chip> {
+    if group.is_reserved(&view.role.name, req.now()) {
+        return Some(Chip::new(req.t("roles-reserved"), Tone::Info));
+    }
+    let label = say!(req.words, "roles-vacancies", count = view.vacancies);
+    (view.vacancies > 0).then(|| Chip::new(label, Tone::Warn))
+}
+
+/// Says why a role lacks the powers that members would expect of it.
+fn warning(req: &RequestContext, group: &Group, name: &str) -> Option<String> {
+    if let Some(office) = group.offices().iter().find(|view| view.office == name) {
+        return offices::inability(&req.words, office);
+    }
+    let meant = built_in_roles::meant_by(name).filter(|meant| *meant != name && *meant != BOARD)?;
+    Some(say!(
+        req.words,
+        "roles-not-built-in",
+        role = req.words.quoted_name(meant)
+    ))
 }
 
 impl Person {
@@ -191,17 +214,16 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
         .is_some_and(|own| Some(own.seat) == successor);
     let links = [
         (view.vacancies > 0).then(|| match view.role.filling {
-            Filling::Decision => req.propose_link(group, "appoint", &named),
             Filling::Acclamation { .. } => req.action_link(group, "nominate", &named),
-            Filling::Rotation if turns::waits_for_members(group, view, req.now()) => {
-                Text::default()
-            }
             Filling::Rotation if is_next => req.action_link(group, "start-turn", &named),
-            Filling::Rotation => req.action_link(group, "rotate", &named),
+            Filling::Decision | Filling::Rotation => Text::default(),
         }),
         is_next.then(|| req.action_link(group, "pass-turn", &named)),
-        (matches!(view.role.filling, Filling::Decision | Filling::Rotation) && can_elect(group))
-            .then(|| req.propose_link(group, "election", &named)),
+        group
+            .is_reserved(&view.role.name, req.now())
+            .then(|| req.link("roles-confirm", paths::below(group.address(), "officers"))),
+        req.page_link(group, "board")
+            .filter(|_| group.special_rules().is_office(&view.role.name)),
         (holds_it && view.allowance.is_some())
             .then(|| req.action_link(group, "spend-allowance", &named)),
         req.offer(group, "apprentice", &named)
@@ -210,6 +232,8 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
             .map(|form| req.link("roles-change", form.href)),
         holds_it.then(|| req.action_link(group, "resign", &named)),
     ];
-    let links = links.into_iter().flatten();
+    let links = terms::offers(req, group, view)
+        .into_iter()
+        .chain(links.into_iter().flatten());
     links.filter(|link| !link.text.is_empty()).collect()
 }

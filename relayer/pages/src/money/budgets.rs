@@ -1,11 +1,13 @@
-//! The current budgets and their remainders: the allowances of roles and the pools of funding rounds.
+//! The current budgets and their remainders: the allowances of roles, the limits of offices and the pools of funding rounds.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
 use folkmoot_journal::Group;
+use folkmoot_services::deciding::offices;
 use folkmoot_words::say;
 
 use crate::paths;
+use crate::request::RequestContext;
 use crate::ui::{Bar, Page, Text};
 
 /// The number of steps in a budget's bar.
@@ -39,7 +41,11 @@ pub(super) fn current(page: &mut Page<'_>, group: &Group) -> Vec<Budget> {
         let name = say!(words, "budget-of-cycle", cycle = one.cycle);
         (name.into(), &one.pledges, &one.pool, Some(one.ends_at))
     });
-    let all: Vec<_> = allowances.chain(pools).collect();
+    let limits = office_limits(req, group);
+    let limits = limits
+        .iter()
+        .map(|(name, whole, left, until)| (name.clone(), whole, left, *until));
+    let all: Vec<_> = allowances.chain(limits).chain(pools).collect();
     let columns = [
         "what",
         "budget",
@@ -75,6 +81,22 @@ pub(super) fn current(page: &mut Page<'_>, group: &Group) -> Vec<Budget> {
         Budget { name, bar, summary }
     });
     budgets.collect()
+}
+
+/// Returns the name, total, remainder and end of each office's limit on payments.
+fn office_limits(req: &RequestContext, group: &Group) -> Vec<(Text, Coin, Coin, Option<u64>)> {
+    let limits = offices::all(group).filter_map(|(rule, office)| {
+        let (_, total) = rule.payment_limits()?;
+        let left = offices::left(group, rule, office);
+        let name = say!(
+            req.words,
+            "board-budget",
+            office = req.words.preset_label(&office.office)
+        );
+        let name = Text::link(name, paths::below(group.address(), "board"));
+        Some((name, total.amount.clone(), left.money?, left.money_until))
+    });
+    limits.collect()
 }
 
 fn bar(left: Uint256, whole: Uint256) -> Bar {

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{Cast, ExecuteMsg};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
+use folkmoot_services::deciding::offices::office_of;
 use folkmoot_services::delegations::{delegated_votes, may_be_delegate};
 use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
@@ -126,13 +127,7 @@ impl<'a> VotePanel<'a> {
                 panel.refusal = Some(req.t("own-group-not-voting"));
             }
             None if req.seat_in(group).is_some() => {
-                let recused = proposal.formalities().and_then(|found| found.recused);
-                let is_recused = recused == req.seat_in(group).map(|own| own.seat);
-                panel.refusal = Some(req.t(if is_recused {
-                    "you-are-recused"
-                } else {
-                    "problem-not-in-electorate"
-                }));
+                panel.refusal = Some(why_no_vote(req, group, proposal));
             }
             None => {
                 panel.refusal = req.wallet.as_ref().map(|_| req.t("problem-not-a-member"));
@@ -157,6 +152,21 @@ impl<'a> VotePanel<'a> {
 
     fn script(&self) -> String {
         format!("{}/vote.js", *assets::FOLDER)
+    }
+}
+
+fn why_no_vote(req: &RequestContext, group: &Group, proposal: &Proposal) -> String {
+    let recused = proposal.formalities().and_then(|found| found.recused);
+    if recused == req.seat_in(group).map(|own| own.seat) {
+        return req.t("you-are-recused");
+    }
+    match office_of(proposal) {
+        Some(office) => say!(
+            req.words,
+            "board-votes-alone",
+            office = req.words.preset_label(office)
+        ),
+        None => req.t("problem-not-in-electorate"),
     }
 }
 

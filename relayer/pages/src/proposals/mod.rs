@@ -3,6 +3,7 @@
 mod aftermath;
 mod ballot;
 mod code_check;
+mod deciders;
 mod joint;
 pub(crate) mod list;
 pub(crate) mod outages;
@@ -62,6 +63,7 @@ struct Screen<'a> {
     description: Description,
     terms: Option<Terms>,
     recusal: Option<String>,
+    deciders: Option<deciders::Deciders>,
     motion: Option<MotionPanel<'a>>,
     candidates: Option<Candidates<'a>>,
     secrecy: Option<Secrecy<'a>>,
@@ -130,6 +132,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
         recusal: status::recusal(req, group, proposal),
+        deciders: deciders::Deciders::of(req, group, proposal),
         motion: MotionPanel::of(req, group, proposal).await,
         candidates,
         secrecy: Secrecy::of_vote(req, group, proposal),
@@ -255,6 +258,9 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
         view.origin == Origin::Own { seat },
         is_resolving || view.status == Status::Open,
     );
+    let is_appeal = proposal
+        .applied_rule()
+        .is_some_and(|rule| rule.appeal_of.is_some());
     let must_finish = proposal.uses_box() || (proposal.amends().is_some() && !is_resolving);
     let acts = [
         (is_own && is_resolving && view.version < MAX_VERSIONS && proposal.amends().is_none())
@@ -264,7 +270,7 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
                     paths::below(group.address(), &format!("propose?amends={id}")),
                 )
             }),
-        (is_own && is_undecided && (proposal.is_in_notice() || !must_finish))
+        (is_own && is_undecided && !is_appeal && (proposal.is_in_notice() || !must_finish))
             .then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
         withdrawal::button(req, group, proposal),
         (is_undecided && proposal.has_objection_of(seat))

@@ -43,7 +43,9 @@ pub(super) fn rescission(req: &RequestContext, group: &Group, proposal: &Proposa
     let is_pending = group
         .approved()
         .any(|approved| approved.view.proposal == id);
-    if !is_pending || proposal.receipt.is_none() || proposal.mirrors().is_some() {
+    // A decision that waits for an appeal has a button for that.
+    let is_appealable = proposal.applied_rule().is_some_and(|rule| rule.waits);
+    if !is_pending || is_appealable || proposal.receipt.is_none() || proposal.mirrors().is_some() {
         return None;
     }
     req.offer(group, "rescind", &[("proposal", &id.to_string())])

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{Origin, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
+use folkmoot_services::deciding::appeals;
 use folkmoot_services::meetings::can_rescind;
 use folkmoot_words::say;
 
@@ -15,7 +16,7 @@ use crate::meetings::motions;
 use crate::oversight;
 use crate::oversight::house::{concern_key, notice_key};
 use crate::recovery::settlement;
-use crate::rules::{charter, document, keys, role, rule};
+use crate::rules::{charter, document, keys, rule};
 use crate::ui::{Control, Form};
 
 /// A form's name in the URL, and the function that builds and parses it.
@@ -31,9 +32,12 @@ pub(super) const KINDS: &[Kind] = &[
     ("spend-several", |_, _| None),
     ("document", document::read),
     ("rescind", rescind),
+    ("appeal", |form, group| Some(Action::Rescind { proposal: proposal(form, group, |one| appeals::open_until(one).is_some())? })),
 
     ("admit", admit),
     ("change", change),
+    ("suspend", |_, _| None),
+    ("restore-vote", |_, _| None),
     ("remove", |form, group| Some(Action::RemoveSeat { seat: form.seat(group, |_| true)? })),
     ("appoint", |form, group| appoint(form, group, false)),
     ("apprentice", |form, group| appoint(form, group, true)),
@@ -43,7 +47,7 @@ pub(super) const KINDS: &[Kind] = &[
     ("settle-recovery", settlement::read),
 
     ("rule", rule::change),
-    ("role", role::read),
+    ("role", |_, _| None),
     ("meeting-rules", motions::rules_form),
     ("charter", charter::replace_charter),
     (keys::KIND, keys::change),

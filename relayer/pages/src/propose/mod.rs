@@ -8,7 +8,7 @@ mod title;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written, TextView};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Standing, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 use serde_json::json;
@@ -16,6 +16,7 @@ use serde_json::json;
 use crate::describe::{partners, titles};
 use crate::error::Refusal;
 use crate::meetings::motions::add_meeting_field;
+use crate::members::voting_rights;
 use crate::money::{pay_in, payments};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::rules::updates::Update;
@@ -326,6 +327,9 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         (Some(("statement", _)), _) => Some(Vec::new()),
         (Some(("rule", _)), _) if !rule::is_posted(form.req) => editor::actions(form, group),
         (Some(("spend-several", _)), _) => payments::several(form, group),
+        (Some(("role", _)), _) => role::read(form, group),
+        (Some(("suspend", _)), _) => voting_rights::read(form, group, Standing::Observer),
+        (Some(("restore-vote", _)), _) => voting_rights::read(form, group, Standing::Core),
         (Some(("appoint-house", _)), _) => oversight::forms::appoint(form, group),
         (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
         (None, _) if Update::of_kind(kind).is_some() => Some(Vec::new()),
@@ -348,8 +352,12 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         .chain(form.optional(|form| form.lines("text", MAX_TEXT)))
         .reduce(|payee, text| format!("{payee}\n\n{text}"))
         .map_or(Written::None, Written::Stored);
+    let name = match form.raw("built-in-role") {
+        "" => form.text("name"),
+        role => form.req.words.preset_text(role),
+    };
     Ok(actions.map(|actions| ProposalSpec {
-        title: title.unwrap_or_else(|| titles::write(form.req, kind, &form.text("name"), &actions)),
+        title: title.unwrap_or_else(|| titles::write(form.req, kind, &name, &actions)),
         text,
         actions,
         parties: old.map(|old| old.view.parties.clone()).unwrap_or_default(),

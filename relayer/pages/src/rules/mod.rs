@@ -1,5 +1,6 @@
 //! A group's rules, and the forms that change them.
 
+pub(crate) mod built_in_roles;
 pub(crate) mod charter;
 pub(crate) mod document;
 pub(crate) mod editor;

@@ -1,18 +1,24 @@
 //! The form that creates a role, or changes the role that the query names.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::charter::{Allowance, Filling, Role};
-use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
+use folkmoot_api::charter::{Allowance, CharterSpec, Filling, Role};
+use folkmoot_api::limits::{
+    MAX_COMMITMENT, MAX_DUTIES, MAX_PERIOD_SECONDS, MAX_PLACES, MAX_TERM_SECONDS,
+};
+use folkmoot_api::special_rules::is_unlimited_role;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::rules::{self, Rulebook};
 use folkmoot_words::{Words, say};
 
+use super::built_in_roles;
 use super::charter::amended;
 use crate::request::RequestContext;
 use crate::ui::{Control, Form};
 
 /// How long a nomination waits for objections, unless the role already has such a period.
 const ACCLAMATION: Seconds = Seconds::days(7);
+const AFTER_TERM: &str = "after-term";
 
 fn role_to_change<'g>(req: &RequestContext, group: &'g Group) -> Option<&'g Role> {
     let mut roles = group.state.about.charter.charter.roles.iter();
@@ -30,25 +36,22 @@ pub(crate) fn title(req: &RequestContext, group: &Group) -> Option<String> {
     Some(say!(words, "titled-role", role = name))
 }
 
-pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>> {
     let req = form.req;
     let old = role_to_change(req, group);
     // Holders and built-in powers depend on the name, so a change keeps it.
     let name = match old {
         Some(old) => Some(old.name.clone()),
-        None => {
-            let name = form.line("name", MAX_NAME);
-            form.mark_public("public-field");
-            name
-        }
+        None => built_in_roles::read_name(form, group),
     };
     form.preset("places", old.map_or(1, |old| old.places));
     let places = form.number("places", 1..=MAX_PLACES.into());
     let filling = filling(form, old.map(|old| old.filling));
-    let term = match old.map(|old| old.term) {
-        Some(None) if filling != Some(Filling::Rotation) => form.optional(|form| form.days("term")),
-        term => days(form, "term", term.flatten()),
-    };
+    let term = term(form, old, filling);
+    let held_over = name
+        .as_ref()
+        .is_some_and(|name| group.special_rules().holds_over(name));
+    let holds_over = holdover(form, held_over);
     let old_duties = old.map_or("", |old| &old.duties);
     let duties = description(form, "duties", old_duties, |form| {
         form.lines("duties", MAX_DUTIES)
@@ -68,20 +71,70 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         apprentice: old.is_none_or(|old| old.apprentice),
         allowance,
     };
-    if old == Some(&role) && !form.has_errors() {
+    if old == Some(&role) && holds_over == held_over && !form.has_errors() {
         form.add_error("places", req.t("fault-same-role"));
     }
-    amended(group, |charter| {
-        match charter
-            .roles
-            .iter_mut()
-            .find(|other| other.name == role.name)
-        {
-            Some(existing) => *existing = role,
-            None => charter.roles.push(role),
+    let is_unlimited = is_unlimited_role(&group.state.about.charter.charter, &role.name);
+    if holds_over && (role.filling == Filling::Rotation || role.allowance.is_some() || is_unlimited)
+    {
+        form.add_error(AFTER_TERM, req.t("fault-holdover"));
+    }
+    if holds_over == held_over {
+        let action = amended(group, |charter| {
+            put(charter, role);
+            Some(())
+        });
+        return Some(vec![action?]);
+    }
+    let mut next = Rulebook::of(group);
+    next.special.holdover.retain(|name| *name != role.name);
+    next.special
+        .holdover
+        .extend(holds_over.then(|| role.name.clone()));
+    put(&mut next.charter, role);
+    match rules::actions(req.services(), group, &next) {
+        Ok(actions) => Some(actions),
+        Err(error) => {
+            let problem = req.words.term("problem", error.code);
+            form.add_error(AFTER_TERM, format!("{problem} {}", error.detail));
+            None
         }
-        Some(())
-    })
+    }
+}
+
+fn put(charter: &mut CharterSpec, role: Role) {
+    match charter
+        .roles
+        .iter_mut()
+        .find(|other| other.name == role.name)
+    {
+        Some(existing) => *existing = role,
+        None => charter.roles.push(role),
+    }
+}
+
+/// Only a rotating role must have a term.
+fn term(form: &mut Form<'_>, old: Option<&Role>, filling: Option<Filling>) -> Option<Seconds> {
+    if old.is_none() {
+        form.preset("term", 365);
+    }
+    let old = old.and_then(|old| old.term);
+    let term = form.optional(|form| days(form, "term", old, MAX_TERM_SECONDS));
+    if term.is_none() && filling == Some(Filling::Rotation) {
+        form.add_error("term", form.req.t("fault-turn-needs-term"));
+    }
+    term
+}
+
+/// Reads whether holders stay until they have successors. A post without the field keeps the current setting.
+fn holdover(form: &mut Form<'_>, current: bool) -> bool {
+    let word = |stays: bool| if stays { "stays" } else { "ends" };
+    form.preset(AFTER_TERM, word(current));
+    let chosen = form.term(AFTER_TERM, &[true, false], word);
+    if form.raw(AFTER_TERM).is_empty() {
+        form.replace_value(AFTER_TERM, word(current).to_owned());
+    }
+    chosen.unwrap_or(current)
 }
 
 fn filling(form: &mut Form<'_>, old: Option<Filling>) -> Option<Filling> {
@@ -95,7 +148,7 @@ fn filling(form: &mut Form<'_>, old: Option<Filling>) -> Option<Filling> {
         (Filling::Acclamation { window }, "acclamation"),
         (Filling::Rotation, "rotation"),
     ];
-    if let Some((_, word)) = ways.iter().find(|(way, _)| Some(*way) == old) {
+    if let Some((_, word)) = ways.iter().find(|(way, _)| *way == old.unwrap_or_default()) {
         form.preset("filling", word);
     }
     let options = ways.map(|(way, word)| {
@@ -106,7 +159,12 @@ fn filling(form: &mut Form<'_>, old: Option<Filling>) -> Option<Filling> {
 }
 
 /// Reads a period. The old period stays exact unless the member changes it, even if the form couldn't have set it.
-fn days(form: &mut Form<'_>, name: &'static str, old: Option<Seconds>) -> Option<Seconds> {
+fn days(
+    form: &mut Form<'_>,
+    name: &'static str,
+    old: Option<Seconds>,
+    max_seconds: u64,
+) -> Option<Seconds> {
     if let Some(old) = old {
         let shown = old.0.div_ceil(Seconds::days(1).0).to_string();
         form.preset(name, &shown);
@@ -114,7 +172,8 @@ fn days(form: &mut Form<'_>, name: &'static str, old: Option<Seconds>) -> Option
             return form.field(name, Control::Number, |_| Ok(old));
         }
     }
-    form.days(name)
+    let day = Seconds::days(1).0;
+    Some(Seconds(form.number(name, 1..=max_seconds / day)? * day))
 }
 
 /// Reads an optional text. A preset's text appears translated, and stays as it is unless the member edits it.
@@ -144,7 +203,12 @@ fn allowance(form: &mut Form<'_>, group: &Group, old: Option<&Allowance>) -> Opt
     let (amount, period) = form.optional(|form| {
         Some((
             form.coin_in("allowance", group),
-            days(form, "allowance-days", old.map(|old| old.period)),
+            days(
+                form,
+                "allowance-days",
+                old.map(|old| old.period),
+                MAX_PERIOD_SECONDS,
+            ),
         ))
     })?;
     let words = &form.req.words;

@@ -8,6 +8,7 @@ pub(crate) mod buttons;
 pub(crate) mod card;
 pub(crate) mod challenge;
 pub(crate) mod crossing;
+pub(crate) mod deciders;
 pub(crate) mod demo_key;
 pub(crate) mod member_list;
 pub(crate) mod prepare;

@@ -5,15 +5,16 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
+use folkmoot_services::deciding::choices::{self, Choices};
 use folkmoot_services::meetings::hold_for_meeting;
-use folkmoot_services::preflight::{self, Mode, Relayer};
+use folkmoot_services::preflight::{self, Checked, Mode, Relayer};
 use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_services::remote::require_content;
 use folkmoot_services::seal::seal_reason;
 use folkmoot_wallets::SignInService;
 
-use super::demo_key;
 use super::request::{SigningKind, SigningRequest};
+use super::{deciders, demo_key};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
@@ -98,17 +99,17 @@ pub(crate) async fn order(
         Ok(meeting) => hold_for_meeting(req.services(), group, meeting, act).await?,
         Err(_) => act,
     };
-    let relayer = req.relayer();
     // A record, such as a payment's, has been stored before its order is checked.
     let records = Prepared::of(req.services(), &act).await?;
-    let checked = preflight::check(req.services(), &relayer, group, wallet, act, Mode::Store).await;
+    let checked = Box::pin(route_and_check(req, group, wallet, act)).await;
     if checked.is_err() {
         records.expire_at(&req.site.db, req.now()).await?;
     }
-    let checked = checked?;
+    let (checked, choices) = checked?;
     let form = checked.form;
     let kind = SigningKind::Order {
         order: checked.order,
+        choices,
         warnings: checked.warnings.unwrap_or_default(),
         name,
         summary: (summary.into_iter())
@@ -117,6 +118,23 @@ pub(crate) async fn order(
     };
     let message = form.payment_format.unwrap_or(form.message);
     store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
+}
+
+/// Sends a proposal to the office that can decide it, unless the proposer has chosen otherwise.
+async fn route_and_check(
+    req: &RequestContext,
+    group: &Group,
+    wallet: &Wallet,
+    mut act: GroupMsg,
+) -> Result<(Checked, Choices), Refusal> {
+    let cx = req.services();
+    let relayer = req.relayer();
+    let choices = Choices::find(cx, &relayer, group, wallet, &act).await?;
+    if let Some(rule) = deciders::chosen(req, &choices)? {
+        act = choices::under(act, Some(rule));
+    }
+    let checked = preflight::check(cx, &relayer, group, wallet, act, Mode::Store).await?;
+    Ok((checked, choices))
 }
 
 pub(crate) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {

@@ -6,6 +6,7 @@ use folkmoot_api::msg::{Order, SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
+use folkmoot_services::deciding::choices::Choices;
 use folkmoot_services::preflight::Warning;
 use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_wallets::{normalize_signature, normalize_text_signature};
@@ -54,6 +55,9 @@ pub(crate) enum SigningKind {
         summary: Vec<(String, String)>,
         #[serde(default)]
         warnings: Vec<Warning>,
+        /// Who else could decide a proposal.
+        #[serde(default)]
+        choices: Choices,
     },
     SignIn {
         nonce: String,

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
+use folkmoot_api::msg::Standing;
 use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::{DuesAccounts, Fund, WaitingCorrection};
 use folkmoot_services::books::{self, DuesRate, DuesTerms, NewDues};
@@ -14,7 +15,7 @@ use super::{fields, lists};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Bar, Form, Page, Table, Text};
+use crate::ui::{Bar, Buttons, Form, Page, Table, Text};
 
 #[derive(Template)]
 #[template(path = "screens/standing_dues.html")]
@@ -37,6 +38,7 @@ struct Arrears {
     /// Set while the figures may lack payments that the treasurer has yet to credit.
     to_review: Option<Text>,
     members: Table,
+    voting_rights: Buttons,
 }
 
 impl<'a> StandingDues<'a> {
@@ -123,9 +125,27 @@ impl Arrears {
                     paths::below(group.address(), "dues/review"),
                 )
             }),
+            voting_rights: voting_rights(req, group, accounts),
             members: lists::dues_table(page, "arrears", group, accounts, behind.iter().copied()),
         }
     }
+}
+
+/// Offers to suspend the voters who are behind, and to give the vote back to suspended members who have paid.
+fn voting_rights(req: &RequestContext, group: &Group, accounts: &DuesAccounts<'_>) -> Buttons {
+    let (behind, _) = accounts.behind();
+    let seats = &group.state.seats;
+    let owing = behind.iter().filter_map(|number| seats.get(*number));
+    let owing = owing.filter(|seat| seat.standing.is_core());
+    // A member who joined without a vote is still at the first revision.
+    let settled = seats.held().filter(|seat| {
+        seat.standing == Standing::Observer && seat.revision > 1 && !behind.contains(&seat.seat)
+    });
+    let links = [
+        req.offer_for_voters(group, "suspend", owing),
+        req.offer_for_voters(group, "restore-vote", settled),
+    ];
+    Buttons::new(links.into_iter().flatten())
 }
 
 fn form<'a>(

@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::msg::Standing;
 use folkmoot_words::{Words, say};
 
 use super::Effect;
@@ -59,6 +60,21 @@ impl Effect<'_> {
                     name = name_of(*seat),
                     role = words.quoted_name(role)
                 )
+            }
+            Action::ChangeSeat {
+                seat,
+                standing: Some(standing @ (Standing::Core | Standing::Observer)),
+                name: None,
+                holder: None,
+                weight: None,
+                ..
+            } => {
+                let key = if standing.is_core() {
+                    "restore-vote-summary"
+                } else {
+                    "suspend-summary"
+                };
+                say!(words, key, name = name_of(*seat))
             }
             Action::Appoint { .. } | Action::Release { .. } | Action::ChangeSeat { .. } => {
                 words.action_summary(action)

@@ -1,0 +1,119 @@
+//! The buttons with which a proposer chooses who decides, on the page for signing.
+
+use folkmoot_journal::Group;
+use folkmoot_services::deciding::choices::{self, Choices};
+use folkmoot_services::preflight;
+use folkmoot_words::say;
+
+use super::request::{SigningKind, SigningRequest};
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::Form;
+
+/// The field that has the choice. Any form that makes a proposal can post it.
+pub(crate) const FIELD: &str = "decided-by";
+const MEMBERS: &str = "members";
+/// Precedes a rule's name, which could itself be "members".
+const RULE: &str = "rule:";
+
+/// Returns the posted rule, or else the default. `None` is the members' usual rule.
+pub(super) fn chosen<'a>(
+    req: &'a RequestContext,
+    choices: &'a Choices,
+) -> Result<Option<&'a str>, Refusal> {
+    match req.form_value(FIELD) {
+        "" => Ok(choices.default_rule()),
+        MEMBERS => Ok(None),
+        other => other.strip_prefix(RULE).map(Some).ok_or_else(|| {
+            Refusal::refused(format!(
+                "{FIELD} must be '{MEMBERS}', or '{RULE}' and a rule's name, but is {other:?}"
+            ))
+        }),
+    }
+}
+
+/// Only its author can change a request, and only until somebody has signed it.
+fn is_changeable(req: &RequestContext, request: &SigningRequest) -> bool {
+    request.author == req.browser_id() && request.signatures.is_empty()
+}
+
+/// Returns a button for each choice but the current one.
+pub(crate) fn buttons<'v>(req: &'v RequestContext, request: &SigningRequest) -> Vec<Form<'v>> {
+    let SigningKind::Order { order, choices, .. } = &request.kind else {
+        return Vec::new();
+    };
+    let rules = choices.all();
+    let group = req.model.group(&request.group);
+    let Some(group) = group.filter(|_| rules.len() > 1 && is_changeable(req, request)) else {
+        return Vec::new();
+    };
+    let current = choices::rule_of(&order.act);
+    let mut buttons = Vec::new();
+    for (index, rule) in rules.into_iter().enumerate() {
+        if rule != current {
+            let mut form = Form::about(req, "decider", index);
+            let value = rule.map_or_else(|| MEMBERS.to_owned(), |name| format!("{RULE}{name}"));
+            form.hidden_field(FIELD, value);
+            form.relabel(label(req, group, rule, current));
+            buttons.push(form);
+        }
+    }
+    buttons
+}
+
+fn label(req: &RequestContext, group: &Group, rule: Option<&str>, current: Option<&str>) -> String {
+    let words = &req.words;
+    let office_of = |name: Option<&str>| group.special_rules().rule(name?)?.office.as_deref();
+    let is_same_voters = office_of(rule) == office_of(current);
+    match (rule, office_of(rule)) {
+        (None, _) if is_same_voters => req.t("decider-usual"),
+        (None, _) => req.t("submit-decider"),
+        (Some(name), _) if is_same_voters => {
+            say!(words, "decider-rule", rule = words.quoted_name(name))
+        }
+        (Some(_), Some(office)) => {
+            say!(words, "decider-office", office = words.preset_label(office))
+        }
+        (Some(name), None) => say!(
+            words,
+            "decider-members-rule",
+            rule = words.quoted_name(name)
+        ),
+    }
+}
+
+/// Replaces a request with one for the posted rule. Its texts and files are stored already, so nothing is sent again.
+pub(crate) async fn change(req: &RequestContext, token: &str) -> Reply {
+    let tokens = &req.site.tokens;
+    let stored: Option<SigningRequest> = tokens.get(token, req.clock()).await?;
+    let mut request = stored.ok_or_else(|| Refusal::missing("paper-gone"))?;
+    let wallet = req
+        .wallet
+        .as_ref()
+        .filter(|own| request.wallets.contains(own));
+    let wallet = wallet.filter(|_| is_changeable(req, &request));
+    let wallet = wallet.ok_or_else(|| Refusal::conflict("decider-fixed"))?;
+    let SigningKind::Order {
+        order,
+        warnings,
+        choices,
+        ..
+    } = &mut request.kind
+    else {
+        return Err(Refusal::conflict("decider-fixed"));
+    };
+    let group = req.group_at(&request.group)?;
+    let act = choices::under((*order.act).clone(), chosen(req, choices)?);
+    let relayer = req.relayer();
+    let checked = preflight::check_sealed(req.services(), &relayer, group, wallet, act).await?;
+    let expires = checked.order.expires;
+    *order = checked.order;
+    *warnings = checked.warnings.unwrap_or_default();
+    request.message = checked.form.payment_format.unwrap_or(checked.form.message);
+    let texts = request.kind.texts(req).await?;
+    texts.expire_at(&req.site.db, expires).await?;
+    let replacement = tokens.put(&request, req.from, req.clock()).await?;
+    // Signing both requests would open the proposal twice.
+    tokens.take::<SigningRequest>(token, req.clock()).await?;
+    Ok(Answer::redirect(format!("/sign/{replacement}")))
+}

@@ -3,6 +3,7 @@
 pub mod denominations;
 mod oversight;
 mod payees;
+mod special_rules;
 mod upstream;
 mod voting_times;
 
@@ -398,6 +399,8 @@ async fn open_in(
         sent => sent?,
     };
     let (number, deadline) = number_and_deadline(&sent, &view)?;
+    let opened = deadline.map(|_| number);
+    let procedure = special_rules::apply(&reader, procedure, &actions, opened).await;
     let payees = payees(&reader, &actions).await?;
     let (formalities, schedule) = schedule(&reader, number, deadline).await;
     Ok(Opened {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::charter::ElectorateKind;
 use folkmoot_api::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
 };
@@ -237,7 +238,10 @@ pub fn summary(
         ));
     }
     if is_open && formalities.is_none_or(|found| found.election.is_none()) {
-        let procedure = display::line(&view.procedure);
+        let procedure = match &view.electorate_kind {
+            ElectorateKind::Role(role) => format!("vote of the {}", display::line(role)),
+            _ => display::line(&view.procedure),
+        };
         let rule = display::locale().rule(&view.rule);
         lines.push(format!("  {rule} ({procedure})"));
     }

@@ -1,10 +1,9 @@
 //! The roles that the contract or the site recognises by their exact names.
 
-use folkmoot_api::charter::GUARDIAN_ROLE;
+use folkmoot_api::charter::{CharterSpec, GUARDIAN_ROLE};
 use folkmoot_api::invitation::MEMBERSHIP_ROLE;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_chain::folded;
-use folkmoot_journal::Group;
 use folkmoot_presets::officers::{BOARD, CHAIR, SECRETARY, TREASURER};
 use folkmoot_words::{Language, Words};
 
@@ -35,15 +34,18 @@ pub(crate) fn meant_by(typed: &str) -> Option<&'static str> {
 }
 
 /// Reads a new role's name, which is chosen from the built-in roles or typed.
-pub(super) fn read_name(form: &mut Form<'_>, group: &Group) -> Option<String> {
+pub(super) fn read_name(
+    form: &mut Form<'_>,
+    charter: &CharterSpec,
+    field: &'static str,
+) -> Option<String> {
     let req = form.req;
-    let charter = &group.state.about.charter.charter;
     let missing = ALL.into_iter().filter(|name| charter.role(name).is_none());
     let options =
         missing.map(|name| (name, name.to_owned(), req.words.term("built-in-role", name)));
     let chosen = form.optional(|form| form.choice("built-in-role", options));
     form.describe_as("built-in-role");
-    let typed = form.optional(|form| form.line("name", MAX_NAME));
+    let typed = form.optional(|form| form.line(field, MAX_NAME));
     form.describe_as("other-role");
     form.mark_public("public-field");
     match (chosen, typed) {
@@ -52,7 +54,7 @@ pub(super) fn read_name(form: &mut Form<'_>, group: &Group) -> Option<String> {
         (None, Some(typed)) if charter.role(&typed).is_some() => Some(typed),
         (None, Some(typed)) => Some(meant_by(&typed).map_or(typed, str::to_owned)),
         _ => {
-            form.add_error("name", req.t("fault-role-or-name"));
+            form.add_error(field, req.t("fault-role-or-name"));
             None
         }
     }

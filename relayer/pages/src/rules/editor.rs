@@ -5,9 +5,10 @@
 use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::UPSTREAM;
+use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_services::rules::{self, Edit, RuleId, Rulebook};
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::forms::draft::Draft;
 use super::part::{OPEN, Part};
@@ -98,6 +99,31 @@ pub(crate) fn actions(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>>
     }
     let actions = rules::actions(req.services(), group, &editor.draft.rules).ok()?;
     (!actions.is_empty() && !editor.is_outdated()).then_some(actions)
+}
+
+/// Returns the proposal's title, which names the matter if only one rule changes.
+pub(super) fn title(req: &RequestContext, group: &Group) -> String {
+    // The contract refuses the characters that isolate right-to-left text.
+    let words = Words {
+        isolates: false,
+        ..req.words.clone()
+    };
+    let Editor {
+        base, edits, draft, ..
+    } = Editor::new(req, Draft::of(req, group));
+    let before = rules::rows(&words, &base, draft.members);
+    let mut changed = rules::rows(&words, &draft.rules, draft.members);
+    changed.retain(|row| !before.contains(row));
+    let specific = match (edits.as_slice(), changed.as_slice()) {
+        (
+            [Edit::Vote { .. } | Edit::Procedure(_) | Edit::JointVote(_) | Edit::SpecialRule(_)],
+            [row],
+        ) => Some(say!(words, "rule-title", topic = row.matter)),
+        _ => None,
+    };
+    specific
+        .filter(|title| title.len() <= MAX_TITLE)
+        .unwrap_or_else(|| req.t("rules-edit"))
 }
 
 /// Shows the editor of an existing group. `proposal` is the form that was passed to [`actions`].

@@ -4,8 +4,9 @@ use folkmoot_api::charter::Covers;
 use folkmoot_services::rules::{Edit, RuleId, rows};
 
 use super::forms::draft::Draft;
-use super::forms::{elections, meetings, members, office, powers};
+use super::forms::{elections, meetings, members, powers};
 use super::part::Part;
+use super::role;
 use crate::ui::Form;
 
 const REMOVE: &str = "remove-rule";
@@ -46,11 +47,11 @@ impl<'a> PartForm<'a> {
             Part::Rule(RuleId::JointVote) => members::joint_vote(&mut form, draft),
             Part::Role(name) => {
                 removal = Some(Edit::RemoveRole(name.clone()));
-                office::read(&mut form, draft, Some(rules.charter.role(name)?))
+                role::edit(&mut form, draft, Some(rules.charter.role(name)?))
             }
             Part::NewRule => members::new_rule(&mut form, draft),
             Part::NewPower => powers::read(&mut form, draft, None),
-            Part::NewRole => office::read(&mut form, draft, None),
+            Part::NewRole => role::edit(&mut form, draft, None),
             Part::Meetings => meetings::read(&mut form, draft),
             Part::Elections => elections::read(&mut form, draft),
         };

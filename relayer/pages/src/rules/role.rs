@@ -1,18 +1,20 @@
 //! The form that creates a role, or changes the role that the query names.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::charter::{Allowance, CharterSpec, Filling, Role};
+use folkmoot_api::charter::{Allowance, Filling, Role};
 use folkmoot_api::limits::{
     MAX_COMMITMENT, MAX_DUTIES, MAX_PERIOD_SECONDS, MAX_PLACES, MAX_TERM_SECONDS,
 };
 use folkmoot_api::special_rules::is_unlimited_role;
 use folkmoot_journal::Group;
+use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::Seconds;
-use folkmoot_services::rules::{self, Rulebook};
+use folkmoot_services::rules::{self, Edit};
 use folkmoot_words::{Words, say};
 
 use super::built_in_roles;
-use super::charter::amended;
+use super::forms::draft::Draft;
+use super::forms::fields::amount;
 use crate::request::RequestContext;
 use crate::ui::{Control, Form};
 
@@ -39,59 +41,20 @@ pub(crate) fn title(req: &RequestContext, group: &Group) -> Option<String> {
 pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>> {
     let req = form.req;
     let old = role_to_change(req, group);
-    // Holders and built-in powers depend on the name, so a change keeps it.
-    let name = match old {
-        Some(old) => Some(old.name.clone()),
-        None => built_in_roles::read_name(form, group),
-    };
-    form.preset("places", old.map_or(1, |old| old.places));
-    let places = form.number("places", 1..=MAX_PLACES.into());
-    let filling = filling(form, old.map(|old| old.filling));
-    let term = term(form, old, filling);
-    let held_over = name
-        .as_ref()
-        .is_some_and(|name| group.special_rules().holds_over(name));
-    let holds_over = holdover(form, held_over);
-    let old_duties = old.map_or("", |old| &old.duties);
-    let duties = description(form, "duties", old_duties, |form| {
-        form.lines("duties", MAX_DUTIES)
-    });
-    let old_commitment = old.map_or("", |old| &old.commitment);
-    let commitment = description(form, "commitment", old_commitment, |form| {
-        form.line("commitment", MAX_COMMITMENT)
-    });
-    let allowance = allowance(form, group, old.and_then(|old| old.allowance.as_ref()));
-    let role = Role {
-        name: name?,
-        duties,
-        commitment,
-        term,
-        places: places?.try_into().ok()?,
-        filling: filling?,
-        apprentice: old.is_none_or(|old| old.apprentice),
-        allowance,
-    };
-    if old == Some(&role) && holds_over == held_over && !form.has_errors() {
+    let draft = Draft::of(req, group);
+    let (role, holdover) = fields(form, &draft, old, "name")?;
+    let (next, _) = draft.rules.edited(&[Edit::Role { role, holdover }]);
+    if next == draft.rules && !form.has_errors() {
         form.add_error("places", req.t("fault-same-role"));
     }
-    let is_unlimited = is_unlimited_role(&group.state.about.charter.charter, &role.name);
-    if holds_over && (role.filling == Filling::Rotation || role.allowance.is_some() || is_unlimited)
-    {
-        form.add_error(AFTER_TERM, req.t("fault-holdover"));
+    if next.special == draft.rules.special {
+        let about = &group.state.about;
+        return Some(vec![charter_action(
+            &about.group,
+            &about.charter,
+            next.charter,
+        )]);
     }
-    if holds_over == held_over {
-        let action = amended(group, |charter| {
-            put(charter, role);
-            Some(())
-        });
-        return Some(vec![action?]);
-    }
-    let mut next = Rulebook::of(group);
-    next.special.holdover.retain(|name| *name != role.name);
-    next.special
-        .holdover
-        .extend(holds_over.then(|| role.name.clone()));
-    put(&mut next.charter, role);
     match rules::actions(req.services(), group, &next) {
         Ok(actions) => Some(actions),
         Err(error) => {
@@ -102,15 +65,68 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>> {
     }
 }
 
-fn put(charter: &mut CharterSpec, role: Role) {
-    match charter
-        .roles
-        .iter_mut()
-        .find(|other| other.name == role.name)
-    {
-        Some(existing) => *existing = role,
-        None => charter.roles.push(role),
+/// Reads the same form inside the rules editor. The founding wizard has a field `name` of its own.
+pub(super) fn edit(
+    form: &mut Form<'_>,
+    draft: &Draft<'_>,
+    old: Option<&Role>,
+) -> Option<Vec<Edit>> {
+    const NAME: &str = "rule-role-name";
+    let words = &form.req.words;
+    let (role, holdover) = fields(form, draft, old, NAME)?;
+    if old.is_none() && draft.rules.charter.role(&role.name).is_some() {
+        let name = words.quoted_name(&role.name);
+        form.add_error(NAME, say!(words, "fault-rule-name-taken", name = name));
     }
+    Some(vec![Edit::Role { role, holdover }])
+}
+
+/// Returns the role, and whether its holders stay until they have successors.
+fn fields(
+    form: &mut Form<'_>,
+    draft: &Draft<'_>,
+    old: Option<&Role>,
+    name_field: &'static str,
+) -> Option<(Role, bool)> {
+    let req = form.req;
+    // Holders and built-in powers depend on the name, so a change keeps it.
+    let name = match old {
+        Some(old) => Some(old.name.clone()),
+        None => built_in_roles::read_name(form, &draft.rules.charter, name_field),
+    };
+    form.preset("places", old.map_or(1, |old| old.places));
+    let places = form.number("places", 1..=MAX_PLACES.into());
+    let filling = filling(form, old.map(|old| old.filling));
+    let term = term(form, old, filling);
+    let held_over = name
+        .as_ref()
+        .is_some_and(|name| draft.rules.special.holds_over(name));
+    let holds_over = holdover(form, held_over);
+    let old_duties = old.map_or("", |old| &old.duties);
+    let duties = description(form, "duties", old_duties, |form| {
+        form.lines("duties", MAX_DUTIES)
+    });
+    let old_commitment = old.map_or("", |old| &old.commitment);
+    let commitment = description(form, "commitment", old_commitment, |form| {
+        form.line("commitment", MAX_COMMITMENT)
+    });
+    let allowance = allowance(form, draft, old.and_then(|old| old.allowance.as_ref()));
+    let role = Role {
+        name: name?,
+        duties,
+        commitment,
+        term,
+        places: places?.try_into().ok()?,
+        filling: filling?,
+        apprentice: old.is_none_or(|old| old.apprentice),
+        allowance,
+    };
+    let is_unlimited = is_unlimited_role(&draft.rules.charter, &role.name);
+    if holds_over && (role.filling == Filling::Rotation || role.allowance.is_some() || is_unlimited)
+    {
+        form.add_error(AFTER_TERM, req.t("fault-holdover"));
+    }
+    Some((role, holds_over))
 }
 
 /// Only a rotating role must have a term.
@@ -191,7 +207,7 @@ fn description(
 }
 
 /// Reads a role's budget, which is renewed each period.
-fn allowance(form: &mut Form<'_>, group: &Group, old: Option<&Allowance>) -> Option<Allowance> {
+fn allowance(form: &mut Form<'_>, draft: &Draft<'_>, old: Option<&Allowance>) -> Option<Allowance> {
     match old {
         Some(Allowance { amount, .. }) => {
             let shown = form.req.words.amount(amount.amount, &amount.denom);
@@ -202,7 +218,10 @@ fn allowance(form: &mut Form<'_>, group: &Group, old: Option<&Allowance>) -> Opt
     }
     let (amount, period) = form.optional(|form| {
         Some((
-            form.coin_in("allowance", group),
+            match draft.group {
+                Some(group) => form.coin_in("allowance", group),
+                None => amount(form, "allowance", None, &draft.denom),
+            },
             days(
                 form,
                 "allowance-days",

@@ -59,7 +59,7 @@ pub(crate) fn is_posted(req: &RequestContext) -> bool {
 /// Returns the usual title of a proposal that changes the chosen procedure.
 pub(crate) fn title(req: &RequestContext, group: &Group) -> String {
     if !is_posted(req) {
-        return req.t("rules-edit");
+        return super::editor::title(req, group);
     }
     let words = Words {
         isolates: false,

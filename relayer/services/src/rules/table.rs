@@ -21,7 +21,7 @@ pub enum RuleId {
 }
 
 /// The texts are in the reader's language, and their wording can change.
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct RuleRow {
     pub id: RuleId,
     pub matter: String,

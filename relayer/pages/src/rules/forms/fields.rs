@@ -67,7 +67,7 @@ pub(super) fn count(
 }
 
 /// Reads an amount above zero, in the old amount's denomination if there is one.
-pub(super) fn amount(
+pub(crate) fn amount(
     form: &mut Form<'_>,
     name: &'static str,
     old: Option<&Coin>,

@@ -2,9 +2,8 @@
 
 pub(super) mod draft;
 pub(crate) mod elections;
-mod fields;
+pub(super) mod fields;
 pub(crate) mod meetings;
 pub(super) mod members;
-pub(super) mod office;
 pub(super) mod powers;
 mod vote;

@@ -146,9 +146,9 @@ step('the thread becomes a motion, which gets an amendment, and two rule changes
   await openMeeting(rosa);
   await meetings.suggestAmendment(rosa, MOTION, { Title: AMENDED, Description: 'From January, the dues are $40 a year.' });
 
-  ruleChanges.push(await meetings.proposeMotion(maya, ['Change a rule'], { 'must take part': '40' }));
+  ruleChanges.push(await meetings.proposeRuleChange(maya, 'Everything else', { Quorum: '40' }));
   await openMeeting(maya);
-  ruleChanges.push(await meetings.proposeMotion(maya, ['Change a rule', /rule changes/i], { 'Voting stays open': '21' }));
+  ruleChanges.push(await meetings.proposeRuleChange(maya, 'Rule changes', { 'Days to vote': '21' }));
   await openMeeting(maya);
   await meetings.proposeMotion(maya, ['Call an election', /^\s*board\s*$/i]);
   for (const candidate of [rosa, olga, pablo, quinn]) {
@@ -228,6 +228,6 @@ step('the minutes have each result, and are signed with a card and a passkey', a
   for (const part of expected) assert.match(verified, part);
 
   await nils.follows(COOP, /^About$/, 'Read the rules');
-  await nils.sees('at least 40%', 'open for 21 days');
+  await nils.sees('40% (', '21 days');
   assert.deepEqual([...log.jargon], []);
 });

@@ -96,7 +96,6 @@ async function visitDemo() {
   await follow(page.getByRole('banner'), /Food Co-op/);
   await follow(page, /^About$/);
   await follow(page, 'Read the rules');
-  await follow(page, /^Change: /);
   await save(page, 'change-a-rule');
   await page.close();
 }

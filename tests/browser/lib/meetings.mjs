@@ -52,6 +52,25 @@ export async function callMeeting(organiser, club, { title, days, place, topics 
 export async function proposeMotion(member, links, values = {}) {
   await member.follows('Propose a motion', ...links);
   await member.types(values);
+  return signMotion(member);
+}
+
+/**
+ * From a meeting's page, proposes to change one row of the rules, and returns the motion's title.
+ * @param {Visitor} member
+ * @param {string} row The start of the row's matter.
+ * @param {Record<string, string>} values The new settings, by label.
+ */
+export async function proposeRuleChange(member, row, values) {
+  await member.follows('Propose a motion', 'Change a rule');
+  await member.changesRule(row);
+  await member.types(values);
+  await member.follows('Keep this change');
+  return signMotion(member);
+}
+
+/** @param {Visitor} member */
+async function signMotion(member) {
   const title = await member.page.locator('[name=title]').inputValue();
   await member.follows(/^Review/);
   await member.sees('Voting opens at the meeting');

@@ -71,6 +71,16 @@ export class Visitor {
   }
 
   /**
+   * Opens the form for one row of the rules. Only their labels tell the rows' buttons apart.
+   * @param {string} row
+   */
+  async changesRule(row) {
+    const button = this.page.getByLabel(`Change: ${row}`).first();
+    await this.#use(row, () => Promise.all([this.page.waitForEvent('load'), button.click()]));
+    await this.#read();
+  }
+
+  /**
    * Follows a link in the page's own content, where the navigation has one of the same name.
    * @param {string} name
    */

@@ -134,7 +134,7 @@ async fn a_feature_moves_from_about_to_its_own_place_once_it_is_used() {
     for (page, feature) in [
         ("seats/1", "/delegat"),
         ("seats/2", "/delegat"),
-        ("meetings", "/meeting-rules"),
+        ("meetings", "edit-rules=meetings"),
     ] {
         hikers[0].open(&at(club, page)).await.shows(200, feature);
         hikers[0].open(&at(club, "about")).await.lacks(feature);

@@ -322,8 +322,7 @@ async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
     club.settles().await;
     eve.open(&format!("/groups/{group}/propose/rule?procedure=upstream"))
         .await
-        .shows(200, "We vote Yes in a joint decision with")
-        .shows(200, "Our ordinary rule");
+        .shows(200, "Members: Voting on joint decisions");
     let fields = [
         ("title", "Use our ordinary rule"),
         ("procedure", "upstream"),

@@ -1,4 +1,4 @@
-//! The rules screen, the form that edits a rule as sentences, and the menu of proposals.
+//! The rules screen, the released form for one rule, and the menu of proposals.
 
 use folkmoot_api::changes::{ProcedureSetting, RuleChange, merge_rules};
 use folkmoot_group::action::Action;
@@ -11,7 +11,7 @@ use super::coop::{Coop, LIST};
 use super::{Browser, CharterSpec, Club, between, charter, spend};
 
 #[tokio::test]
-async fn the_form_shows_the_saved_rule_and_changes_only_what_was_edited() {
+async fn a_post_of_the_released_form_changes_only_what_was_edited() {
     let mut saved = charter(3);
     let round = deciding(&mut saved.procedures[0]).unwrap();
     let Rule::Threshold(rule) = &mut round.rule else {
@@ -20,14 +20,7 @@ async fn the_form_shows_the_saved_rule_and_changes_only_what_was_edited() {
     rule.quorum = Ratio::new(1, 3).unwrap();
     let club = Club::with_charter(saved.clone()).await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
-    eve.open(&club.at("charter")).await;
-    let form = format!("propose/rule?{}", between(&eve.html, "propose/rule?", "\""));
-    eve.open(&club.at(&form))
-        .await
-        .shows(200, "Voting stays open for");
-    for value in ["value=\"majority\" selected", "value=\"33\"", "value=\"3\""] {
-        eve.shows(200, value);
-    }
+    eve.open(&club.at("propose/rule")).await;
 
     let edited = |version| {
         [

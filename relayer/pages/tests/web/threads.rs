@@ -94,7 +94,7 @@ async fn a_thread_is_answered_found_proposed_moved_and_erased() {
 
     bo.open(&coop.at(&format!("propose/rule?thread={id}")))
         .await;
-    bo.shows(200, &format!("procedure=foundations&#38;thread={id}"));
+    bo.shows(200, &format!("rule?thread={id}\" method=\"post\" hidden"));
 
     let (_relay, mut eve) = moved(&mut coop).await;
     eve.open(&coop.at("proposals/1")).await;

@@ -191,7 +191,7 @@ async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
     hana.open(&at(&site.hikers, "charter")).await;
     let words = unfolded_words(&hana.html);
     let text = words.join(" ");
-    assert!(words.len() < 180 && text.contains("two thirds"), "{text}");
+    assert!(words.len() < 180 && text.contains("Two thirds"), "{text}");
 
     let terms = [("side", "overseer"), ("other", "Hikers")];
     let plan = site

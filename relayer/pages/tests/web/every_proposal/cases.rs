@@ -142,8 +142,8 @@ pub(super) const CASES: &[Case] = &[
     case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")).on("about"),
     case("propose/remove", &[NEWCOMER], ENDED_SEATS).on("seats/{newest}"),
 
-    case("propose/rule", &[("quorum", "61")], More("charter", "\"numerator\":61")).on("charter"),
-    case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"notice\":86400")).on("charter"),
+    case("propose/rule", &[("rule-quorum", "61")], More("charter", "\"numerator\":61")).on("charter").in_form("save-rule"),
+    case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"notice\":86400")).on("propose/bylaws"),
     case("propose/tellers", &[("tellers-1", "on"), ("tellers-2", "on"), ("tellers-3", "on")], More("bylaws", "\"threshold\"")).on("elections"),
     case("elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
     case("propose/election", &[], More("roles", HOLDERS)).on("roles").with(Extra::Election),

@@ -117,6 +117,9 @@ impl Scene {
         let before = self.measure(member, case.effect).await;
         member.open(&link).await;
         self.send(member, case.form, case.answers).await?;
+        if case.form == "save-rule" {
+            self.send(member, "review", &[]).await?;
+        }
         match case.extra {
             Extra::Link(recipient) => self.answer_link(member, recipient).await?,
             _ => self.sign(member).await?,

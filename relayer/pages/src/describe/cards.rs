@@ -2,6 +2,7 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::deciding::offices::is_outdated;
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
@@ -42,7 +43,9 @@ pub(crate) fn with_details(
 pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
     let (words, view, now) = (&req.words, &proposal.view, req.now());
     let is_waiting = req.seat_in(group).is_some_and(|own| {
-        proposal.waits_for(own.seat) && !req.model.is_called_off(group, proposal)
+        proposal.waits_for(own.seat)
+            && !is_outdated(proposal)
+            && !req.model.is_called_off(group, proposal)
     });
     let when = match &proposal.receipt {
         _ if req.model.is_called_off(group, proposal) => words.day(view.opened_at, now),

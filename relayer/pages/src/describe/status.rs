@@ -7,6 +7,7 @@ use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
 use folkmoot_rules::{Choice, ReviewMode, Rule, SeatId, Status};
+use folkmoot_services::deciding::offices::is_outdated;
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
@@ -82,6 +83,7 @@ fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)
         Some(VoteStage::Notice) if election(proposal).is_some() => {
             ("status-nominating", Tone::Info)
         }
+        _ if is_outdated(proposal) => ("board-status-outdated", Tone::Neutral),
         _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
         _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
         _ if may_propose(proposal)

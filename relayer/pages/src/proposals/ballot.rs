@@ -7,7 +7,7 @@ use folkmoot_api::msg::{Cast, ExecuteMsg};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
-use folkmoot_services::deciding::offices::office_of;
+use folkmoot_services::deciding::offices::{is_outdated, office_of};
 use folkmoot_services::delegations::{delegated_votes, may_be_delegate};
 use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
@@ -72,7 +72,7 @@ impl<'a> VotePanel<'a> {
         report_late_vote(page, proposal);
         let is_withdrawn =
             proposal.view.status == Status::Withdrawn || req.model.is_called_off(group, proposal);
-        if is_withdrawn && req.form_value("choice").is_empty() {
+        if (is_withdrawn || is_outdated(proposal)) && req.form_value("choice").is_empty() {
             return None;
         }
         Self::build(page, group, proposal).await

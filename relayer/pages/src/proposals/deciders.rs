@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_api::special_rules::AppliedRule;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Status};
-use folkmoot_services::deciding::appeals;
+use folkmoot_services::deciding::{appeals, offices};
 use folkmoot_words::say;
 
 use crate::describe::deciders;
@@ -64,7 +64,7 @@ fn state(
     }
     let key = match applied.appeal.and_then(|id| group.proposal(id)) {
         Some(appeal) if appeal.view.outcome == Outcome::Passed => "appeal-won",
-        _ if applied.is_outdated => "board-outdated",
+        _ if offices::is_outdated(proposal) => "board-outdated",
         Some(appeal) if appeal.is_undecided() => "appeal-holds",
         Some(_) => "appeal-lost",
         None if applied.waits && proposal.view.status == Status::Open => "appeal-follows",

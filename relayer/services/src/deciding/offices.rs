@@ -19,6 +19,11 @@ pub fn office_of(proposal: &Proposal) -> Option<&str> {
     }
 }
 
+/// Whether an office's proposal can no longer take effect, so that nobody should be asked to vote on it.
+pub fn is_outdated(proposal: &Proposal) -> bool {
+    proposal.mirrors().is_none() && proposal.applied_rule().is_some_and(|rule| rule.is_outdated)
+}
+
 /// Pairs each rule that names an office with the office's state under it.
 pub fn all(group: &Group) -> impl Iterator<Item = (&SpecialRule, &OfficeView)> {
     let rules = group.special_rules();

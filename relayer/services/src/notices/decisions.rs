@@ -8,12 +8,13 @@ use folkmoot_words::{Words, say};
 use super::notice::{Kind, Notice};
 use super::reader::Reader;
 use crate::context::Context;
+use crate::deciding::offices::is_outdated;
 use crate::groups::wording;
 use crate::paths;
 
 pub(super) fn tasks(reader: Reader<'_>) -> Vec<Notice> {
     let mut needs = reader.cx.model.inbox(reader.wallet);
-    needs.retain(|need| !matches!(need.topic, Topic::Matter(Matter::Vote(vote)) if is_for_former_partner(need.group, vote)));
+    needs.retain(|need| !matches!(need.topic, Topic::Matter(Matter::Vote(vote)) if is_for_former_partner(need.group, vote) || is_outdated(vote)));
     needs.iter().map(|need| task(reader, need)).collect()
 }
 

@@ -7,7 +7,7 @@ use folkmoot_words::say;
 use super::decisions::is_for_former_partner;
 use super::notice::{Delivery, InMail, Kind, Notice};
 use super::reader::Reader;
-use crate::deciding::offices::office_of;
+use crate::deciding::offices::{is_outdated, office_of};
 use crate::groups::wording;
 use crate::paths;
 use crate::subscriptions::held_seats;
@@ -30,7 +30,9 @@ pub fn of_group(
     events.retain(|event| reader.cx.has_reached(event.at));
     events.retain(|event| match event.what {
         NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
-            !reader.cx.model.is_called_off(group, vote) && !is_for_former_partner(group, vote)
+            !reader.cx.model.is_called_off(group, vote)
+                && !is_for_former_partner(group, vote)
+                && !is_outdated(vote)
         }
         _ => true,
     });

@@ -35,6 +35,7 @@ board-removals = Suspensions and expulsions
 board-counts-open = Proposals that are under way count as used.
 board-budget = Payments that the { $office } can approve
 board-votes-alone = Only the { $office } can vote on this. You can follow the vote and comment.
+board-status-outdated = Outdated
 board-outdated = This can no longer take effect, because the members have since changed the officers or the rules. It can be proposed again.
 vote-kind-office = Vote of the { $office }
 news-office-opened = { $group }: { $title } is before the { $office } until { $at }

@@ -35,6 +35,7 @@ board-removals = Suspensiones y expulsiones
 board-counts-open = Las propuestas en curso cuentan como usadas.
 board-budget = Pagos que puede aprobar el cargo «{ $office }»
 board-votes-alone = Solo vota el cargo «{ $office }». Puedes seguir la votación y comentar.
+board-status-outdated = Sin efecto
 board-outdated = Ya no puede surtir efecto, porque los miembros han cambiado los cargos o las reglas. Se puede proponer de nuevo.
 vote-kind-office = Vota: { $office }
 news-office-opened = { $group }: el cargo «{ $office }» vota { $title } hasta el { $at }

@@ -162,8 +162,8 @@ test('an office goes round, and a round is shared', async () => {
   await ann.sees(/chair(?:(?!secretary)[^])*Ann\s*(Since|Until)/);
   await ann.forward(92);
   await ann.open(`${group}/roles`);
-  await ann.press('Pass the role to the next', 'Confirm');
-  await ann.sees(/chair(?:(?!secretary)[^])*Ben\s*(Since|Until)/);
+  await ann.sees(/chair(?:(?!secretary)[^])*Ben\s*Next/);
+  assert.equal(await ann.page.locator('a[href*="do/rotate"]').count(), 0);
   await ann.press(/^New$/, /^Discussion /, /^Sharing round$/);
   await ann.fill({ question: 'How was your month?' });
   await ann.press('Start a sharing round');

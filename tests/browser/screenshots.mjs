@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { SHOP, SHOP_MEMBERS, moveIn, requestPayment } from './lib/board.mjs';
 import { createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { linkFor, mail, setUp } from './lib/cooperative.mjs';
 import { duesReference, importStatement, setDues } from './lib/dues.mjs';
@@ -322,7 +323,23 @@ async function bringCooperative(host, [founder]) {
   await createComplete(founder, { name: COOP, link: founderLink(host, COOP), list, kind: 'Consumer cooperative', atOfficers });
 }
 
+/**
+ * @param {Host} host
+ * @param {Visitor[]} members
+ */
+async function runBoard(host, members) {
+  const [irene, luis, , priya] = members;
+  await moveIn(host, members);
+  await requestPayment(priya, 'Repair the front door', '180');
+  await priya.signs();
+  await vote('Repair the front door', 'yes', [irene, luis]);
+  await priya.follows(SHOP, /^People$/, 'Board and officers');
+  await priya.waitsFor(', until');
+  await saveDownTo(priya.page, 'board', 'main .split');
+}
+
 const scenes = {
+  board: () => onNewSite(SHOP_MEMBERS, runBoard),
   federation: () => onNewSite(['Tess Arden', 'Dana Rye', 'Milo Stone', 'Finn Dale'], runFederation),
   circle: () => onNewSite(['Ann Reed', 'Ben Cho', 'Cleo Park', 'Dan Moss', 'Eva Stone'], runCircle),
   cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),

@@ -11,6 +11,7 @@ mod api_tokens;
 mod assembly;
 mod bank_accounts;
 mod bank_transfers;
+mod board;
 mod books;
 mod books_api;
 mod books_dues;

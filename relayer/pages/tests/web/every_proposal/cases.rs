@@ -121,8 +121,10 @@ pub(super) const CASES: &[Case] = &[
     case("propose/cancel-invitations", &[], Shows("invitations", "xpired")).on("invitations/{batch}"),
     // Only a group that uses coins links to this form, but its address works in every group.
     case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")).on("propose/admit"),
+    case("propose/restore-vote", &[("voters-{newest}", "on")], Fewer("seats", "\"observer\"")).on("seats/{newest}"),
+    case("propose/suspend", &[("voters-{newest}", "on")], More("seats", "\"observer\"")).on("seats/{newest}"),
     case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")).on("seats/{newest}"),
-    case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")).on("roles"),
+    case("propose/role", &[("built-in-role", "board"), ("filling", "decision"), ("term", "730")], More("roles", "\"board\"")).on("roles"),
     case("propose/meeting-rules", &[], More("meetings", "\"notice\"")).on("about"),
     case("propose/apprentice", &[NEWCOMER, BOARD], Fewer("roles", "\"apprentices\":[]")).on("roles"),
     case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)).on("seats/{newest}"),

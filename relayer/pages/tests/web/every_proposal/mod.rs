@@ -27,6 +27,8 @@ async fn in_a_single_group() {
         "propose/document",
         "propose/cancel-invitations",
         "propose/admit",
+        "propose/restore-vote",
+        "propose/suspend",
         "propose/change",
         "propose/role",
         "propose/meeting-rules",

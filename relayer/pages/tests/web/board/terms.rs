@@ -1,0 +1,100 @@
+//! Long and staggered terms, staying on, and the reminders to elect.
+
+use folkmoot_rules::Seconds;
+
+use super::{LUIS, MAYA, PRIYA, Shop, WES, recipients};
+use crate::DAY;
+use crate::first_officers::{role, site};
+use crate::venture::at;
+
+#[tokio::test]
+async fn members_are_reminded_until_they_elect_to_the_place_whose_term_has_ended() {
+    const SUBSCRIBERS: &str = "kim luis priya tom wes";
+    let mut shop = Shop::open().await;
+    // Maya's term ends on day 151.
+    for (days, text, expected) in [
+        (85, "An election is due", ""),
+        (7, "An election is due for board (Maya Okafor)", SUBSCRIBERS),
+        (52, "They stay until a successor", SUBSCRIBERS),
+        (7, "An election is overdue", SUBSCRIBERS),
+        (7, "An election is overdue", ""),
+        (21, "An election is overdue", SUBSCRIBERS),
+    ] {
+        shop.site.wait(days * DAY).await;
+        let mails = shop.site.club.mail_by_morning().await;
+        assert_eq!(recipients(&mails, text), expected, "{text}: {mails:?}");
+    }
+    shop.page(WES, "seats").await.shows(200, "Election overdue");
+    shop.request_payment("Stamps", "5")
+        .await
+        .shows(200, "to decide: Maya Okafor");
+
+    shop.review(WES, "propose/election?role=board", &[]).await;
+    let election = shop.sign(WES).await;
+    shop.home(PRIYA).await.lacks("An election is overdue");
+    let path = at(&shop.group, &election);
+    shop.site
+        .act(&mut shop.members[WES], &path, "stand", &[])
+        .await;
+    shop.site.wait(7 * DAY).await;
+    for member in &mut shop.members {
+        shop.site
+            .act(member, &path, "ballot", &[("candidate-5", "1")])
+            .await;
+    }
+    shop.site.wait(7 * DAY).await;
+    shop.site.wait(1).await;
+    assert_eq!(shop.holders("board").await, [2, 3, 5]);
+    shop.page(WES, "seats").await.lacks("Election overdue");
+}
+
+#[tokio::test]
+async fn an_existing_group_adds_a_treasurer_who_keeps_the_books_after_her_term() {
+    let site = site().await;
+    let answers = [("name", "Bakery"), ("preset", "worker-cooperative")];
+    let (group, members) = site
+        .found("/found/group", &answers, ["Maya", "Luis", "Tom"])
+        .await;
+    let mut shop = Shop {
+        site,
+        group,
+        members: members.into(),
+    };
+    let form = "propose/role";
+    let chosen = ("built-in-role", "Treasurer");
+    let stays = ("after-term", "stays");
+    shop.review(MAYA, form, &[])
+        .await
+        .shows(422, "Choose a role from the list");
+    shop.review(MAYA, form, &[chosen, ("term", "2197")])
+        .await
+        .shows(422, "196");
+    shop.review(MAYA, form, &[chosen, stays, ("filling", "rotation")])
+        .await
+        .shows(422, "must end with its term");
+    shop.review(MAYA, form, &[chosen, ("term", "2190")])
+        .await
+        .shows(200, "a role: treasurer");
+    shop.review(MAYA, form, &[("name", "Treasurer"), ("term", "730"), stays])
+        .await;
+    shop.sign(MAYA).await;
+    shop.site
+        .decide_on_rules(&shop.group, &mut shop.members, "yes")
+        .await;
+    let treasurer = role(&shop.site, &shop.group, "treasurer").await;
+    assert_eq!(treasurer.role.term, Some(Seconds::days(730)));
+
+    shop.review(MAYA, "propose/appoint?role=treasurer&seat=1", &[])
+        .await;
+    shop.sign(MAYA).await;
+    shop.vote("yes").await;
+    shop.site.wait(7 * DAY).await;
+    shop.site.wait(750 * DAY).await;
+    shop.page(LUIS, "roles")
+        .await
+        .shows(200, "Election overdue");
+    shop.page(LUIS, "books").await.lacks("form-record-income");
+    shop.page(MAYA, "books")
+        .await
+        .shows(200, "form-record-income");
+}

@@ -169,7 +169,7 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
     }
     if let Some((list, _)) = founders.filter(|_| !session.dry_run) {
         created.hints.push(format!(
-            "Proposals can start once more than half of the invited people have joined, or after {FOUNDING_WAIT}. \
+            "Proposals can start once more than half of the founding members have joined, or after {FOUNDING_WAIT}. \
              Make their links: {}",
             list.issue_command()
         ));

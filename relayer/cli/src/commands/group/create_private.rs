@@ -278,7 +278,7 @@ impl Report for Created {
             self.rules.clone(),
         ];
         if !self.invited.is_empty() {
-            lines.push(format!("Proposals can start once more than half of the invited people have joined, or after {FOUNDING_WAIT}."));
+            lines.push(format!("Proposals can start once more than half of the founding members have joined, or after {FOUNDING_WAIT}."));
         }
         if *mailed > 0 {
             lines.push(format!(

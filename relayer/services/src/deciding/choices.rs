@@ -9,6 +9,7 @@ use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::{offices, prediction};
+use crate::books::bank_account::is_vote_on_account;
 use crate::context::Context;
 use crate::preflight::routes::{Decider, PreparedAct};
 use crate::preflight::{self, Mode, Relayer, WOULD_BE_REFUSED};
@@ -42,7 +43,7 @@ impl Choices {
         choices.stricter = stricter_rules(cx, group, spec);
         // An agreement on shared resources has only a link, so an office's limits couldn't apply to its costs.
         let has_outside_terms = spec.actions.is_empty() && matches!(spec.text, Text::Linked { .. });
-        if act.meeting().is_some() || has_outside_terms {
+        if act.meeting().is_some() || has_outside_terms || is_vote_on_account(cx.words, spec) {
             return Ok(choices);
         }
         for (rule, office) in offices::for_actions(group, &spec.actions) {

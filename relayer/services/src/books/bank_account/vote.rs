@@ -23,6 +23,11 @@ pub(super) fn motion(words: &Words, account: &Account) -> ProposalSpec {
     }
 }
 
+/// Whether a new proposal is this vote. No board decides it, because it overrules a member's objection.
+pub(crate) fn is_vote_on_account(words: &Words, spec: &ProposalSpec) -> bool {
+    spec.text == Text::Stored(say!(words, "group-account-motion-text"))
+}
+
 pub(super) const fn has_passed(proposal: &Proposal) -> bool {
     matches!(proposal.view.status, Status::Passed | Status::Executed)
 }
@@ -36,13 +41,14 @@ pub(super) fn find<'g>(group: &'g Group, account: &Account) -> Option<&'g Propos
         };
         motion(&words, account).title
     });
-    // An action or a list of parties could select a procedure in which fewer members vote.
+    // An action, a list of parties or a board's rule could select a procedure in which fewer members vote.
     let is_motion = |proposal: &&Proposal| {
         titles.contains(&proposal.view.title)
             && proposal.mirrors().is_none()
             && proposal.amends().is_none()
             && proposal.content.actions.is_empty()
             && proposal.view.parties.is_empty()
+            && group.office_decision(proposal.view.proposal).is_none()
     };
     let passed = group
         .proposals()

@@ -108,6 +108,12 @@ impl Roster {
             .count()
     }
 
+    /// Whether the office itself appointed the seat to a vacancy.
+    #[must_use]
+    pub fn is_interim(&self, seat: SeatId) -> bool {
+        self.interim.contains(&seat)
+    }
+
     /// Keeps a seat from holding over, until the members appoint it themselves.
     pub fn mark_interim(&mut self, seat: SeatId) {
         remove(&mut self.interim, seat);

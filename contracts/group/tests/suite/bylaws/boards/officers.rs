@@ -136,3 +136,11 @@ fn an_election_that_nobody_wins_outdates_no_decision() {
     assert!(!elects_first_member(&coop, &[7], 1));
     takes_effect(&payment);
 }
+
+#[test]
+fn an_ordinary_election_replaces_a_director_whom_the_board_appointed() {
+    let coop = Coop::with_board();
+    coop.member(7).resigns(&coop.group, BOARD).ok();
+    coop.board_decides(appoint(6, BOARD));
+    assert!(elects_first_member(&coop, &[6], 5));
+}

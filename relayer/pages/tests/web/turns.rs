@@ -103,3 +103,18 @@ async fn roles_start_with_different_members_and_each_successor_is_notified() {
     let mails = coop.club.mail_by_morning().await;
     assert_eq!(recipients(&mails, "is no longer treasurer"), "ada bo eve");
 }
+
+#[tokio::test]
+async fn an_unanswered_turn_moves_on_and_the_next_member_is_notified() {
+    let (coop, [mut eve, mut ada, mut bo, mut cy]) = association().await;
+    let task = "Your turn as treasurer has come";
+    start_turn(&coop, &mut eve, "chair").await;
+    start_turn(&coop, &mut ada, "secretary").await;
+    coop.wait(13 * DAY).await;
+    assert_eq!(recipients(&coop.club.mail().await, task), "bo");
+
+    coop.wait(2 * DAY).await;
+    assert_eq!(recipients(&coop.club.mail().await, task), "cy");
+    bo.open("/").await.lacks(task);
+    start_turn(&coop, &mut cy, "treasurer").await;
+}

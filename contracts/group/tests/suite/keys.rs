@@ -31,6 +31,7 @@ fn no_two_records_have_the_same_key_and_the_table_has_all() {
     let rows: String = table
         .lines()
         .filter(|line| line.starts_with("//! |"))
+        .map(|line| line.replace("\\|", "|"))
         .collect();
     assert!(found.len() > 40, "{found:?}");
     for key in &found {

@@ -2,6 +2,7 @@
 
 mod bank_account;
 mod choosing;
+mod journal;
 mod membership;
 mod officers;
 mod terms;

@@ -37,12 +37,14 @@ problem-archive-shows-dues = The archive shows who has paid their dues, so only 
 
 dues-every-week = Every week
 dues-every-two-weeks = Every two weeks
+dues-every-four-weeks = Every four weeks
 dues-every-half-year = Every six months
 dues-groups-too = Member groups too
 hint-dues-from = If a period is running on this day, the rest of it is credited. A day in the past corrects the charges since then, which may need a second member.
 dues-per = { $every ->
     [week] a week
     [two-weeks] every two weeks
+    [four-weeks] every four weeks
     [month] a month
     [quarter] every three months
     [half-year] every six months

@@ -37,12 +37,14 @@ problem-archive-shows-dues = El archivo muestra quién ha pagado sus cuotas, as�
 
 dues-every-week = Cada semana
 dues-every-two-weeks = Cada dos semanas
+dues-every-four-weeks = Cada cuatro semanas
 dues-every-half-year = Cada seis meses
 dues-groups-too = También los grupos miembros
 hint-dues-from = Si ese día hay un periodo en curso, se abona lo que queda de él. Una fecha pasada corrige los cargos desde entonces, y puede necesitar a un segundo miembro.
 dues-per = { $every ->
     [week] a la semana
     [two-weeks] cada dos semanas
+    [four-weeks] cada cuatro semanas
     [month] al mes
     [quarter] cada tres meses
     [half-year] cada seis meses

@@ -64,6 +64,7 @@ struct SetArgs {
 enum Period {
     Week,
     TwoWeeks,
+    FourWeeks,
     Month,
     Quarter,
     HalfYear,
@@ -114,6 +115,7 @@ async fn set(app: &WebApp, args: &SetArgs) -> Result<OwnDues, CliError> {
             every: match args.every {
                 Period::Week => Frequency::Week,
                 Period::TwoWeeks => Frequency::TwoWeeks,
+                Period::FourWeeks => Frequency::FourWeeks,
                 Period::Month => Frequency::Month,
                 Period::Quarter => Frequency::Quarter,
                 Period::HalfYear => Frequency::HalfYear,

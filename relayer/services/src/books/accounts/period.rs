@@ -98,6 +98,7 @@ impl DuesRate {
         self.amount.saturating_mul(match self.every {
             Frequency::Week => 52,
             Frequency::TwoWeeks => 26,
+            Frequency::FourWeeks => 13,
             Frequency::Month => 12,
             Frequency::Quarter => 4,
             Frequency::HalfYear => 2,
@@ -113,6 +114,7 @@ impl DuesRate {
         let start = move |count: i32| match every {
             Frequency::Week => first.saturating_add(Span::new().weeks(count)),
             Frequency::TwoWeeks => first.saturating_add(Span::new().weeks(count * 2)),
+            Frequency::FourWeeks => first.saturating_add(Span::new().weeks(count * 4)),
             Frequency::Month => months_after(first, count),
             Frequency::Quarter => months_after(first, count * 3),
             Frequency::HalfYear => months_after(first, count * 6),

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 pub enum Frequency {
     Week,
     TwoWeeks,
+    FourWeeks,
     Month,
     Quarter,
     HalfYear,
@@ -21,9 +22,10 @@ pub enum Frequency {
 }
 
 impl Frequency {
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::Week,
         Self::TwoWeeks,
+        Self::FourWeeks,
         Self::Month,
         Self::Quarter,
         Self::HalfYear,
@@ -34,6 +36,7 @@ impl Frequency {
         match self {
             Self::Week => "week",
             Self::TwoWeeks => "two-weeks",
+            Self::FourWeeks => "four-weeks",
             Self::Month => "month",
             Self::Quarter => "quarter",
             Self::HalfYear => "half-year",

@@ -11,6 +11,7 @@ use folkmoot_words::{Words, say};
 
 use crate::letter::Letter;
 use crate::round::Round;
+use crate::schedule::{Failure, Priority};
 use crate::site::Site;
 
 /// A long list takes several rounds, so that other notices don't wait for it.
@@ -43,9 +44,14 @@ pub(crate) async fn send_news(
         let Some(recipient) = news.recipient(db, invitee).await? else {
             continue;
         };
-        if !round.admits(&invitee.email) {
-            is_complete = false;
-            continue;
+        // Like invitations, a long list leaves part of the server's limit for members' notices.
+        match site.outbox().admit(&invitee.email, Priority::Invitation) {
+            Ok(()) => {}
+            Err(Failure::Paused(_)) => return Ok(()),
+            Err(_) => {
+                is_complete = false;
+                continue;
+            }
         }
         attempts += 1;
         let id = id_of(&format!("{} {}", invitee.token, news.key));

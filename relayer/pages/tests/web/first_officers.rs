@@ -234,7 +234,8 @@ async fn forty_of_two_hundred_confirm_the_officers_after_two_weeks_and_everybody
 
     site.confirm_officers(&group, &mut members[5..7]).await;
     assert_eq!(holders(&site, &group, "treasurer").await, [2]);
-    let mails = site.club.mail().await;
+    // The limit for one minute interrupts this mailing.
+    let mails = [site.club.mail().await, site.club.mail_after(2).await].concat();
     assert_eq!(count(&mails, "have confirmed officers"), 160);
     assert_eq!(count(&mails, "Now in office"), 40);
     assert!(mail_to(&mails, "Person199").contains("Person1: treasurer"));

@@ -117,7 +117,8 @@ fn who_decides(req: &RequestContext, group: &Group, vote: &Vote) -> Vec<String> 
     if applied.rules.is_empty() && applied.appeal_of.is_none() && !vote.recalls_founding_officer {
         return Vec::new();
     }
-    let holders = group.holders_of(applied.office.as_deref().unwrap_or_default(), req.now());
+    let mut holders = group.holders_of(applied.office.as_deref().unwrap_or_default(), req.now());
+    holders.sort_unstable();
     let mut sentences = vec![deciders::sentence(req, group, applied, &holders)];
     sentences.extend(applied.waits.then(|| req.t("appeal-follows")));
     sentences.extend(

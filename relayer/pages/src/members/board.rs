@@ -72,7 +72,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 impl Powers {
     fn new(req: &RequestContext, group: &Group, rule: &SpecialRule, office: &OfficeView) -> Self {
         let words = &req.words;
-        let holders = group.holders_of(&office.office, req.now());
+        let mut holders = group.holders_of(&office.office, req.now());
+        holders.sort_unstable();
         Self {
             office: words.preset_label(&office.office),
             holders: status::names(req, group, &holders),

@@ -3,7 +3,9 @@
 use folkmoot_rules::Rule;
 use serde_json::json;
 
-use super::{BOARD_DECIDES, LUIS, MEMBERS_DECIDE, PRIYA, Shop, TOM, WES, press, recipients};
+use super::{
+    BOARD_DECIDES, LUIS, MEMBERS_DECIDE, PRIYA, Shop, TOM, WES, press, recipients, send_filled_in,
+};
 use crate::DAY;
 use crate::joint_steps::PAY;
 use crate::venture::at;
@@ -66,6 +68,37 @@ async fn the_board_pays_within_its_limits_and_members_see_what_is_left() {
 }
 
 #[tokio::test]
+async fn the_board_repays_a_share() {
+    let mut shop = Shop::open().await;
+    let shares = [
+        ("capital-parts", "Kim Ode: 100\nTom Becker: 100"),
+        ("correction-reason", "From the old register"),
+    ];
+    shop.page(TOM, "dues/capital")
+        .await
+        .send("opening-capital", &shares)
+        .await
+        .shows(200, "");
+    let waiting = shop.get("books/corrections").await;
+    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
+    let path = format!("/api/v1{}", at(&shop.group, "books/corrections/answer"));
+    assert_eq!(shop.members[LUIS].api_post(&path, &answer).await.0, 200);
+    let account = shop.page(TOM, "dues/accounts/6").await;
+    send_filled_in(account, "repay-capital", &[])
+        .await
+        .shows(200, BOARD_DECIDES);
+    shop.sign(TOM).await;
+    shop.vote("yes").await;
+    assert_eq!(
+        shop.get("books/accounts/6").await["capital"]
+            .as_i64()
+            .unwrap_or_default(),
+        0
+    );
+    shop.home(TOM).await.shows(200, PAY);
+}
+
+#[tokio::test]
 async fn a_proposer_can_choose_the_members_or_a_stricter_rule() {
     let mut shop = Shop::open().await;
     let first = shop.request_payment("A new sign", "50").await.path.clone();
@@ -83,7 +116,7 @@ async fn a_proposer_can_choose_the_members_or_a_stricter_rule() {
     press(priya, "Use the rule")
         .await
         .shows(200, "under the rule “major”")
-        .shows(200, "75%");
+        .shows(200, "three quarters");
     let sign = shop.sign(PRIYA).await;
     shop.members[PRIYA].open(&first).await.shows(404, "");
     shop.page(WES, &sign)

@@ -146,7 +146,7 @@ impl Shop {
 
     async fn get(&self, route: &str) -> Value {
         let path = format!("/api/v1{}", at(&self.group, route));
-        let (status, body) = self.members[PRIYA].api_get(&path).await;
+        let (status, body) = self.members[MAYA].api_get(&path).await;
         assert_eq!(status, 200, "{body}");
         body
     }

@@ -12,8 +12,8 @@ const MAX_TOTAL_PARAMETERS: usize = 10_000;
 const CALL_BYTES: usize = 3;
 /// A function's entries in the module's sections, and a margin below which it isn't worth having.
 const FUNCTION_BYTES: usize = 8;
-/// Each run is tried with no constants as parameters, with the addresses, and with all but the smallest numbers.
-const CONSTANT_BYTES: [usize; 3] = [usize::MAX, 4, 3];
+/// Each run is tried with no constants as parameters, with the addresses, with all but the smallest numbers, and with all.
+const CONSTANT_BYTES: [usize; 4] = [usize::MAX, 4, 3, 2];
 
 /// A run of instructions that a call can replace.
 #[derive(Clone)]

@@ -6,7 +6,9 @@ use wasmparser::{FunctionBody, Operator, ValType};
 const I32: u8 = 0x7f;
 const I64: u8 = 0x7e;
 
-/// Small functions, and the loops of medium ones, tend to run most often. A call there would cost noticeable gas.
+/// Small functions that have many callers, and the loops of medium ones, tend to run most often. A call there would
+/// cost noticeable gas.
+const MANY_CALLS: usize = 6;
 const SMALL_FUNCTION_BYTES: usize = 250;
 const MEDIUM_FUNCTION_BYTES: usize = 1_500;
 
@@ -33,12 +35,14 @@ pub(crate) fn type_code(value: ValType) -> Result<u8> {
     })
 }
 
-/// Returns a function's instructions. `functions` has the signature of every function, by index.
+/// Returns a function's instructions. `functions` has the signature of every function, by index. `calls` is the number of
+/// places that call this one.
 pub(crate) fn read<'a>(
     wasm: &'a [u8],
     body: &FunctionBody<'a>,
     own: &Signature,
     functions: &[Signature],
+    calls: usize,
 ) -> Result<Vec<Instruction<'a>>> {
     let mut locals = own.inputs.clone();
     for declared in body.get_locals_reader()? {
@@ -48,7 +52,7 @@ pub(crate) fn read<'a>(
     let size = body.as_bytes().len();
     let mut reader = body.get_operators_reader()?;
     let mut block_is_loop = Vec::new();
-    let mut instructions = Vec::new();
+    let mut instructions: Vec<Instruction<'a>> = Vec::new();
     while !reader.eof() {
         let (operator, start) = reader.read_with_offset()?;
         let bytes = &wasm[start as usize..reader.original_position() as usize];
@@ -58,7 +62,7 @@ pub(crate) fn read<'a>(
             Operator::End => drop(block_is_loop.pop()),
             _ => {}
         }
-        let is_hot = size < SMALL_FUNCTION_BYTES
+        let is_hot = (size < SMALL_FUNCTION_BYTES && calls >= MANY_CALLS)
             || (size < MEDIUM_FUNCTION_BYTES && block_is_loop.contains(&true));
         let effect = match operator {
             _ if is_hot => None,
@@ -67,6 +71,14 @@ pub(crate) fn read<'a>(
                 inputs: Vec::new(),
                 outputs: vec![locals[local_index as usize]],
             }),
+            // The dropped value's type is known if the previous instruction has left it.
+            Operator::Drop => instructions
+                .last()
+                .and_then(|last| last.effect.as_ref()?.outputs.last())
+                .map(|kind| Signature {
+                    inputs: vec![*kind],
+                    outputs: Vec::new(),
+                }),
             _ => fixed_effect(bytes[0]),
         };
         instructions.push(Instruction { bytes, effect });
@@ -77,6 +89,9 @@ pub(crate) fn read<'a>(
 /// Covers integer arithmetic and memory. It leaves out `xor` and the rotations, so that hash functions stay fast.
 fn fixed_effect(opcode: u8) -> Option<Signature> {
     let (inputs, outputs): (&[u8], &[u8]) = match opcode {
+        // The only global is the stack pointer. Any other type would fail the validation of the result.
+        0x23 => (&[], &[I32]),
+        0x24 => (&[I32], &[]),
         // Loads
         0x28 | 0x2c..=0x2f => (&[I32], &[I32]),
         0x29 | 0x30..=0x35 => (&[I32], &[I64]),

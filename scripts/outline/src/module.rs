@@ -1,9 +1,10 @@
 //! Reads a module, and writes it with more functions. They come last, so that no existing index changes.
 
+use std::collections::HashMap;
 use std::ops::Range;
 
 use anyhow::Result;
-use wasmparser::{BinaryReader, Parser, Payload, TypeRef, ValType};
+use wasmparser::{BinaryReader, Operator, Parser, Payload, TypeRef, ValType};
 
 use crate::choice::Shared;
 use crate::instruction::{self, Instruction, Signature, type_code};
@@ -30,6 +31,7 @@ impl<'a> Module<'a> {
     pub(crate) fn read(wasm: &'a [u8]) -> Result<Self> {
         let mut module = Self::default();
         let mut imported = 0;
+        let calls = count_calls(wasm)?;
         for payload in Parser::new(0).parse_all(wasm) {
             let payload = payload?;
             if let Some((id, range)) = payload.as_section() {
@@ -61,11 +63,17 @@ impl<'a> Module<'a> {
                     }
                 }
                 Payload::CodeSectionEntry(body) => {
-                    let own = &module.functions[imported + module.bodies.len()];
+                    let index = imported + module.bodies.len();
+                    let own = &module.functions[index];
+                    let own_calls = calls.get(&index).copied().unwrap_or(0);
                     let start = module.code.len();
-                    module
-                        .code
-                        .extend(instruction::read(wasm, &body, own, &module.functions)?);
+                    module.code.extend(instruction::read(
+                        wasm,
+                        &body,
+                        own,
+                        &module.functions,
+                        own_calls,
+                    )?);
                     let locals_end = body.get_operators_reader()?.original_position();
                     let locals = &wasm[body.range().start as usize..locals_end as usize];
                     module.bodies.push((locals, start..module.code.len()));
@@ -125,6 +133,22 @@ impl<'a> Module<'a> {
         }
         section
     }
+}
+
+/// Returns the number of places that call each function, by its index.
+fn count_calls(wasm: &[u8]) -> Result<HashMap<usize, usize>> {
+    let mut calls = HashMap::new();
+    for payload in Parser::new(0).parse_all(wasm) {
+        let Payload::CodeSectionEntry(body) = payload? else {
+            continue;
+        };
+        for operator in body.get_operators_reader()? {
+            if let Operator::Call { function_index } = operator? {
+                *calls.entry(function_index as usize).or_default() += 1;
+            }
+        }
+    }
+    Ok(calls)
 }
 
 fn type_codes(types: &[ValType]) -> Result<Vec<u8>> {

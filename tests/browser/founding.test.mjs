@@ -50,8 +50,8 @@ step('the officers take office and open the books, without a vote', async (t) =>
 
   await fay.follows(CLUB);
   await fay.sees('$1,250', /officers in place\s*Done/, /Open the books\s*Done/);
-  await fay.follows(/^Money$/, /Dues/);
-  await fay.sees('$40');
+  await fay.follows(/^Money$/);
+  await fay.sees('The next dues will be charged on', 'Harbour Rowing Club, 12345678');
   assert.equal(await countVotes(fay, CLUB), 0);
   assert.deepEqual([...log.jargon], []);
 });

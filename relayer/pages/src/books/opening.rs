@@ -60,6 +60,7 @@ pub(crate) fn money_fields(form: &mut Form<'_>, denom: &str) -> OpeningMoney {
             first_day: first_day.unwrap_or_else(|| usual_first_day(req).to_string()),
             voters_only: false,
             groups_too: false,
+            founders_too: false,
         }),
     }
 }
@@ -92,6 +93,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         rate.voters_only = drafted.voters_only;
         rate.groups_too = drafted.groups_too;
     }
+    let charges_absent = absent_field(&mut form, group, draft.money.dues.as_ref());
+    if let Some(rate) = &mut money.dues {
+        rate.founders_too = charges_absent;
+    }
     let mut accounts = Vec::new();
     if !draft.accounts.is_empty() {
         accounts.extend(corrections(&mut form, &directory, Fund::Capital, &denom));
@@ -117,6 +122,22 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         discard,
     });
     page.finish()
+}
+
+/// Asks whether the founding members who haven't joined owe dues, if there are any.
+fn absent_field(form: &mut Form<'_>, group: &Group, drafted: Option<&DuesRate>) -> bool {
+    let is_drafted = drafted.is_some_and(|rate| rate.founders_too);
+    let first = group.batches().first();
+    if group.is_federation() || first.is_none_or(|batch| batch.claimed == batch.spec.count) {
+        return is_drafted;
+    }
+    let option = (
+        (),
+        "too".to_owned(),
+        form.req.t("opening-absent-too"),
+        is_drafted,
+    );
+    !form.checkboxes("absent-founders", [option]).is_empty()
 }
 
 fn preset(form: &mut Form<'_>, money: &OpeningMoney, denom: &str) {

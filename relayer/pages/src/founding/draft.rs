@@ -107,6 +107,13 @@ impl Draft {
 
 impl Complete {
     pub(super) fn setup(&self) -> Setup {
+        let mut money = self.money.clone();
+        if let Some(rate) = &mut money.dues {
+            // Only an existing organisation brings these, and its members owe dues whether or not they use the site.
+            let mut people = self.members.all.iter().map(|member| &member.details);
+            rate.founders_too = people
+                .any(|person| person.joined_on.is_some() || person.share != 0 || person.owed != 0);
+        }
         Setup {
             special_rules: Some(self.rules.special.clone())
                 .filter(|rules| *rules != SpecialRules::default()),
@@ -118,7 +125,7 @@ impl Complete {
                 .iter()
                 .map(|member| member.details.clone())
                 .collect(),
-            money: self.money.clone(),
+            money,
         }
     }
 }

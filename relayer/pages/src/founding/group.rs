@@ -101,8 +101,9 @@ async fn conclude(
     let req = page.req;
     let cx = req.services();
     let mut summary = Summary::of(form, &group, cx.wallet()?);
-    if let Some(draft) = complete {
-        summary.add_officers_and_totals(req, draft);
+    match complete {
+        Some(draft) => summary.add_officers_and_totals(req, draft),
+        None => summary.add_voting(&req.words, &group.group.charter),
     }
     if !form.errors().is_empty() {
         return Ok(summary);

@@ -11,6 +11,7 @@ use folkmoot_mail::public_address;
 use folkmoot_presets::{Adjustment, DUES_FEDERATION, Setting, deciding, default_bylaws};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_services::founding::{Listed, NewGroup};
+use folkmoot_services::query::simplified;
 use folkmoot_words::{Language, Words, say};
 use iso_currency::Currency;
 
@@ -167,11 +168,14 @@ fn founder_email(form: &mut Form<'_>) -> Option<String> {
 /// may share one. The name is enough if only one row has it, and no second address contradicts it.
 fn take_own_row(form: &Form<'_>, mode: Mode, email: Option<&str>, people: &mut People) -> Member {
     let name = form.text("own-name");
+    let key = |name: &str| match mode.is_complete() {
+        true => name_parts(name),
+        false => vec![name.to_lowercase()],
+    };
+    let own_key = key(&name);
     let invitees = &people.invitees;
-    let namesakes = Vec::from_iter(
-        (0..invitees.len())
-            .filter(|index| invitees[*index].name.to_lowercase() == name.to_lowercase()),
-    );
+    let namesakes =
+        Vec::from_iter((0..invitees.len()).filter(|index| key(&invitees[*index].name) == own_key));
     let found =
         namesakes
             .iter()
@@ -188,6 +192,13 @@ fn take_own_row(form: &Form<'_>, mode: Mode, email: Option<&str>, people: &mut P
     row.name = name;
     row.email = email.map(str::to_owned);
     row
+}
+
+/// Gives `Núñez, Luis` and `luis nunez` the same result.
+fn name_parts(name: &str) -> Vec<String> {
+    let mut parts = Vec::from_iter(name.replace(',', " ").split_whitespace().map(simplified));
+    parts.sort_unstable();
+    parts
 }
 
 /// Puts the founder first, if they gave a name and aren't in the list. They must be a member to invite people, or to read a

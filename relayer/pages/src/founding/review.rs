@@ -128,7 +128,8 @@ impl Review<'_> {
             .unknown
             .iter()
             .filter(|title| officers.filled().all(|row| row.role != **title));
-        let titles = words.list(unused.map(|title| words.quoted(title)));
-        (!titles.is_empty()).then(|| say!(words, "wizard-unknown-offices", titles = titles))
+        let titles = Vec::from_iter(unused.map(|title| words.quoted(title)));
+        (!titles.is_empty())
+            .then(|| say!(words, "wizard-unknown-offices", titles = words.list(titles)))
     }
 }

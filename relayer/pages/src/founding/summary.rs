@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_founding::{FOUNDING_WAIT, Founding};
 use folkmoot_services::founding::{NewGroup, PersonDetails, officer_line};
 use folkmoot_words::{Words, say};
@@ -75,15 +76,6 @@ impl Summary {
             members = format!("{members}\n{}", say!(words, "wizard-without-you"));
         }
         let invited = (!invitees.is_empty()).then(|| invited(form, new));
-        let everyday = group
-            .charter
-            .procedures
-            .last()
-            .and_then(|last| last.round());
-        let voting = everyday.map(|round| {
-            let (rule, time) = (words.rule(&round.rule), words.time(round.period));
-            say!(words, "wizard-voting", rule = rule, time = time)
-        });
         let lines = [
             ("field-name", Some(name.join("\n").trim_end().to_owned())),
             (
@@ -101,11 +93,6 @@ impl Summary {
                 "books-currency",
                 Some(profile.currency.clone()).filter(|code| !code.is_empty()),
             ),
-            ("wizard-everyday", voting),
-            (
-                "upstream",
-                Some(words.rule(&group.charter.upstream.round.rule)),
-            ),
         ];
         let lines = lines
             .into_iter()
@@ -117,6 +104,21 @@ impl Summary {
             rules: Rules::new(words, &group.charter),
             addresses: Vec::new(),
         }
+    }
+
+    /// Stands in for the table of rules.
+    pub(super) fn add_voting(&mut self, words: &Words, charter: &CharterSpec) {
+        let everyday = charter.procedures.last().and_then(|last| last.round());
+        let voting = everyday.map(|round| {
+            let (rule, time) = (words.rule(&round.rule), words.time(round.period));
+            say!(words, "wizard-voting", rule = rule, time = time)
+        });
+        self.lines
+            .extend(voting.map(|voting| (say!(words, "wizard-everyday"), voting)));
+        self.lines.push((
+            say!(words, "upstream"),
+            words.rule(&charter.upstream.round.rule),
+        ));
     }
 
     pub(super) fn add_officers_and_totals(&mut self, req: &RequestContext, draft: &Complete) {

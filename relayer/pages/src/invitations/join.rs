@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::invitation::Invitation;
 use folkmoot_mail::joined;
+use folkmoot_services::books::opening::dues_for_invitee;
 use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::invitations::{self, Opened, Usability};
 use folkmoot_services::rules::Rulebook;
@@ -31,6 +32,9 @@ struct Screen<'a> {
 /// The officers and the rules that a founder has chosen.
 struct Terms {
     officers: Vec<String>,
+    dues: Option<String>,
+    /// The rules that the charter lacks, such as those for elections.
+    other_rules: Vec<String>,
     table: RulesTable,
     rules: Rules,
 }
@@ -41,19 +45,29 @@ async fn terms(req: &RequestContext, opened: &Opened<'_>) -> Result<Option<Terms
         return Ok(None);
     }
     let group = opened.group;
-    let officers = officers_for_invitee(req.services(), group).await?;
+    let Some(officers) = officers_for_invitee(req.services(), group).await? else {
+        return Ok(None);
+    };
+    let dues = dues_for_invitee(req.services(), group).await?;
     let absent = opened.batch.spec.count.saturating_sub(opened.batch.claimed);
     let voters = group
         .founding()
         .voters
         .unwrap_or(group.state.about.group.electorate.seats + absent);
-    Ok(officers.map(|officers| {
-        let rulebook = Rulebook::of(group);
-        Terms {
-            officers,
-            table: RulesTable::new(req, &rulebook, voters),
-            rules: Rules::new(&req.words, &rulebook.charter),
-        }
+    let rulebook = Rulebook::of(group);
+    let mut other_rules = req.words.special_rules(&rulebook.special);
+    other_rules.extend(
+        rulebook
+            .bylaws
+            .iter()
+            .flat_map(|bylaws| req.words.bylaws(bylaws)),
+    );
+    Ok(Some(Terms {
+        officers,
+        dues,
+        other_rules,
+        table: RulesTable::new(req, &rulebook, voters),
+        rules: Rules::new(&req.words, &rulebook.charter),
     }))
 }
 

@@ -13,7 +13,7 @@ fn browser_name(row: &Member) -> &'static str {
 }
 
 fn rows(list: &str) -> Vec<Member> {
-    MemberList::parse_with_details(list).members().unwrap().0
+    MemberList::parse_with_details(list).take_invitees()
 }
 
 impl Venture {

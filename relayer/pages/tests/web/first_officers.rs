@@ -36,7 +36,7 @@ async fn holders(site: &Venture, group: &str, name: &str) -> Vec<u32> {
     seats
 }
 
-async fn mail_invitations(
+pub(super) async fn mail_invitations(
     site: &Venture,
     group: &str,
     founder: &mut Browser,
@@ -52,7 +52,7 @@ async fn mail_invitations(
     site.club.mails(count).await
 }
 
-fn mail_to<'a>(mails: &'a [String], name: &str) -> &'a str {
+pub(super) fn mail_to<'a>(mails: &'a [String], name: &str) -> &'a str {
     let to = format!("To: {}@", name.to_lowercase());
     mails.iter().find(|mail| mail.contains(&to)).unwrap()
 }
@@ -124,7 +124,7 @@ async fn a_worker_cooperative_seats_its_board_on_the_first_day_without_a_proposa
 async fn the_invitation_shows_the_officers_and_the_rules_but_the_chain_has_no_name() {
     let site = site().await;
     let (group, mut maya) = site
-        .create_complete(&[("purpose", "Bread for everybody")], BOARD)
+        .create_complete(&[("purpose", "Bread for everybody"), ("dues", "20")], BOARD)
         .await;
     let mails = mail_invitations(&site, &group, &mut maya, 4).await;
     let officer = "Tom Becker: treasurer and board until 31 May 2028";
@@ -136,6 +136,7 @@ async fn the_invitation_shows_the_officers_and_the_rules_but_the_chain_has_no_na
         .open(path)
         .await
         .shows(200, officer)
+        .shows(200, "Each member pays $20")
         .shows(200, "id=\"who-decides\"")
         .lacks("Priya");
     let mut wes = site.club.try_to_join(&group, &link, "Wes").await;
@@ -249,7 +250,7 @@ async fn forty_of_two_hundred_confirm_the_officers_after_two_weeks_and_everybody
     maya.api_post(&api("books/corrections/answer"), &answer)
         .await;
     members[0]
-        .open(&at(&group, "dues"))
+        .open(&at(&group, "dues/capital"))
         .await
         .shows(200, "$20,100");
 

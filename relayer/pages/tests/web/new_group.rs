@@ -23,7 +23,9 @@ pub(super) fn fields_of(html: &str, id: &str, typed: &[(&str, &str)]) -> BTreeMa
         let value = match (tag.split(' ').next().unwrap(), attribute(" type=\"")) {
             ("textarea", _) => Some(text),
             ("input", None | Some("hidden" | "date")) => attribute(" value=\""),
-            _ if tag.ends_with(" checked") || tag.ends_with(" selected") => attribute(" value=\""),
+            _ if tag.ends_with(" checked") || tag.ends_with(" selected") => {
+                attribute(" value=\"").or(Some("on"))
+            }
             _ => None,
         };
         fields.extend(value.map(|value| (name.to_owned(), unescaped(value))));
@@ -87,6 +89,7 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     press(&mut eve, "next", &people)
         .await
         .shows(200, "Your list has 2 names")
+        .lacks("also has")
         .lacks("<b>");
     press(
         &mut eve,
@@ -124,6 +127,22 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     let query = QueryMsg::Charter { version: None };
     let view: CharterView = club.world.client.smart(&group, &query).await.unwrap();
     assert_eq!(view.charter.heir, folkmoot_words::nobody("wasm"));
+}
+
+#[tokio::test]
+async fn the_founders_own_row_may_spell_her_name_differently() {
+    let club = Club::open().await;
+    let mut eve = describe(&club).await;
+    let list = "Name;Email;Share\nNúñez,\u{a0}Eve;eve@example.org;75\nJo;eve@example.org;";
+    let people = [
+        ("own-name", "Eve Nunez"),
+        ("own-email", "eve@example.org"),
+        ("members", list),
+    ];
+    press(&mut eve, "next", &people)
+        .await
+        .shows(200, "Your list has 2 names")
+        .shows(200, "€75");
 }
 
 #[tokio::test]

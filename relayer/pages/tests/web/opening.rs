@@ -4,9 +4,10 @@ use folkmoot_presets::officers::{Offices, add_offices};
 use serde_json::{Value, json};
 
 use super::books::form;
-use super::first_officers::site;
+use super::first_officers::{mail_invitations, mail_to, site};
+use super::joining::link_in;
 use super::venture::at;
-use super::{Browser, signer};
+use super::{Browser, DAY, signer};
 
 const LIST: &str = "Name\tEmail\tOffice\tMember since\tShare capital\tArrears\n\
     Maya Okafor\tmaya@example.org\tChair\t3/14/85\t$1,000\t-\n\
@@ -135,7 +136,7 @@ async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agre
 async fn a_joining_date_is_shown_and_can_be_corrected_but_gives_no_vote() {
     let site = site().await;
     let (group, mut maya) = site.create_complete(&[], LIST).await;
-    site.wait(15 * super::DAY).await;
+    site.wait(15 * DAY).await;
     site.act(
         &mut maya,
         &at(&group, "propose/statement"),
@@ -244,4 +245,51 @@ async fn a_program_founds_a_complete_group() {
         200
     );
     assert_eq!(post(&tom, group, "books/opening", json!({})).await.0, 404);
+}
+
+#[tokio::test]
+async fn a_balance_that_was_recorded_by_hand_isnt_offered_again() {
+    let site = site().await;
+    let (group, mut members) = site.found_complete(&[("balance", "1000")], LIST).await;
+    site.fund(&group, &mut members[1..]).await;
+    assert_eq!(
+        get(&members[1], &group, "books/opening").await["money"]["balance"],
+        0
+    );
+}
+
+#[tokio::test]
+async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
+    let site = site().await;
+    let list = format!("{LIST}\nWes Hill\t\t\t\t70\t");
+    let (group, mut maya) = site.create_complete(&MONEY, &list).await;
+    let mails = mail_invitations(&site, &group, &mut maya, 2).await;
+    let link = link_in(mail_to(&mails, "Tom"));
+    let mut members = [maya, site.club.try_to_join(&group, &link, "Tom").await];
+    site.wait(15 * DAY).await;
+    site.confirm_officers(&group, &mut members).await;
+    site.enter_drafts(&group, &mut members[1], &[]).await;
+    answer(&members[0], &group, true).await;
+
+    site.wait(50 * DAY).await;
+    members[1]
+        .open(&at(&group, "dues"))
+        .await
+        .shows(200, "Wes Hill");
+    site.club.mail().await;
+    site.club.invite(&mut members[0], &group, &["Priya"]).await;
+    assert_eq!(
+        balances(&members[1], &group).await,
+        [[100_000, 4_000], [10_000, 3_500], [10_000, 10_000]]
+    );
+
+    site.wait(200 * DAY).await;
+    site.club.relay.pages().unwrap().prune_sessions().await;
+    let accounts = get(&members[1], &group, "books/accounts").await;
+    let wes = &accounts["items"][3];
+    assert!(
+        wes["name"].as_str().unwrap().contains("Wes Hill"),
+        "{accounts}"
+    );
+    assert_eq!(wes["capital"], 7_000);
 }

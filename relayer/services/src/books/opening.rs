@@ -3,6 +3,7 @@
 //! A draft has no effect. The treasurer checks it and enters it with the usual operations, so a second member confirms the
 //! balance, the bank account, the shares and the arrears. Each operation can be repeated safely after an interruption.
 
+use cosmwasm_std::Uint256;
 use folkmoot_api::books::TREASURER_ROLE;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -115,7 +116,12 @@ impl Stored {
             return Ok(None);
         };
         let mut recorded = group.history.entries().iter();
-        if recorded.any(|recorded| stored.entries.contains(&recorded.entry.reference)) {
+        // The treasurer may have recorded the balance under Bookkeeping instead.
+        let first = group.history.entries().first();
+        let is_first = first.is_some_and(|first| {
+            first.entry.amount.amount == Uint256::from(stored.draft.money.balance)
+        });
+        if is_first || recorded.any(|recorded| stored.entries.contains(&recorded.entry.reference)) {
             stored.draft.money.balance = 0;
         }
         for parts in std::mem::take(&mut stored.submitted) {
@@ -220,6 +226,16 @@ pub(crate) async fn of_member(
     let earlier = invitation.and_then(|(batch, place)| invited::number(batch.batch, place));
     parts.retain(|part| part.account == seat || Some(part.account) == earlier);
     Ok(parts)
+}
+
+/// Describes the dues, or else their draft. It checks no permission, so the reader must have been invited.
+pub async fn dues_for_invitee(cx: Context<'_>, group: &Group) -> Result<Option<String>, Error> {
+    let mut rate = accounts::stored_rate(cx.db, group.address()).await?;
+    if rate.is_none() {
+        let stored: Option<Stored> = Setting::Opening.load(cx.db, group.address()).await?;
+        rate = stored.and_then(|stored| stored.draft.money.dues);
+    }
+    Ok(rate.map(|rate| accounts::usual_rate(cx, group, &rate)))
 }
 
 pub async fn show(cx: Context<'_>, group: &Group) -> Result<Opening, Error> {

@@ -1,6 +1,6 @@
 //! Deletes lists that were never signed, people who never joined, and old requests to join.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::BATCH_SECONDS;
@@ -9,6 +9,7 @@ use folkmoot_rules::Seconds;
 use sqlx::AnyConnection;
 
 use super::invitee::{Invitee, raise_version};
+use crate::books::{accounts, invited};
 use crate::database::{Database, ROWS_PER_INSERT};
 use crate::membership::with_partners_at;
 use crate::register::{Reference, add_texts};
@@ -159,6 +160,12 @@ async fn forget_absent_people(db: &Database, model: &Model) -> Result<(), sqlx::
     .fetch_all(db.readers())
     .await?;
     let mut claims = HashMap::new();
+    let mut with_amounts = HashMap::new();
+    let groups = BTreeSet::from_iter(due.iter().map(|invitee| invitee.group.clone()));
+    for group in groups {
+        let numbers = accounts::with_added_amounts(db, &group).await?;
+        with_amounts.insert(group, numbers);
+    }
     for invitee in due {
         let group = model.group(&invitee.group);
         let batch = group.and_then(|group| invitee.batch(group));
@@ -169,7 +176,12 @@ async fn forget_absent_people(db: &Database, model: &Model) -> Result<(), sqlx::
             claims.contains_key(&invitee.place)
         });
         let open_until = batch.map(|batch| batch.until).filter(|until| *until > now);
-        let ask_again = is_incomplete(model, &invitee.group).then_some(now + BATCH_SECONDS);
+        // Without the name, nobody would know whose share or debt it is.
+        let account = batch.and_then(|batch| invited::number(batch.batch, invitee.place));
+        let has_amount =
+            account.is_some_and(|account| with_amounts[&invitee.group].contains(&account));
+        let ask_again =
+            (has_amount || is_incomplete(model, &invitee.group)).then_some(now + BATCH_SECONDS);
         let mut transaction = db.begin_write().await?;
         let connection = transaction.connection();
         if let Some(until) = has_joined.then_some(0).or(open_until).or(ask_again) {

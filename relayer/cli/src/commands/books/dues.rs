@@ -124,6 +124,7 @@ async fn set(app: &WebApp, args: &SetArgs) -> Result<OwnDues, CliError> {
             first_day: args.from.clone(),
             voters_only: args.voters_only,
             groups_too: args.groups_too,
+            founders_too: false,
         },
         bank_details: bank_details.unwrap_or_default(),
     };

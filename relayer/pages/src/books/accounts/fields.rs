@@ -54,6 +54,7 @@ pub(super) fn rate(
         first_day: first_day?,
         voters_only: false,
         groups_too: false,
+        founders_too: earlier.is_some_and(|rate| rate.founders_too),
     })
 }
 

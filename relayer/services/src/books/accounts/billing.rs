@@ -30,6 +30,8 @@ pub(super) struct Billing<'a> {
     offset: Offset,
     now: u64,
     standings: Standings,
+    /// Empty unless a rate applies to founding members before they join.
+    founders: BTreeSet<SeatId>,
 }
 
 /// Credits a charge for a day and those after it.
@@ -103,6 +105,22 @@ fn standings(group: &Group) -> Standings {
     all
 }
 
+/// Returns the accounts of the people on the first list of invitations, whether or not they have joined.
+fn founders(group: &Group, rates: &Rates) -> BTreeSet<SeatId> {
+    let is_used = rates.usual().iter().any(|rate| rate.founders_too) && !group.is_federation();
+    let Some(batch) = group.batches().first().filter(|_| is_used) else {
+        return BTreeSet::new();
+    };
+    let claims = group.claims(batch.batch);
+    let account = |place: u32| {
+        claims
+            .get(&place)
+            .copied()
+            .or_else(|| invited::number(batch.batch, place))
+    };
+    (0..batch.spec.count).filter_map(account).collect()
+}
+
 impl<'a> Billing<'a> {
     pub(super) fn new(
         group: &'a Group,
@@ -122,6 +140,7 @@ impl<'a> Billing<'a> {
             offset,
             now,
             standings,
+            founders: founders(group, rates),
         }
     }
 
@@ -133,6 +152,7 @@ impl<'a> Billing<'a> {
         all.extend(self.standings.keys().copied());
         if first == SeatId(0) {
             all.extend(self.rates.with_own());
+            all.extend(&self.founders);
         }
         all.retain(|account| !self.ledger.succession.has_moved(*account));
         all
@@ -169,6 +189,7 @@ impl<'a> Billing<'a> {
         let mut accounts = BTreeSet::from_iter(only);
         if only.is_none() {
             accounts.extend(self.group.state.seats.iter().map(|seat| seat.seat));
+            accounts.extend(&self.founders);
             accounts.retain(|account| !self.ledger.succession.has_moved(*account));
         }
         for account in accounts {
@@ -324,6 +345,18 @@ impl<'a> Billing<'a> {
     ) -> bool {
         if stretch.is_own {
             return true;
+        }
+        let covers_founders = stretch
+            .rate
+            .is_some_and(|rate| rate.founders_too && !rate.voters_only);
+        if covers_founders && self.founders.contains(&account) {
+            return self
+                .group
+                .state
+                .about
+                .group
+                .founded_at
+                .is_some_and(|at| at < time.end);
         }
         let Some((seat, rate)) = self.group.state.seats.get(account).zip(stretch.rate) else {
             return false;

@@ -1,10 +1,14 @@
 //! Files the accounts' lines in the table of transfers.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use folkmoot_rules::SeatId;
 use serde_json::Value;
 use sqlx::AnyConnection;
 
 use super::ledger::Ledger;
-use super::line::Line;
+use super::line::{Event, Line};
+use super::types::DuesRate;
 use crate::books::store::Setting;
 use crate::books::transfers::{self, Transfer, TransferKind};
 use crate::database::Database;
@@ -40,6 +44,36 @@ pub(crate) async fn export_rows(db: &Database, group: &str) -> sqlx::Result<Vec<
     let mut all = transfers::changed(db.readers(), &payer(group), 0, i64::MAX).await?;
     all.retain(|row| row.kind != TransferKind::Void);
     Ok(all)
+}
+
+/// Returns the usual rate that was set last, without building the ledger.
+pub(crate) async fn stored_rate(db: &Database, group: &str) -> sqlx::Result<Option<DuesRate>> {
+    let rows = export_rows(db, group).await?;
+    let lines = rows.iter().filter_map(Line::from_row);
+    let rates = lines
+        .filter(|line| line.accounts().next().is_none())
+        .filter_map(|line| match line.event {
+            Event::Rate { rate, .. } => Some((line.number, rate?)),
+            _ => None,
+        });
+    Ok(rates.max().map(|(_, rate)| rate))
+}
+
+/// Returns the accounts to which share capital or arrears were added, and not taken off again.
+pub(crate) async fn with_added_amounts(
+    db: &Database,
+    group: &str,
+) -> sqlx::Result<BTreeSet<SeatId>> {
+    let rows = export_rows(db, group).await?;
+    let mut sums: BTreeMap<_, i64> = BTreeMap::new();
+    for line in rows.iter().filter_map(Line::from_row) {
+        for account in line.accounts().filter(|_| line.event == Event::Added) {
+            let sum = sums.entry((account, line.fund)).or_default();
+            *sum = sum.saturating_add(line.amount);
+        }
+    }
+    sums.retain(|_, sum| *sum > 0);
+    Ok(sums.into_keys().map(|(account, _)| account).collect())
 }
 
 /// Replaces the accounts with those among an archive's transfers. Two sets of lines would charge everybody twice.

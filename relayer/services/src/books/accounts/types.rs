@@ -60,6 +60,10 @@ pub struct DuesRate {
     /// Whether member groups owe it too. A member's own rate ignores it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub groups_too: bool,
+    /// Whether the people on the first list of invitations owe it before they join, for as long as they are invited. It has
+    /// no effect with `voters_only`, or in a federation.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub founders_too: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

@@ -53,7 +53,7 @@ pub(super) fn own_rate(cx: Context<'_>, group: &Group, rate: &DuesRate) -> Strin
     rate_as(cx, group, "dues-rate-own", rate)
 }
 
-pub(super) fn usual_rate(cx: Context<'_>, group: &Group, rate: &DuesRate) -> String {
+pub(in crate::books) fn usual_rate(cx: Context<'_>, group: &Group, rate: &DuesRate) -> String {
     if group.is_federation() {
         return rate_as(cx, group, "federation-rate", rate);
     }

@@ -38,6 +38,12 @@ enum Method {
     ConsentThenVote,
 }
 
+const METHODS: [(Method, &str); 3] = [
+    (Method::Vote, "vote"),
+    (Method::Consent, "consent"),
+    (Method::ConsentThenVote, "both"),
+];
+
 #[derive(Clone, Copy, PartialEq)]
 enum Ending {
     Early,
@@ -55,23 +61,8 @@ pub(super) struct Voters {
 
 pub(super) fn read(form: &mut Form<'_>, old: &Round, voters: Voters) -> Option<Round> {
     let fallback = old.resolving.map(|resolving| resolving.fallback);
-    let (old_method, old_vote, old_consent) = match (old.rule, fallback) {
-        (Rule::Threshold(vote), _) => (Method::Vote, vote, CONSENSUS),
-        (
-            Rule::Consent(consent),
-            Some(Fallback::Rule {
-                rule: Rule::Threshold(vote),
-                ..
-            }),
-        ) => (Method::ConsentThenVote, vote, consent),
-        (Rule::Consent(consent), _) => (Method::Consent, MAJORITY, consent),
-    };
-    let methods = [
-        (Method::Vote, "vote"),
-        (Method::Consent, "consent"),
-        (Method::ConsentThenVote, "both"),
-    ];
-    let method = option(form, "rule-method", old_method, &methods).unwrap_or(old_method);
+    let (old_method, old_vote, old_consent) = initial_values(old.rule, fallback);
+    let method = option(form, "rule-method", old_method, &METHODS).unwrap_or(old_method);
     let consent = consent(form, old_consent, method != Method::Vote);
     let needs_resolving = method == Method::ConsentThenVote
         || consent.is_some_and(|consent| consent.max_objections > 0);
@@ -130,6 +121,21 @@ pub(super) fn read(form: &mut Form<'_>, old: &Round, voters: Voters) -> Option<R
         revoting: ending? == Ending::Revoting,
         resolving: resolving_period.map(|period| Resolving { period, fallback }),
     })
+}
+
+/// Returns the rule's method, and values for the fields of both methods.
+fn initial_values(rule: Rule, fallback: Option<Fallback>) -> (Method, Threshold, Consent) {
+    match (rule, fallback) {
+        (Rule::Threshold(vote), _) => (Method::Vote, vote, CONSENSUS),
+        (
+            Rule::Consent(consent),
+            Some(Fallback::Rule {
+                rule: Rule::Threshold(vote),
+                ..
+            }),
+        ) => (Method::ConsentThenVote, vote, consent),
+        (Rule::Consent(consent), _) => (Method::Consent, MAJORITY, consent),
+    }
 }
 
 fn resolving_period(round: &Round) -> Seconds {

@@ -255,6 +255,35 @@ pub(crate) struct Change {
     pub weight: Option<u64>,
 }
 
+/// Applies a decision about a delegate's vote to the group that was offered that vote, even if it has joined since.
+fn change_offered(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    decided: &Change,
+) -> Result<Response, ContractError> {
+    let Some(offered) = offers::offered_by(deps.storage, decided.seat)? else {
+        return Ok(response);
+    };
+    let Some(seat) = still_there(deps.storage, offered)? else {
+        return Ok(response);
+    };
+    if registry::load(deps.storage, decided.seat)?.revision != decided.revision {
+        return Ok(response);
+    }
+    if decided.holder.is_some() {
+        return remove(deps, env, response, offered);
+    }
+    let same = Change {
+        seat: offered,
+        revision: seat.revision,
+        name: None,
+        holder: None,
+        ..*decided
+    };
+    change(deps, env, response, same)
+}
+
 /// Action: changes a seat, unless another decision changed it first.
 pub(crate) fn change(
     deps: &mut DepsMut,
@@ -263,6 +292,7 @@ pub(crate) fn change(
     change: Change,
 ) -> Result<Response, ContractError> {
     let id = change.seat;
+    let response = change_offered(deps, env, response, &change)?;
     let Some(mut seat) = still_there(deps.storage, id)? else {
         return Ok(gone(response, id));
     };

@@ -1,6 +1,7 @@
 //! A co-op's delegate in a federation passes the vote to the co-op's own group.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::charter::Basis;
 use folkmoot_api::msg::{GroupMsg, SeatSpec, Standing};
 use folkmoot_api::reserved;
 use folkmoot_rules::{Choice, Rule, Seconds};
@@ -23,10 +24,15 @@ struct Federation {
 
 impl Federation {
     fn new() -> Self {
+        Self::weighted(Basis::Equal)
+    }
+
+    fn weighted(basis: Basis) -> Self {
         let world = World::new();
         let [dana, bo, officer] = ["dana", "bo", "olga"].map(|name| world.cosmos(name));
         let others = ["eve", "finn"].map(|name| world.cosmos(name));
         let rules = charter()
+            .weighting(basis, None)
             .decides(Rule::majority(), Seconds::days(14))
             .upstream(Rule::majority(), Seconds::days(14))
             .buffer(Seconds::days(1));
@@ -163,4 +169,48 @@ fn only_a_delegate_in_a_federation_can_offer_and_only_to_a_group() {
         .refused(REFUSAL);
     federation.decides(reserved::end_federation());
     federation.offer(&federation.dana).refused(REFUSAL);
+}
+
+#[test]
+fn a_delegate_escapes_neither_a_suspension_nor_a_replacement_by_passing_the_vote_on() {
+    for is_replaced in [false, true] {
+        let federation = Federation::new();
+        let Federation {
+            group, dana, world, ..
+        } = &federation;
+        let change = Action::ChangeSeat {
+            seat: dana.seat_in(group),
+            revision: 1,
+            name: None,
+            standing: (!is_replaced).then_some(Standing::Observer),
+            holder: is_replaced.then(|| world.cosmos("next").seat().holder),
+            weight: None,
+        };
+        let decision = group.passes(&federation.others.each_ref(), "A change", vec![change]);
+        federation.offer(dana).ok();
+        federation.joining().executes();
+        decision.executes();
+        assert_eq!(federation.voters(), (2, 0));
+    }
+}
+
+#[test]
+fn an_offer_keeps_no_weight_that_the_delegate_has_lost() {
+    let federation = Federation::weighted(Basis::Fixed);
+    let Federation { group, dana, .. } = &federation;
+    let weighing = |revision, weight| Action::ChangeSeat {
+        seat: dana.seat_in(group),
+        revision,
+        name: None,
+        standing: None,
+        holder: None,
+        weight: Some(weight),
+    };
+    federation.decides(weighing(1, 2));
+    federation.offer(dana).ok();
+    let [eve, finn] = &federation.others;
+    group.decides(&[eve, finn, dana], "Less weight", vec![weighing(2, 1)]);
+    federation.joining().executes();
+    assert_eq!(federation.voters(), (3, 1));
+    assert_eq!(group.view().electorate.weight, 3);
 }

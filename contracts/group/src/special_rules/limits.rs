@@ -15,23 +15,24 @@ use crate::table::Table;
 /// By the name of the special rule.
 const COUNTS: Table<&str, Count> = Table::new(">");
 
-/// The periods run back to back from the first use of each limit. Until then, their ends are 0.
+/// The periods run back to back from the first use of each limit. Until then, their starts are 0. Storing the
+/// start lets a change to the length of a period apply at once.
 #[derive(Encode, Decode, Default)]
 struct Count {
     used: Usage,
-    people_until: u64,
-    spent_until: u64,
+    people_since: u64,
+    spent_since: u64,
 }
 
 impl Count {
     #[inline(never)]
     fn load(storage: &dyn Storage, now: u64, rule: &SpecialRule) -> Result<Self, ContractError> {
         let mut count = COUNTS.may_load(storage, &rule.name)?.unwrap_or_default();
-        if renew(&mut count.people_until, YEAR, now) {
+        if renew(&mut count.people_since, YEAR, now) {
             count.used.admitted = 0;
             count.used.removed = 0;
         }
-        if renew(&mut count.spent_until, payment_period(rule), now) {
+        if renew(&mut count.spent_since, payment_period(rule), now) {
             count.used.spent = Uint256::zero();
         }
         Ok(count)
@@ -43,12 +44,17 @@ fn payment_period(rule: &SpecialRule) -> Seconds {
     limits.map_or(YEAR, |(_, total)| total.period)
 }
 
-/// Moves `until` to the end of the period that contains `now`. Returns whether that is a new period.
-fn renew(until: &mut u64, period: Seconds, now: u64) -> bool {
-    let is_over = *until > 0 && *until <= now;
+/// Returns 0 for a limit that has never been used.
+const fn end_of_period(since: u64, period: Seconds) -> u64 {
+    if since == 0 { 0 } else { period.after(since) }
+}
+
+/// Moves `since` to the start of the period that contains `now`. Returns whether that is a new period.
+fn renew(since: &mut u64, period: Seconds, now: u64) -> bool {
+    let is_over = *since > 0 && period.after(*since) <= now;
     if is_over {
-        let elapsed = now.saturating_sub(*until).checked_rem(period.0);
-        *until = period.after(now.saturating_sub(elapsed.unwrap_or_default()));
+        let elapsed = now.saturating_sub(*since).checked_rem(period.0);
+        *since = now.saturating_sub(elapsed.unwrap_or_default());
     }
     is_over
 }
@@ -62,11 +68,11 @@ pub(crate) fn charge(
 ) -> Result<(), ContractError> {
     let mut count = Count::load(storage, now, rule)?;
     count.used.add(actions);
-    if count.people_until == 0 && count.used.waits() {
-        count.people_until = YEAR.after(now);
+    if count.people_since == 0 && count.used.waits() {
+        count.people_since = now;
     }
-    if count.spent_until == 0 && !count.used.spent.is_zero() {
-        count.spent_until = payment_period(rule).after(now);
+    if count.spent_since == 0 && !count.used.spent.is_zero() {
+        count.spent_since = now;
     }
     COUNTS.save(storage, &rule.name, &count);
     Ok(())
@@ -91,8 +97,8 @@ pub(crate) fn view(
     }
     view.can_act = view.chosen > view.places / 2;
     view.used = count.used;
-    view.people_until = count.people_until;
-    view.spent_until = count.spent_until;
+    view.people_until = end_of_period(count.people_since, YEAR);
+    view.spent_until = end_of_period(count.spent_since, payment_period(rule));
     Ok(view)
 }
 

@@ -129,3 +129,22 @@ fn an_amendment_keeps_the_limits_and_gains_the_wait() {
     assert_eq!(proposal.view().delay, WEEK);
     coop.board_cannot(remove(1), "already about this");
 }
+
+#[test]
+fn a_corrected_period_applies_at_once() {
+    let coop = Coop::with_board();
+    let allow = |period| {
+        let topic = Topic::pay(DENOM, 500, 500, period);
+        coop.decides(coop.editing(|rules| rules.rules[0].topics[0] = topic));
+    };
+    allow(YEAR);
+    coop.board_decides(coop.bill(500));
+    allow(MONTH);
+    coop.board_cannot(coop.bill(1), "at most 0ustake");
+    coop.world.advance(MONTH);
+    coop.board_decides(coop.bill(500));
+
+    allow(YEAR);
+    coop.world.advance(MONTH);
+    coop.board_cannot(coop.bill(1), "at most 0ustake");
+}

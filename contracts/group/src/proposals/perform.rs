@@ -7,7 +7,7 @@ use folkmoot_rules::{Ended, Outcome, Status};
 use crate::action::Action;
 use crate::charter::amending;
 use crate::client::GroupClient;
-use crate::error::{ContractError, HouseError, ProposalError};
+use crate::error::{ContractError, HouseError, ProposalError, SpecialRuleError};
 use crate::events::{About, Attention, Event};
 use crate::msg::{Awaited, ExecuteMsg, Height, ProposalId};
 use crate::proposals::actions::{self, perform};
@@ -42,7 +42,9 @@ pub fn execute(
         return Err(ProposalError::Mirror { proposal: id }.into());
     }
     let by_group_account = make_executable(&deps, env, info, id, &mut proposal)?;
-    appeals::check_not_overturned(deps.storage, env, &proposal)?;
+    if appeals::is_overturned(deps.storage, env, &proposal)? {
+        return Err(SpecialRuleError::Overturned.into());
+    }
     proposal.progress.ended = Some(Ended::Executed);
     proposal.progress.height = Some(Height(env.block.height));
     proposal.progress.by_group_account = by_group_account;

@@ -14,6 +14,7 @@ use crate::msg::{ProposalId, SeatId};
 use crate::proposals::book;
 use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::special::appeals;
 use crate::roles::filling;
 use crate::roles::roster::Roster;
 use crate::seats::live::{gone, still_there};
@@ -102,15 +103,15 @@ fn check_removal(
     };
     let proposal = book::load(storage, other)?;
     let status = assess(storage, env, &proposal)?.status;
-    let has_won = status == Status::Rescinded && now < YEAR.after(proposal.opened_at());
-    protect(has_won, seat, "won an appeal in the past year")?;
     let is_over = status.is_final()
         || status == Status::ExecutionFailed
         || is_outdated(storage, other, &proposal)?;
-    match is_over {
-        true => Ok(()),
-        false => Err(SpecialRuleError::Pending { proposal: other }.into()),
+    if !is_over {
+        return Err(SpecialRuleError::Pending { proposal: other }.into());
     }
+    let has_won = status == Status::Rescinded || appeals::is_overturned(storage, env, &proposal)?;
+    let is_recent = now < YEAR.after(proposal.opened_at());
+    protect(has_won && is_recent, seat, "won an appeal in the past year")
 }
 
 /// An office neither extends its holders' terms, nor replaces those who hold over.

@@ -58,18 +58,15 @@ pub(crate) fn hold(
     }))
 }
 
-/// A successful appeal stops the decision even if nobody has executed the appeal yet.
+/// Whether an appeal against a decision has passed. That counts even if nobody executes the appeal.
 #[inline(never)]
-pub(crate) fn check_not_overturned(
+pub(crate) fn is_overturned(
     storage: &dyn Storage,
     env: &Env,
     decision: &Proposal,
-) -> Result<(), ContractError> {
-    if let Some(applied) = &decision.special
-        && let Some(appeal) = applied.appeal
-        && assess(storage, env, &book::load(storage, appeal)?)?.outcome == Outcome::Passed
-    {
-        return Err(SpecialRuleError::Overturned.into());
-    }
-    Ok(())
+) -> Result<bool, ContractError> {
+    let Some(appeal) = decision.special.as_ref().and_then(|applied| applied.appeal) else {
+        return Ok(false);
+    };
+    Ok(assess(storage, env, &book::load(storage, appeal)?)?.outcome == Outcome::Passed)
 }

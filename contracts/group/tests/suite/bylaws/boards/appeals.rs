@@ -87,3 +87,13 @@ fn a_member_cannot_hold_a_payment_but_the_members_can_rescind_it() {
     assert_eq!(coop.decides(rescind(&second)).view().electorate.seats, 9);
     assert_eq!(second.status(), Status::Rescinded);
 }
+
+#[test]
+fn an_appeal_that_nobody_executes_still_protects_the_member() {
+    let coop = Coop::with_board();
+    let decision = coop.board_passes(vec![remove(1)]);
+    let appeal = coop.proposes(vec![rescind(&decision)]);
+    assert_eq!(coop.splits(&appeal, 5, 4), Status::Passed);
+    coop.world.advance(Seconds::days(200));
+    coop.board_cannot(remove(1), "won an appeal");
+}

@@ -215,9 +215,13 @@ pub fn perform_actions(
         if proposal.office().is_none() {
             history::note(deps.storage, now, &action, Step::Executing)?;
         }
-        let special_rules = record::check_change(deps.storage, &action)?;
+        let adopts_rules = record::check_change(deps.storage, &action)?;
         response = perform(&mut deps, env, response, (id, place), action)?;
-        if let Some(rules) = &special_rules {
+        // Loading the action again takes less code than cloning the rules.
+        if adopts_rules
+            && let Some(action) = book::actions(deps.storage, id)?.get(usize::from(place))
+            && let Some(rules) = record::adopted_by(action)
+        {
             response = record::set(deps.storage, env, response, rules)?;
         }
     }

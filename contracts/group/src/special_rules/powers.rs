@@ -159,10 +159,12 @@ pub(crate) fn recheck(
     let (Some(_), Some(name)) = (proposal.office(), proposal.chosen_rule()) else {
         return Ok(None);
     };
-    match record::load(storage)?.rule(name) {
-        Some(rule) if !is_outdated(storage, id, proposal)? => {
-            check(storage, env, Some(id), rule, actions)?;
-            Ok(Some(rule.clone()))
+    let mut rules = record::load(storage)?.rules;
+    match rules.iter().position(|rule| rule.name == name) {
+        Some(index) if !is_outdated(storage, id, proposal)? => {
+            let rule = rules.swap_remove(index);
+            check(storage, env, Some(id), &rule, actions)?;
+            Ok(Some(rule))
         }
         _ => Err(SpecialRuleError::Outdated.into()),
     }

@@ -2,7 +2,7 @@
 //! instant, and a group without special rules reads nothing more.
 
 use cosmwasm_std::{Env, Response, Storage};
-use folkmoot_api::changes::merge_special_rules;
+use folkmoot_api::changes::{RuleChange, merge_special_rules};
 use folkmoot_api::special_rules::SpecialRules;
 
 use crate::action::{Action, ActionError};
@@ -47,17 +47,14 @@ pub(crate) fn set(
     Ok(response.add_event(SpecialRuleEvent::SpecialRulesChanged { version }))
 }
 
-/// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns the new special
-/// rules, if it has any.
+/// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns whether it
+/// replaces the special rules.
 #[inline(never)]
-pub(crate) fn check_change(
-    storage: &dyn Storage,
-    action: &Action,
-) -> Result<Option<SpecialRules>, ContractError> {
+pub(crate) fn check_change(storage: &dyn Storage, action: &Action) -> Result<bool, ContractError> {
     let changes = match action {
         Action::ChangeRules { changes, .. } => changes.as_slice(),
         Action::AmendCharter { .. } => &[],
-        _ => return Ok(None),
+        _ => return Ok(false),
     };
     let current = load(storage)?;
     let new = merge_special_rules(&current, changes).map_err(ActionError::Change)?;
@@ -68,5 +65,15 @@ pub(crate) fn check_change(
             rules.check(charter)?;
         }
     }
-    Ok(new.cloned())
+    Ok(new.is_some())
+}
+
+/// Returns the special rules that an action adopts.
+pub(crate) fn adopted_by(action: &Action) -> Option<&SpecialRules> {
+    match action {
+        Action::ChangeRules { changes, .. } => {
+            changes.iter().rev().find_map(RuleChange::special_rules)
+        }
+        _ => None,
+    }
 }

@@ -3,8 +3,8 @@
 use cosmwasm_std::{Env, Storage};
 use folkmoot_api::changes::{quorum_of, with_quorum};
 use folkmoot_api::special_rules::{
-    APPEAL_WAIT, AppliedRule, MAX_RECALL_PERIOD, SpecialRule, Topic, Usage, can_choose_rule,
-    simple_majority,
+    APPEAL_WAIT, AppliedRule, MAX_RECALL_PERIOD, SpecialRule, SpecialRules, Topic, Usage,
+    can_choose_rule, simple_majority,
 };
 use folkmoot_rules::{Fallback, Seconds};
 
@@ -35,15 +35,17 @@ pub(crate) struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// Adapts the procedure that the charter gives the proposal. Its reviews and delays stay.
+    /// Adapts the procedure that the charter gives the proposal. Its reviews and delays stay. This takes the special rules out
+    /// of `found`.
     #[inline(never)]
     pub(crate) fn apply(&self, found: &mut Found) -> Result<(), ContractError> {
         // An agreement between parties has a rule of its own.
         let has_parties = !self.spec.parties.is_empty();
+        let rules = std::mem::take(&mut found.special_rules);
         let mut chosen = None;
         if let Some(name) = self.chosen {
             let rule = name.into();
-            chosen = found.special_rules.rule(name).cloned();
+            chosen = rules.rule(name);
             if chosen.is_none() {
                 return Err(SpecialRuleError::Unknown { rule }.into());
             }
@@ -54,9 +56,13 @@ impl Request<'_> {
         if has_parties {
             return Ok(());
         }
-        let applied = match &chosen {
+        let applied = match chosen {
             Some(rule) if rule.office.is_some() => self.for_office(found, rule)?,
-            _ => self.for_members(found, chosen.as_ref())?,
+            // A members' rule must not weaken the vote of the role that the charter names.
+            _ if found.procedure.electorate.is_office() => {
+                self.for_members(found, &SpecialRules::default(), chosen)?
+            }
+            _ => self.for_members(found, &rules, chosen)?,
         };
         if applied.round != found.round || !applied.rules.is_empty() || applied.appeal_of.is_some()
         {
@@ -108,28 +114,24 @@ impl Request<'_> {
         Ok(applied)
     }
 
+    #[inline(never)]
     fn for_members(
         &self,
         found: &mut Found,
+        rules: &SpecialRules,
         chosen: Option<&SpecialRule>,
     ) -> Result<AppliedRule, ContractError> {
         let actions = self.spec.actions.as_slice();
-        if found.procedure.electorate.is_office() {
-            // A members' rule must not weaken the vote of the role that the charter names.
-            found.special_rules.rules.clear();
-            found.special_rules.quorum_cap = None;
-        }
-        let has_rules = !found.special_rules.is_empty();
+        let has_rules = !rules.is_empty();
         let mut holders = Vec::new();
         for seat in actions.iter().filter_map(history::unseated) {
             if has_rules && !history::roles_of(self.storage, self.now(), seat)?.is_empty() {
                 holders.push(seat);
             }
         }
-        let rules = &found.special_rules;
         let mut applied = rules.for_members(&found.round, actions, &holders, chosen);
         if let [Action::Rescind { proposal }] = actions {
-            self.for_rescission(found, &mut applied, *proposal)?;
+            self.for_rescission(found, rules, &mut applied, *proposal)?;
         } else if chosen.is_none() && self.only_recalls_founders()? {
             applied = AppliedRule::new(probation(&applied.round));
         } else if !has_rules {
@@ -137,7 +139,7 @@ impl Request<'_> {
         }
         let totals = registry::totals_at(self.storage, self.height)?;
         let voters = totals.electorate(&found.procedure.electorate);
-        found.special_rules.cap_quorum(&mut applied.round, &voters);
+        rules.cap_quorum(&mut applied.round, &voters);
         if totals.groups.seats > 0 && applied.round != found.round {
             allow_lead_time(&mut applied.round, found.round.period);
         }
@@ -148,6 +150,7 @@ impl Request<'_> {
     fn for_rescission(
         &self,
         found: &mut Found,
+        rules: &SpecialRules,
         applied: &mut AppliedRule,
         id: ProposalId,
     ) -> Result<(), ContractError> {
@@ -160,7 +163,7 @@ impl Request<'_> {
             }
             return Ok(());
         }
-        let recall = found.special_rules.members_rule(&Topic::Recall);
+        let recall = rules.members_rule(&Topic::Recall);
         applied.round = simple_majority(recall.map_or(&found.round, |rule| &rule.round));
         found.procedure.proposers = Proposers::CoreSeats;
         found.is_immediate = true;

@@ -19,13 +19,20 @@ const [irene, luis, tom, priya, wes] = members;
  */
 const auditCurrentPage = (member, name) => audit(member.person, { [name]: member.person.path });
 
+/** @param {Visitor} member */
+async function openDues(member) {
+  await member.follows(SHOP, /^Money$/);
+  await member.presses('More options', 'Dues');
+  await member.follows(/^Dues$/);
+}
+
 step('a co-op brings its board, shares and arrears, without a vote', async () => {
   const administrator = await setUp(host);
   await administrator.context.close();
   await moveIn(host, members);
   await irene.takesUp('Check a correction');
   await irene.follows(/^Confirm/);
-  await tom.follows(SHOP, /^Money$/, /^Dues/);
+  await openDues(tom);
   await tom.sees(/Wes Hill[^]*60/);
   await tom.follows('Share capital');
   await tom.sees('$650');
@@ -44,6 +51,7 @@ step('the board pays a bill', async () => {
   await priya.sees('Only the board can vote');
   await vote('Repair the front door', 'yes', [irene, luis]);
   await tom.takesUp('Make an approved payment');
+  await tom.types({ 'Reference of the transfer': 'TX-17' });
   await tom.follows('Mark as paid');
   await wes.follows(SHOP, /^People$/, 'Board and officers');
   await wes.sees('Repair the front door', /\$1,820\S* left of \$2,000/);
@@ -62,7 +70,8 @@ step("the board can't pay a larger one", async () => {
 });
 
 step('the board suspends a member in arrears, who appeals and keeps his vote', async () => {
-  await tom.follows(SHOP, /^Money$/, /^Dues/, 'Suspend voting rights');
+  await openDues(tom);
+  await tom.follows('Suspend voting rights');
   await auditCurrentPage(tom, 'suspend');
   await tom.follows('Review and sign');
   await tom.signs();

@@ -11,7 +11,7 @@ export const SHOP_MEMBERS = ['Irene Vance', 'Luis Ortega', 'Tom Becker', 'Priya 
 
 /** @param {Visitor} founder */
 async function empowerBoard(founder) {
-  await founder.follows('Change the rules', 'Let a board or an officer decide');
+  await founder.follows('Change these rules', 'Let a board or an officer decide');
   for (const power of ['pay', 'suspend', 'vacancies']) await founder.page.locator(`[name=rule-powers-${power}]`).check();
   await founder.types({ 'Limit for one decision': '500', 'Limit for all payments': '2000' });
   await founder.follows('Keep this change', 'Use these rules');
@@ -23,7 +23,7 @@ async function empowerBoard(founder) {
  * @param {Visitor[]} members
  */
 export async function moveIn(host, members) {
-  const [founder, , treasurer, second] = members;
+  const [founder, second, treasurer] = members;
   const details = [
     ['Secretary, board', inDays(700), '2015-03-01', '100', ''],
     ['Board', inDays(1000), '2017-06-12', '100', ''],

@@ -81,7 +81,9 @@ fn subject(req: &RequestContext, action: &Action) -> Option<String> {
 
 /// Returns a title such as "Appoint Ben as treasurer", if the proposal is about a member and its form wrote its title.
 pub(crate) fn with_name(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
-    if let Some(title) = with_voters(words, group, proposal) {
+    if let Some(title) =
+        with_voters(words, group, proposal).or_else(|| of_appeal(words, group, proposal))
+    {
         return Some(title);
     }
     let [action] = proposal.content.actions.as_slice() else {
@@ -106,6 +108,19 @@ pub(crate) fn with_name(words: &Words, group: &Group, proposal: &Proposal) -> Op
     let name = member_name(&words, group, seat);
     let role = words.preset_text(role.unwrap_or_default());
     Some(say!(words, key, name = name, role = role))
+}
+
+/// Names the decision that an appeal is against. The appellant's own title could disguise the only appeal.
+fn of_appeal(words: &Words, group: &Group, appeal: &Proposal) -> Option<String> {
+    let decision = group.proposal(appeal.applied_rule()?.appeal_of?)?;
+    let subject = with_name(words, group, decision).unwrap_or_else(|| decision.view.title.clone());
+    let words = without_isolates(words);
+    Some(say!(
+        words,
+        "titled-about",
+        action = words.term("propose", "appeal"),
+        subject = subject
+    ))
 }
 
 /// Names the members whose votes a proposal suspends or restores, if it does nothing else.

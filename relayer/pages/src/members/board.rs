@@ -1,10 +1,10 @@
 //! The screen on which members follow their board and officers: the powers, what is left of the limits, and the decisions.
 
 use askama::Template;
-use folkmoot_api::special_rules::{OfficeView, SpecialRule};
+use folkmoot_api::special_rules::{OfficeView, SpecialRule, Topic};
 use folkmoot_journal::Group;
 use folkmoot_services::deciding::offices;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
@@ -78,11 +78,30 @@ impl Powers {
             office: words.preset_label(&office.office),
             holders: status::names(req, group, &holders),
             inability: offices::inability(words, office),
-            topics: rule.topics.iter().map(|topic| words.topic(topic)).collect(),
+            topics: rule
+                .topics
+                .iter()
+                .map(|topic| power(words, topic))
+                .collect(),
             limits: limits(req, group, rule, office),
             vote: words.rule(&rule.round.rule),
         }
     }
+}
+
+fn power(words: &Words, topic: &Topic) -> String {
+    let name = words.topic(topic);
+    let Topic::Pay { each, total } = topic else {
+        return name;
+    };
+    let limits = say!(
+        words,
+        "power-pay",
+        each = words.money(each),
+        total = words.money(&total.amount),
+        time = words.time(total.period)
+    );
+    format!("{name}. {limits}")
 }
 
 fn limits(

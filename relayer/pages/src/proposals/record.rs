@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::Origin;
 use folkmoot_hub::Download;
 use folkmoot_journal::{Group, Proposal, Record};
+use folkmoot_services::deciding::offices::office_of;
 
 use super::aftermath::Aftermath;
 use super::results::Results;
@@ -69,10 +70,17 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     results.record = None;
     let aftermath = Aftermath::of(&mut page, group, decided);
     let [cast, silent, transactions] = tables::ballots(&mut page, group, decided);
+    let mut facts = req.facts(head.into_iter().chain(origin(req, group, decided)));
+    if let Some(office) = office_of(decided) {
+        facts.0.push((
+            req.t("rules-column-who"),
+            req.words.preset_label(office).into(),
+        ));
+    }
     let screen = Screen {
         req,
         is_paged: !page.shows_all_rows,
-        facts: req.facts(head.into_iter().chain(origin(req, group, decided))),
+        facts,
         description: Description::of(req, group, decided),
         effects,
         results,

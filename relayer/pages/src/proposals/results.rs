@@ -135,6 +135,10 @@ fn banner(
         true if status::has_lapsed_unreviewed(proposal) => {
             format!("{outcome} · {}", req.t("status-unreviewed"))
         }
+        // This status already says that the proposal has passed.
+        true if matches!(status, Status::Delayed { .. }) && outcome == req.t("outcome-passed") => {
+            req.status(status).text
+        }
         true => format!("{outcome} · {}", req.status(status).text),
         false => outcome,
     };

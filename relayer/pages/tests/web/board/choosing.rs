@@ -38,6 +38,10 @@ async fn the_board_pays_within_its_limits_and_members_see_what_is_left() {
         [&decision["status"], &decision["office"]],
         ["executed", "board"]
     );
+    shop.page(WES, &format!("{door}/record"))
+        .await
+        .shows(200, "Who decides")
+        .lacks("Kim Ode");
     shop.home(TOM).await.shows(200, PAY);
     shop.page(WES, "board")
         .await

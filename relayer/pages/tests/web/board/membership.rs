@@ -48,7 +48,10 @@ async fn a_suspended_member_hears_of_her_expulsion_and_wins_her_appeal() {
         .await
         .shows(200, "Yes overturns");
     let appeal = shop.sign(KIM).await;
-    shop.page(KIM, &appeal).await.lacks("do/withdraw");
+    shop.page(KIM, &appeal)
+        .await
+        .shows(200, "Appeal to the members: Remove Kim Ode")
+        .lacks("do/withdraw");
     shop.site.wait(3 * DAY).await;
     shop.page(WES, &expulsion)
         .await

@@ -14,6 +14,7 @@ pub async fn delete_post(cx: Context<'_>, id: i64) -> Result<(), Error> {
     if documents::is_group_record(cx, &post) {
         return Err(Error::conflict("document-adopted"));
     }
+    meetings::demands::require_deletable(cx, &post).await?;
     if let Some(withdrawal) = Withdrawal::of(cx, &post).await? {
         let mut transaction = cx.db.begin_write().await?;
         withdrawal.hide(transaction.connection()).await?;

@@ -80,6 +80,20 @@ pub async fn withdraw_support(cx: Context<'_>, group: &Group, id: i64) -> Result
     Ok(())
 }
 
+/// Refuses to delete a current demand that others support, because their support would go with it.
+pub(crate) async fn require_deletable(cx: Context<'_>, post: &Post) -> Result<(), Error> {
+    let is_current = post.thread == THREAD && cx.now() < LIFETIME.after(post.at);
+    let Some(group) = cx.chain.group(&post.group).filter(|_| is_current) else {
+        return Ok(());
+    };
+    let supports = support_posts(cx, group, post.id).await?;
+    if supports.iter().all(|other| other.author() == post.author()) {
+        return Ok(());
+    }
+    let detail = "other members support this demand, so you can only withdraw your own support";
+    Err(Error::conflict("refused").because(detail))
+}
+
 /// Returns the demands that haven't expired, oldest first.
 pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Demand>, Error> {
     let caller = author_in(cx, group)?;

@@ -118,11 +118,7 @@ pub async fn restore(
         loaded = Some(rows);
     }
     let home = unpacked.layout.home.clone();
-    // The restored files are older than the site last saw them.
-    let record = home.join(RECORD);
-    if files::is_taken(&record) {
-        files::remove(&record).map_err(BackupError::io(&record))?;
-    }
+    forget_last_seen(&home)?;
     let mut placed = blocking(move || Placed::all(&moves, &home)).await?;
     if let Some(rows) = loaded {
         rows.commit().await?;
@@ -144,6 +140,15 @@ pub async fn restore(
         unlinked_accounts,
         chain_rolled_back: unpacked.runs_chain && !is_move,
     })
+}
+
+/// The restored files are older than the site last saw them.
+fn forget_last_seen(home: &Path) -> Result<(), BackupError> {
+    let record = home.join(RECORD);
+    if files::is_taken(&record) {
+        files::remove(&record).map_err(BackupError::io(&record))?;
+    }
+    Ok(())
 }
 
 /// Records the restored PostgreSQL database, so that the site refuses to start on the one that it used before.

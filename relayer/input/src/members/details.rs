@@ -2,9 +2,8 @@
 
 use super::cells::Row;
 use super::headings::Headings;
-use super::lapse::{NO, YES};
 use super::offices::{BOARD, ListedOffice, offices_in};
-use super::values::standing_in_table;
+use super::values::{NO, YES, standing_in_table};
 use crate::fold::{is_listed, key, words};
 
 const OFFICE: &str =

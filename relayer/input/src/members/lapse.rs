@@ -7,6 +7,7 @@ use jiff::civil::Date;
 use super::cells::Row;
 use super::headings::Headings;
 use super::list::Member;
+use super::values::{NO, YES};
 use crate::fold::{is_listed, key, mentions, words};
 use crate::statement::dates::Written;
 
@@ -23,8 +24,6 @@ pub const ACTIVE: &str = "active isactive current currentmember activemember mem
 /// Such a column holds the last day of the membership.
 const LAST_DAY: &str = "expir enddate membershipend validuntil paiduntil paidthrough memberuntil renewaldue dateleft \
     lefton leavingdate resigned baja caducidad vencimiento austritt";
-pub const YES: &str = "yes y true x 1 si ja oui";
-pub const NO: &str = "no n false 0 nein non nee";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Kind {

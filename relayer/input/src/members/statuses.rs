@@ -2,10 +2,10 @@
 
 use super::cells::Row;
 use super::headings::MAYBE_STANDING;
-use super::lapse::{ACTIVE, Kind, NO, YES};
+use super::lapse::{ACTIVE, Kind};
 use super::problem::Column;
 use super::question::{Need, StatusQuestion};
-use super::values;
+use super::values::{self, NO, YES};
 use crate::fold::{is_listed, key, words};
 use crate::statement::dates::is_date;
 

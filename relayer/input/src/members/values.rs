@@ -3,6 +3,9 @@
 use folkmoot_api::limits::MAX_WEIGHT;
 use folkmoot_api::msg::Standing;
 
+pub const YES: &str = "yes y true x 1 si ja oui";
+pub const NO: &str = "no n false 0 nein non nee";
+
 /// A run of letters and digits this long is meant as an address, even if it is mistyped.
 const MIN_ADDRESS: usize = 30;
 

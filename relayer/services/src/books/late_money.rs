@@ -7,22 +7,18 @@ use cosmwasm_std::Coin;
 use folkmoot_api::accounts::{Account, ENTRY_WAIT_SECONDS, Exit, Period};
 use folkmoot_api::joint_books::split;
 use folkmoot_journal::{Group, LateClaim, Model, RecordedEntry, SettledPeriod};
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_rules::SeatId;
 
-use super::amounts::{signed, total, units};
+use super::amounts::{signed, total};
 use super::key::{CLAIM, Key};
+use super::late_entries::{Entries, MAX_DELAY, effect};
 use super::late_gains::{Gain, LateGains};
 use super::loss_limit::{LossLimit, add_difference, pair_off};
-use super::movements::{self, payments_at, was_confirmed};
+use super::movements::was_confirmed;
 use super::periods;
-use super::records::{EntryKind, Income};
 use super::side::written_off;
 use super::transfers::{Transfer, Transfers};
 use crate::context::Context;
-use crate::register::{Reference, Register};
-
-/// How long after a period's end an entry can still belong to it.
-pub(crate) const MAX_DELAY: Seconds = Seconds::days(366);
 
 /// The source of a claim that a settlement gives rise to.
 const SETTLEMENT: &str = "settlement";
@@ -77,7 +73,11 @@ pub(crate) async fn claims(
     let mut history = History {
         chain: cx.chain,
         joint,
-        register: &register,
+        entries: Entries {
+            chain: cx.chain,
+            joint,
+            register: &register,
+        },
         transfers,
         gains: LateGains::default(),
         limit: LossLimit::default(),
@@ -86,16 +86,6 @@ pub(crate) async fn claims(
     Ok(transfers
         .claims
         .get(cx.chain, &register, || history.claims()))
-}
-
-/// Returns an entry's effect on the balance.
-fn effect(recorded: &RecordedEntry) -> i64 {
-    let amount = units(&recorded.entry.amount);
-    if recorded.entry.reversal {
-        -amount
-    } else {
-        amount
-    }
 }
 
 /// The entry or the excess that claims arise from.
@@ -110,7 +100,7 @@ struct Source {
 struct History<'a> {
     chain: &'a Model,
     joint: &'a Group,
-    register: &'a Register,
+    entries: Entries<'a>,
     transfers: &'a Transfers,
     gains: LateGains,
     limit: LossLimit<'a>,
@@ -127,7 +117,7 @@ impl<'a> History<'a> {
                 late.extend((!repeats.contains(&index)).then_some((index, None)));
             } else if let Some(period) = self.disputed_in(recorded) {
                 let repeat = (index + 1..entries.len()).find(|later| {
-                    !repeats.contains(later) && self.repeats(recorded, &entries[*later])
+                    !repeats.contains(later) && self.entries.repeats(recorded, &entries[*later])
                 });
                 repeats.extend(repeat);
                 late.push((index, Some((period, repeat))));
@@ -254,13 +244,6 @@ impl<'a> History<'a> {
             .position(|period| period.ended_at >= Some(at) && !is_founding(period))
     }
 
-    fn record(&self, recorded: &RecordedEntry) -> Option<Income> {
-        let income: Income = self
-            .register
-            .record(Reference::parse(&recorded.entry.reference)?)?;
-        (income.total() == recorded.entry.amount.amount).then_some(income)
-    }
-
     /// Returns the period of an entry that ran out of time, or that another partner discarded after the period's end.
     fn disputed_in(&self, recorded: &RecordedEntry) -> Option<usize> {
         let reference = &recorded.entry.reference;
@@ -328,68 +311,6 @@ impl<'a> History<'a> {
             })
     }
 
-    /// Whether a later entry has counted a disputed one after all. It is no larger, and agrees with it in two of
-    /// amount, text and day.
-    fn repeats(&self, disputed: &RecordedEntry, later: &RecordedEntry) -> bool {
-        if later.entry.reversal != disputed.entry.reversal
-            || later.entry.amount.amount > disputed.entry.amount.amount
-            || later.at > MAX_DELAY.after(disputed.at)
-            || !was_confirmed(self.joint, later)
-        {
-            return false;
-        }
-        let Some((first, second)) = self.record(disputed).zip(self.record(later)) else {
-            return later.entry == disputed.entry;
-        };
-        let mut pairs = first.items.iter().zip(&second.items);
-        pairs.any(|(item, again)| {
-            let agreements = [
-                effect(later) == effect(disputed),
-                again.date <= item.date,
-                again.description == item.description,
-            ];
-            agreements.iter().filter(|agrees| **agrees).count() >= 2
-        })
-    }
-
-    /// Returns the Unix time to which each of an entry's amounts belongs.
-    fn origins(&self, recorded: &RecordedEntry) -> Option<Vec<(u64, i64)>> {
-        let entry = &recorded.entry;
-        if let Some((payer, key)) = Key::of_entry(&entry.reference, "", entry.amount.amount) {
-            let is_share = self.joint.state.seats.last_of(payer).is_some();
-            let payer = self.chain.group(payer).filter(|_| !is_share)?;
-            return Some(vec![(
-                payments_at(payer, key.height).next()?.at,
-                effect(recorded),
-            )]);
-        }
-        let record = self.record(recorded)?;
-        if let EntryKind::Return(payment) = &record.kind {
-            let key = Key::parse(payment)?;
-            return Some(vec![(
-                self.decided_at(key.payee, key.height)?,
-                effect(recorded),
-            )]);
-        }
-        if let Some((reference, place)) = record.reverses {
-            let mut entries = self.joint.history.entries().iter();
-            let original = entries
-                .find(|other| Reference::parse(&other.entry.reference) == Some(reference))?;
-            let day = end_of_day(&self.record(original)?.items.get(place)?.date)?;
-            return Some(vec![(day.min(original.at), effect(recorded))]);
-        }
-        let sign = effect(recorded).signum();
-        let items = record.items.iter();
-        items
-            .map(|item| {
-                Some((
-                    end_of_day(&item.date)?,
-                    sign * i64::try_from(item.amount).ok()?,
-                ))
-            })
-            .collect()
-    }
-
     fn source(&self, index: usize) -> Source {
         let recorded = &self.joint.history.entries()[index];
         Source {
@@ -409,10 +330,15 @@ impl<'a> History<'a> {
         // Refunding a partner twice is no cost of the venture.
         let key = Key::parse(&approval.key)
             .filter(|key| joint.state.seats.last_of(key.payee).is_none())?;
-        let period = self.period_at(self.decided_at(key.payee, key.height).unwrap_or(first.at))?;
+        let period = self.period_at(
+            self.entries
+                .decided_at(key.payee, key.height)
+                .unwrap_or(first.at),
+        )?;
         let (amount, actual) = match written_off(joint, approval) {
             Some(amount) => {
                 let at = self
+                    .entries
                     .decided_at(&approval.reference, 0)
                     .filter(|at| self.period_at(*at) != Some(period))?;
                 (amount, self.counted(at, amount))
@@ -439,16 +365,6 @@ impl<'a> History<'a> {
         Some(self.between(&source, period, &fair, &actual))
     }
 
-    /// Returns when the first payment to an address since a height passed, in Unix seconds.
-    fn decided_at(&self, payee: &str, height: u64) -> Option<u64> {
-        let mut later = movements::since_height(self.joint, height).iter();
-        let payment = later.find(|movement| movement.other == payee)?;
-        let receipt = payment
-            .proposal
-            .and_then(|id| self.joint.proposal(id)?.receipt.as_ref());
-        Some(receipt.map_or(payment.at, |receipt| receipt.decided_at))
-    }
-
     fn counted_late(&mut self, index: usize) -> Vec<LateClaim> {
         let recorded = &self.joint.history.entries()[index];
         let mut all = Vec::new();
@@ -461,7 +377,11 @@ impl<'a> History<'a> {
             {
                 continue;
             }
-            let origins = self.origins(recorded).unwrap_or_default().into_iter();
+            let origins = self
+                .entries
+                .origins(recorded)
+                .unwrap_or_default()
+                .into_iter();
             let own = origins.filter(|(at, _)| self.period_at(*at) == Some(period));
             let amount = total(own.map(|(_, amount)| amount));
             if amount == 0 {
@@ -537,10 +457,4 @@ impl<'a> History<'a> {
         }
         all
     }
-}
-
-/// Returns the Unix time at which a day such as `2027-01-04` ends in UTC.
-fn end_of_day(date: &str) -> Option<u64> {
-    let end: jiff::Timestamp = format!("{date}T23:59:59Z").parse().ok()?;
-    end.as_second().try_into().ok()
 }

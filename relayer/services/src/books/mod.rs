@@ -44,6 +44,7 @@ mod income;
 mod input;
 pub(crate) mod invited;
 pub(crate) mod key;
+mod late_entries;
 mod late_gains;
 pub(crate) mod late_money;
 mod ledger;

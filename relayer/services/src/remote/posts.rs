@@ -374,14 +374,8 @@ pub(super) async fn store(
             known
         }
         None => {
-            insert(
-                db,
-                scope,
-                post,
-                [group.clone(), thread, home],
-                details.to_string(),
-            )
-            .await?
+            let place = [group.clone(), thread, home];
+            insert(db, scope, post, place, details.to_string()).await?
         }
     };
     if let Some((id, file)) = id.zip(file) {

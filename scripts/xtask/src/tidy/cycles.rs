@@ -25,8 +25,9 @@ const RECURSIVE: [(&str, &[&str], &str); 2] = [
             "charter::roles",
             "msg::specs",
             "reserved",
+            "special_rules::record",
         ],
-        "an action may hold a charter, a reserved document or a whole proposal, and those hold or name actions",
+        "an action may hold a charter, special rules, a reserved document or a whole proposal, and those hold or name actions",
     ),
     (
         "contracts/api",

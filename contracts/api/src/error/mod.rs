@@ -372,3 +372,9 @@ pub enum SeatError {
     #[error(transparent)]
     Std(#[from] StdError),
 }
+
+impl From<SpecialRuleError> for Refusal {
+    fn from(error: SpecialRuleError) -> Self {
+        Self::Bylaws(BylawsError::Special(error))
+    }
+}

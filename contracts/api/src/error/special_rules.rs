@@ -3,8 +3,6 @@
 use folkmoot_rules::{ProposalId, SeatId};
 use thiserror::Error;
 
-use super::{BylawsError, Refusal};
-
 /// The reason that special rules are invalid, or forbid something.
 #[expect(missing_docs, reason = "each message explains its variant and fields")]
 #[derive(Error, Debug, PartialEq, Eq)]
@@ -50,10 +48,4 @@ pub enum SpecialRuleError {
     Overturned,
     #[error("an appeal can't be withdrawn")]
     AppealStands,
-}
-
-impl From<SpecialRuleError> for Refusal {
-    fn from(error: SpecialRuleError) -> Self {
-        Self::Bylaws(BylawsError::Special(error))
-    }
 }

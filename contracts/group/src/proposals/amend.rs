@@ -15,9 +15,10 @@ use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::decision::{Assessment, assess};
+use crate::proposals::found::Found;
 use crate::proposals::motions::amendments;
 use crate::proposals::proposal::{Contested, Proposal, StoredOrigin};
-use crate::proposals::propose::{Found, amended_path, concerned, procedure_of};
+use crate::proposals::propose::{amended_path, concerned, procedure_of};
 use crate::proposals::proposer::{check_is_proposer, check_may_amend};
 use crate::proposals::special::applied;
 use crate::proposals::special::selection::Request;
@@ -68,14 +69,8 @@ pub fn amend(
         }
         .into());
     }
-    keep_special_rule(
-        deps.storage,
-        env,
-        &caller,
-        (id, &mut proposal),
-        &spec,
-        &mut found,
-    )?;
+    let amended = (id, &mut proposal);
+    keep_special_rule(deps.storage, env, &caller, amended, &spec, &mut found)?;
     check_may_amend(deps.storage, env, &caller, &found.procedure, &spec.actions)?;
     if veto::is_veto(deps.storage, id)? || veto::is_among(&spec.actions) {
         // A veto's target and the length of its hold were fixed when it opened.

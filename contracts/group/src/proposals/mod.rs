@@ -28,6 +28,7 @@ pub(crate) mod equal_votes;
 pub(crate) mod foresight;
 pub(crate) mod form;
 pub(crate) mod formalities;
+mod found;
 pub(crate) mod mirrors;
 pub(crate) mod motions;
 pub(crate) mod newcomers;

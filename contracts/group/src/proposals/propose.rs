@@ -2,14 +2,13 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_api::meetings::{MeetingSpec, Motion};
-use folkmoot_api::special_rules::{AppliedRule, SpecialRules};
-use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Seconds, Status, Tally};
+use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Status, Tally};
 
 use crate::action::{Action, ActionKind, Bill};
 use crate::cells::group::Group;
 use crate::charter::agreed::agreed;
 use crate::charter::charters::{Version, charter_at, charter_in_force, charter_version};
-use crate::charter::{Charter, CharterError, LaterStage, Procedure, Round, reviewed_by};
+use crate::charter::{Charter, CharterError, LaterStage, reviewed_by};
 use crate::checks::check_title;
 use crate::error::{BylawsError, ContractError, HouseError, ProposalError, SpecialRuleError};
 use crate::events::Event;
@@ -19,17 +18,17 @@ use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::content_hash::ContentHash;
-use crate::proposals::decision::{assess, drop_unused_escalation};
+use crate::proposals::decision::assess;
 use crate::proposals::form::check_together;
+use crate::proposals::found::Found;
 use crate::proposals::motions::{amendment_round, amendments, schedule};
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
-use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors, proposer};
+use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors};
 use crate::proposals::rescind::{Target, check_rescindable};
 use crate::proposals::special::selection::Request;
 use crate::proposals::special::{appeals, applied};
 use crate::proposals::{actions, book, foresight, formalities, newcomers, silent_removal};
 use crate::reviews::veto;
-use crate::special_rules;
 use crate::treasury::deposits;
 use crate::ventures::payments;
 use crate::ventures::state::check_formed;
@@ -76,23 +75,18 @@ pub fn propose(
     let mut parties = spec.parties;
     parties.sort_unstable();
     parties::check_actions(deps.storage, &parties, &spec.actions)?;
-    let electors = match parties.is_empty() {
-        true => electors(deps.storage, env, &found.procedure, &spec.actions)?,
-        false => parties::electors(deps.storage, &parties, Height(env.block.height))?,
-    };
+    let electors = electors_of(deps.storage, env, &found, &parties, &spec.actions)?;
     let warnings = actions::warnings(deps.as_ref(), env, &parties, &spec.actions)?;
-    let mut proposal = Proposal {
-        parties,
-        ..record(
-            deps.storage,
-            env,
-            (spec.title, hash),
-            &proposer,
-            &found,
-            electors,
-            &spec.actions,
-        )?
-    };
+    let mut proposal = record(
+        deps.storage,
+        env,
+        (spec.title, hash),
+        &proposer,
+        &found,
+        electors,
+        &spec.actions,
+    )?;
+    proposal.parties = parties;
     let motion = schedule_vote(
         deps.storage,
         &group,
@@ -106,15 +100,7 @@ pub fn propose(
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;
     book::save_content(deps.storage, id, text.as_ref(), &spec.actions);
     payments::note(deps.storage, env, id, &spec.actions)?;
-    let response = response.add_event(Event::ProposalOpened {
-        proposal: id,
-        seat: match &proposer {
-            Proposer::Seat(seat) => Some(*seat),
-            Proposer::Outside(..) => None,
-        },
-        deadline: proposal.deadline,
-        content_hash: &hash.to_string(),
-    });
+    let response = announce(response, id, &proposal, &proposer);
     applied::note_subjects(deps.storage, env, id, &proposal, &spec.actions)?;
     let response = appeals::hold(deps.storage, env, response, id, &proposal)?;
     let response = schedule::opened(deps.storage, response, id, &proposal, motion)?;
@@ -124,6 +110,37 @@ pub fn propose(
         Proposer::Seat(_) => Ok(response),
         Proposer::Outside(by, deposit) => deposits::take(deps.storage, response, id, &by, &deposit),
     }
+}
+
+/// Only the parties vote on an agreement between them.
+fn electors_of(
+    storage: &dyn Storage,
+    env: &Env,
+    found: &Found,
+    parties: &[SeatId],
+    actions: &[Action],
+) -> Result<Electors, ContractError> {
+    match parties.is_empty() {
+        true => electors(storage, env, &found.procedure, actions),
+        false => parties::electors(storage, parties, Height(env.block.height)),
+    }
+}
+
+fn announce(
+    response: Response,
+    id: ProposalId,
+    proposal: &Proposal,
+    proposer: &Proposer,
+) -> Response {
+    response.add_event(Event::ProposalOpened {
+        proposal: id,
+        seat: match proposer {
+            Proposer::Seat(seat) => Some(*seat),
+            Proposer::Outside(..) => None,
+        },
+        deadline: proposal.deadline,
+        content_hash: &proposal.content_hash.to_string(),
+    })
 }
 
 /// Sets the formalities and the voting times of a new proposal. Returns its motion, if it has a meeting.
@@ -268,84 +285,6 @@ pub(crate) fn amended_path(
     }
     let path = path.unwrap_or_else(|| found.procedure.later());
     Ok(Some(reviewed_by(path, reviews)))
-}
-
-/// A procedure, with the charter that contains it.
-pub(crate) struct Found {
-    /// The charter's version.
-    pub version: u32,
-    pub charter: Charter,
-    /// The procedure's index in the charter.
-    pub index: u32,
-    /// The indexes of the other procedures of a combined decision, which `procedure` includes.
-    pub combined_with: Vec<u32>,
-    pub procedure: Procedure,
-    /// The procedure's deciding round.
-    pub round: Round,
-    /// The special rules that go with the charter.
-    pub special_rules: SpecialRules,
-    /// Set once those have changed `round`, or the procedure's voters.
-    pub applied: Option<Box<AppliedRule>>,
-    /// How long an office's decision waits for an appeal.
-    pub wait: Seconds,
-    /// Whether the proposal skips all later stages, because it rescinds an office's decision.
-    pub is_immediate: bool,
-}
-
-impl Found {
-    fn at(
-        storage: &dyn Storage,
-        version: Version,
-        index: u32,
-        combined_with: Vec<u32>,
-    ) -> Result<Self, ContractError> {
-        let (procedure, round) = version.charter.combined(index, &combined_with)?;
-        Ok(Self {
-            procedure,
-            round,
-            combined_with,
-            special_rules: special_rules::record::of(storage, &version)?,
-            version: version.number,
-            charter: version.charter,
-            index,
-            applied: None,
-            wait: Seconds::ZERO,
-            is_immediate: false,
-        })
-    }
-
-    /// Completes the stages after the deciding round. `None` stands for the procedure's own.
-    #[inline(never)]
-    pub(crate) fn with_wait(&self, path: Option<Vec<LaterStage>>) -> Option<Vec<LaterStage>> {
-        if self.is_immediate {
-            return Some(Vec::new());
-        }
-        if self.wait.is_zero() {
-            return path;
-        }
-        let mut path = path.unwrap_or_else(|| self.procedure.later());
-        drop_unused_escalation(&mut path, &self.round);
-        path.push(LaterStage::Delay {
-            duration: self.wait,
-        });
-        Some(path)
-    }
-
-    /// Checks that the sender may propose under every procedure that applies, and returns in what capacity.
-    fn proposer(
-        &self,
-        storage: &dyn Storage,
-        env: &Env,
-        info: &MessageInfo,
-        caller: &Caller,
-        actions: &[Action],
-    ) -> Result<Proposer, ContractError> {
-        for index in &self.combined_with {
-            let (other, _) = self.charter.procedure(*index)?;
-            proposer(storage, env, info, caller, other, actions)?;
-        }
-        proposer(storage, env, info, caller, &self.procedure, actions)
-    }
 }
 
 /// Finds the procedure that decides all the actions. The charter version defaults to the one in force at the start of

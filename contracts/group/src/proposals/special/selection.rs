@@ -15,7 +15,7 @@ use crate::error::{ContractError, SpecialRuleError};
 use crate::msg::{Height, ProposalId, ProposalSpec, SeatId, Standing};
 use crate::permission::Caller;
 use crate::proposals::book;
-use crate::proposals::propose::Found;
+use crate::proposals::found::Found;
 use crate::roles::roster::Roster;
 use crate::seats::registry;
 use crate::special_rules::{history, powers};

@@ -102,6 +102,8 @@ impl Event {
                 self.number("subject")
             }
             "veto_failed" => self.number("veto"),
+            // It was adopted at founding.
+            "document_adopted" if self.text("proposal") == "0" => None,
             _ if self.is_about_a_notice() => None,
             _ => self.number("mirror").or_else(|| self.number("proposal")),
         }

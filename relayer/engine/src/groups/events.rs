@@ -79,7 +79,9 @@ fn proposal(kind: &str, event: &Event) -> Option<ProposalId> {
     }
     // In mirror and veto events, `proposal` belongs to the other group.
     let own = number("mirror").or_else(|| number("veto"));
-    own.or_else(|| number("proposal"))
+    let proposal: ProposalId = own.or_else(|| number("proposal"))?;
+    // A document that was adopted at founding names proposal 0, which can't be read.
+    (proposal != ProposalId(0)).then_some(proposal)
 }
 
 #[cfg(test)]
@@ -109,6 +111,15 @@ mod tests {
             }],
             data: Vec::new(),
         }
+    }
+
+    #[test]
+    fn a_founding_document_is_about_no_proposal() {
+        let event = Event {
+            kind: format!("{PREFIX}document_adopted"),
+            attributes: vec![("proposal".to_owned(), "0".to_owned())],
+        };
+        assert_eq!(proposal("document_adopted", &event), None);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::action::Action;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::{ContentView, Origin};
 use folkmoot_api::reserved::PAYMENT_LIMIT;
@@ -246,6 +247,14 @@ impl Proofs {
         let Some((receipt, content)) = receipt.zip(content) else {
             return Ok(None);
         };
+        // Paying is an office's only power in the commons, and the contract has checked its limits.
+        let pays = |action: &Action| matches!(action, Action::Spend { .. });
+        if !content.actions.iter().any(pays) {
+            let applied = ChainReader::optional(contract.applied_rule(proposal)).await?;
+            if applied.flatten().is_some_and(|rule| rule.office.is_some()) {
+                return Ok(None);
+            }
+        }
         // A majority of the network binds nobody, and parties within a cooperative don't bind all of it.
         let mut binds = group == own && receipt.parties.is_empty();
         for seat in receipt.parties.iter().copied().filter(|_| group != own) {

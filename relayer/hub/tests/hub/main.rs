@@ -12,6 +12,7 @@ mod identity;
 mod interfaces;
 mod limits;
 mod memory;
+mod offices;
 mod openid;
 mod operations;
 mod pages;

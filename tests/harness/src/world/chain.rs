@@ -128,6 +128,18 @@ impl World {
         writer.write(Job::of(vec![call])).await
     }
 
+    /// Like `call`, for a message that `ExecuteMsg` doesn't have.
+    pub async fn call_json(
+        &self,
+        by: &str,
+        group: &str,
+        message: &serde_json::Value,
+    ) -> Result<Included, WriteError> {
+        let writer = &self.writers[by];
+        let call = execute(writer.address(), group, message, vec![]).unwrap();
+        writer.write(Job::of(vec![call])).await
+    }
+
     /// Contributes the founder's coins to a group's common fund.
     pub async fn contribute(&self, group: &str, amount: u128) {
         let writer = &self.writers["founder"];

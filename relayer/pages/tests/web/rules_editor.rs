@@ -385,4 +385,27 @@ async fn a_joint_group_gets_special_rules_only_once_its_partners_site_can_read_t
     sites
         .until(&mut members.1[0], &at(&country.venture, "charter"), "62.5%")
         .await;
+
+    country.set_connected(false).await;
+    let town = Box::pin(forget_partners_release(sites.town)).await;
+    assert_swimmers_are_refused_as_newcomers(&town).await;
+}
+
+async fn assert_swimmers_are_refused_as_newcomers(town: &Venture) {
+    let client = &town.club.world.client;
+    let query = json!({ "seats": {} });
+    let seats: Vec<serde_json::Value> = client.smart(&town.venture, &query).await.unwrap();
+    let seat = seats.iter().find(|seat| seat["name"] == "Swimmers");
+    let holder = &seat.unwrap()["holder"];
+    let hana = town.signed_in("Hana").await;
+    let path = format!("/api/v1{}", at(&town.hikers, "prepare"));
+    for action in [
+        json!({ "admit_seat": { "seat": { "name": "Swimmers", "holder": holder, "standing": "core" } } }),
+        json!({ "appoint_house": { "group": holder["group"]["address"], "response_time": DAY } }),
+    ] {
+        let proposal = json!({ "title": "Welcome", "actions": [action] });
+        let act = json!({ "propose_upstream": { "group": town.venture, "proposal": proposal } });
+        let (_, refusal) = hana.api_post(&path, &json!({ "act": act })).await;
+        assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
+    }
 }

@@ -1,6 +1,7 @@
 //! Runs the cases in one group, and collects everything that goes wrong.
 
 use std::collections::BTreeSet;
+use std::num::NonZeroU32;
 
 use folkmoot_rules::Status;
 use serde_json::{Value, json};
@@ -48,6 +49,11 @@ impl Scene {
         proposer: &'static str,
         groups: &[(&str, &[&'static str])],
     ) -> Self {
+        // The proposer signs an order and a ballot for every case, and the daily limit doesn't follow the chain's clock.
+        let restart = site.restarted(async |_, config| {
+            config.limits.max_acts_per_day = NonZeroU32::new(10_000).unwrap();
+        });
+        let site = Box::pin(restart).await;
         let mut voters = Voters::default();
         voters.add(&site, group, &[]).await;
         for (address, members) in groups {

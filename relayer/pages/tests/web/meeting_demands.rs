@@ -168,3 +168,22 @@ async fn opponents_cannot_use_up_a_demand_and_it_ends_in_time() {
     let ben = club.site.signed_in("Ben").await;
     assert_eq!(ben.api_get(&list).await.1["items"], json!([]));
 }
+
+#[tokio::test]
+async fn a_demand_is_deleted_only_while_nobody_else_supports_it() {
+    let mut club = club().await;
+    let demand = club
+        .post(BEN, "meeting-demands", json!({ "title": "Rent" }))
+        .await;
+    let page = format!("meeting-demands/{}", demand["id"]);
+    let delete = format!("meetings/{}/delete", demand["id"]);
+    club.post(CLEO, &format!("{page}/support"), json!({})).await;
+    assert_refused(&club.post(BEN, &delete, json!({})).await, "refused");
+
+    let cleo = club.members[CLEO].open(&at(&club.group, &page)).await;
+    cleo.shows(200, "Supporters: 2.");
+    cleo.send("withdraw-support", &[]).await;
+    assert_eq!(club.post(BEN, &delete, json!({})).await, json!({}));
+    let list = format!("/api/v1{}", at(&club.group, "meeting-demands"));
+    assert_eq!(club.members[BEN].api_get(&list).await.1["items"], json!([]));
+}

@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::{
-    self, AccountAmount, AccountChange, AccountLine, Directory, Fund, MemberAccount,
+    self, AccountAmount, AccountChange, AccountLine, Directory, DuesRate, Fund, MemberAccount,
 };
 use folkmoot_services::permissions::Operation;
 
@@ -79,6 +79,7 @@ fn add_forms(
     corrections: &mut Corrections<'_>,
     account: SeatId,
     view: Option<&MemberAccount>,
+    usual_rates: &[DuesRate],
     denom: &str,
 ) {
     corrections.add_charge("change-charge", Some(account), denom);
@@ -95,6 +96,7 @@ fn add_forms(
     });
     let own_rate = view.and_then(|view| view.own_rate.as_ref());
     corrections.add("own-rate", |form| {
+        fields::preset_schedule(form, own_rate, usual_rates);
         let rate = fields::rate(form, "own-amount", denom, own_rate)?;
         Some(AccountChange::Rate {
             account: Some(account),
@@ -165,10 +167,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         folds: Folds::default(),
     };
     if let Some(mut corrections) = corrections {
+        let dues = Box::pin(accounts::own_dues(cx, group)).await?;
+        let usual_rates = dues.terms.map(|terms| terms.rates).unwrap_or_default();
         add_forms(
             &mut corrections,
             number,
             view.as_ref(),
+            &usual_rates,
             &req.usual_denom(group),
         );
         screen.folds = corrections.handle(&mut page, group).await;

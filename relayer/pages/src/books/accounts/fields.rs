@@ -4,6 +4,7 @@ use folkmoot_services::books::accounts::{
     AccountAmount, Directory, DuesRate, Frequency, Fund, MAX_PARTS,
 };
 use folkmoot_services::books::date_of;
+use jiff::civil::Date;
 
 use crate::request::RequestContext;
 use crate::ui::{Control, Form};
@@ -28,6 +29,19 @@ pub(super) fn first_day(form: &mut Form<'_>) -> Option<String> {
         date_of(req.services(), req.now()).first_of_month(),
     );
     form.field("dues-from", Control::Date, |text| Ok(text.to_owned()))
+}
+
+/// By default, an individual rate keeps the member's frequency, and starts no earlier than the group's dues.
+pub(super) fn preset_schedule(form: &mut Form<'_>, own: Option<&DuesRate>, usual: &[DuesRate]) {
+    let req = form.req;
+    if let Some(rate) = own.or_else(|| usual.last()) {
+        form.preset("dues-every", rate.every.as_str());
+    }
+    if let Some(first) = usual.first() {
+        let this_month = date_of(req.services(), req.now()).first_of_month();
+        let first_day = first.first_day.parse::<Date>().unwrap_or(this_month);
+        form.preset("dues-from", first_day.max(this_month));
+    }
 }
 
 /// `name` is that of the amount's field.

@@ -43,14 +43,15 @@ fn bylaws(words: &Words, new: &NewGroup) -> Option<String> {
 }
 
 /// Warns if a member is also invited. A founder often pastes a spreadsheet that has their own row.
-fn duplicate_warning(words: &Words, new: &NewGroup) -> Option<String> {
+fn duplicate_warning(form: &Form<'_>, new: &NewGroup) -> Option<String> {
+    let words = &form.req.words;
+    // A federation's founder can also be the contact of a member co-op.
+    let own_address = new.founder_email.as_ref().filter(|_| !is_federation(form));
     let seats = new.group.seats.iter();
     let members: BTreeSet<_> = seats.map(|seat| seat.name.to_lowercase()).collect();
     new.invitees.iter().find_map(|person| {
-        let has_own_address = new
-            .founder_email
-            .as_ref()
-            .is_some_and(|own| own.eq_ignore_ascii_case(&person.email));
+        let has_own_address =
+            own_address.is_some_and(|own| own.eq_ignore_ascii_case(&person.email));
         let key = match members.contains(&person.name.to_lowercase()) {
             true => "wizard-invites-member",
             false => has_own_address.then_some("wizard-invites-own-address")?,
@@ -98,7 +99,7 @@ impl Summary {
             .into_iter()
             .filter_map(|(key, value)| Some((say!(words, key), value?)));
         Self {
-            warning: duplicate_warning(words, new),
+            warning: duplicate_warning(form, new),
             lines: lines.collect(),
             election_rules: bylaws(words, new),
             rules: Rules::new(words, &group.charter),

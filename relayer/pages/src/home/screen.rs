@@ -118,7 +118,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 fn greeting(req: &RequestContext) -> String {
     let words = &req.words;
-    match req.seats().first().filter(|_| req.signed_in().is_some()) {
+    let mut seats = req.seats();
+    // A delegate's seat has the co-op's name, so prefer a seat in another group.
+    seats.sort_by_key(|(group, _)| group.is_federation());
+    match seats.first().filter(|_| req.signed_in().is_some()) {
         Some((_, seat)) => say!(words, "home-greeting", name = words.foreign(&seat.name)),
         None => req.t("page-home"),
     }

@@ -9,7 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::check::{check_coin, limit, period, period_within};
 use super::{CharterError, CharterSpec, Covers, ElectorateKind, Procedure};
 use crate::action::ActionKind;
-use crate::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES, MAX_ROLES, MAX_TERM_SECONDS};
+use crate::limits::{
+    MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES, MAX_ROLES, MAX_TERM_SECONDS,
+};
 use crate::msg::Standing;
 
 /// A position such as treasurer. The charter defines the role, and a decision, acclamation or rotation fills it.

@@ -394,7 +394,7 @@ async fn a_joint_group_gets_special_rules_only_once_its_partners_site_can_read_t
 async fn assert_swimmers_are_refused_as_newcomers(town: &Venture) {
     let client = &town.club.world.client;
     let query = json!({ "seats": {} });
-    let seats: Vec<serde_json::Value> = client.smart(&town.venture, &query).await.unwrap();
+    let seats: Vec<Value> = client.smart(&town.venture, &query).await.unwrap();
     let seat = seats.iter().find(|seat| seat["name"] == "Swimmers");
     let holder = &seat.unwrap()["holder"];
     let hana = town.signed_in("Hana").await;

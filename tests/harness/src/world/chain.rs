@@ -133,7 +133,7 @@ impl World {
         &self,
         by: &str,
         group: &str,
-        message: &serde_json::Value,
+        message: &Value,
     ) -> Result<Included, WriteError> {
         let writer = &self.writers[by];
         let call = execute(writer.address(), group, message, vec![]).unwrap();

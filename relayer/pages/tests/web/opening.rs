@@ -248,6 +248,28 @@ async fn a_program_founds_a_complete_group() {
 }
 
 #[tokio::test]
+async fn the_checklist_asks_for_the_balance_again_after_a_discard() {
+    let site = site().await;
+    let list = "Name,Email,Office\nMaya Okafor,maya@example.org,Chair\nTom Becker,tom@example.org,Treasurer\nPriya Shah,priya@example.org,";
+    let (group, mut members) = site.found_complete(&[("balance", "1000")], list).await;
+    site.enter_drafts(&group, &mut members[1], &[]).await;
+    let books = at(&group, "books");
+    let entry = form(members[2].open(&books).await, "confirm-entry");
+    site.act(
+        &mut members[2],
+        &books,
+        &entry,
+        &[("button", "discard-entry")],
+    )
+    .await;
+    let checklist = get(&members[1], &group, "checklist").await.to_string();
+    assert!(
+        checklist.contains("records it as the first income"),
+        "{checklist}"
+    );
+}
+
+#[tokio::test]
 async fn a_balance_that_was_recorded_by_hand_isnt_offered_again() {
     let site = site().await;
     let (group, mut members) = site.found_complete(&[("balance", "1000")], LIST).await;

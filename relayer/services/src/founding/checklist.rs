@@ -103,7 +103,11 @@ impl Steps<'_> {
 
     fn books(self, drafts: opening::Progress) -> ChecklistStep {
         let Self { cx, group } = self;
-        let first_entry = group.history.entries().first();
+        // Until an entry has been confirmed, the discarded ones don't count.
+        let first_entry = match group.history.movements.is_empty() {
+            true => group.history.pending_entries().next(),
+            false => group.history.entries().first(),
+        };
         let (page, status) = match (drafts, first_entry) {
             (opening::Progress::Drafted, _) if opening::require_keeper(cx, group).is_ok() => {
                 ("opening", "first-status-drafted")

@@ -13,10 +13,11 @@ const ABANDONED: [&str; 6] = [
     "He is always late",
     "I distrust Ada",
     "Secret Supplies",
-    // The receipt “abandoned receipt”, in base64.
-    "YWJhbmRvbmVkIHJlY2VpcHQ=",
+    "abandoned receipt",
     "Hal Typo",
 ];
+/// The abandoned receipt as exports would have it.
+const RECEIPT_IN_BASE64: &str = "YWJhbmRvbmVkIHJlY2VpcHQ=";
 
 async fn request_payment(coop: &Coop, member: &mut Browser, supplier: &str, receipt: &str) {
     let fields = [
@@ -90,7 +91,10 @@ async fn nobody_else_reads_what_was_never_signed_and_it_expires() {
     );
     for read in [listed.to_string(), file, archive] {
         assert!(read.contains("Flour"), "{read}");
-        for text in ABANDONED.iter().chain(&["hal@example.org"]) {
+        for text in ABANDONED
+            .iter()
+            .chain(&["hal@example.org", RECEIPT_IN_BASE64])
+        {
             assert!(!read.contains(text), "{text}: {read}");
         }
     }
@@ -104,7 +108,7 @@ async fn nobody_else_reads_what_was_never_signed_and_it_expires() {
             assert_eq!(coop.club.stores(text).await, is_kept, "{text}");
         }
     }
-    assert!(coop.club.stores("c2lnbmVkIHJlY2VpcHQ=").await);
+    assert!(coop.club.stores("signed receipt").await);
 }
 
 #[tokio::test]

@@ -131,7 +131,10 @@ impl Venture {
         };
         world.call("founder", &self.north, &cast).await.unwrap();
         let execute = ExecuteMsg::Execute { proposal: id };
-        world.call("founder", &self.north, &execute).await.unwrap();
+        // A running relayer may be faster.
+        if let Err(error) = world.call("founder", &self.north, &execute).await {
+            assert!(format!("{error:?}").contains("is executed:"), "{error:?}");
+        }
         ProposalId(world.contract(&self.joint).group().await.unwrap().proposals)
     }
 

@@ -13,6 +13,9 @@ use serde_json::json;
 use super::super::large_groups::{SEAT_PAGES, VOTERS, large_group, pass, voter};
 use super::*;
 
+/// The special rules, the founding officers and a new proposal's rule, whatever the group's size.
+const GOVERNANCE_QUERIES: u64 = 3;
+
 /// A journal that follows a large group through a proxy that counts its queries.
 struct Watched {
     club: Club,
@@ -51,7 +54,10 @@ impl Watched {
         let queries_before = self.proxy.requests()["abci_query"];
         self.kept.group().await;
         let queries = self.proxy.requests()["abci_query"] - queries_before;
-        assert!(queries < SEAT_PAGES, "{queries} queries");
+        assert!(
+            queries < SEAT_PAGES + GOVERNANCE_QUERIES,
+            "{queries} queries"
+        );
         let mut changed = self.rows().await;
         changed.retain(|row| !rows_before.contains(row) && !row.part.starts_with("stamp"));
         let mut parts = Vec::from_iter(changed.into_iter().map(|row| row.part));

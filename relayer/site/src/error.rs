@@ -14,6 +14,8 @@ pub enum SiteError {
     File { path: PathBuf, reason: String },
     #[error("a site is already running in {0}")]
     AlreadyRunning(PathBuf),
+    /// Internal.
+    #[doc(hidden)]
     #[error(
         "this site has moved to another server. Only if it was never started there, you can call off the move: \
          delete the backup that was made for it, and the file {0}"

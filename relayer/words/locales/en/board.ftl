@@ -5,7 +5,7 @@ decides-members = The members decide this.
 decides-members-under = { $count ->
     [one] The members decide this under the rule { $rules }.
    *[other] The members decide this. It must satisfy the rules { $rules }.
-}
+    }
 decides-appeal = The members decide this appeal by a simple majority. Yes overturns the decision, and No lets it stand.
 decides-probation = A simple majority is enough to recall a founding officer in their first 90 days.
 submit-decider = Ask the members instead

@@ -10,7 +10,7 @@ table-coops = Member co-ops
 count-coops = { $count ->
     [one] 1 co-op
    *[other] { $count } co-ops
-}
+    }
 coop-state-group = Votes in its own group
 coop-state-delegate = Votes through a delegate
 coop-state-invited = Has yet to accept its invitation
@@ -19,7 +19,7 @@ coop-state-left = Has left
 federation-unlisted = { $count ->
     [one] One more co-op votes through a delegate.
    *[other] { $count } more co-ops vote through delegates.
-}
+    }
 federation-plans = Groups that are joining
 federation-invite-group = Invite a co-op that uses Folkmoot
 federation-see-invitation = See the invitation

@@ -5,7 +5,7 @@ decides-members = Lo deciden los miembros.
 decides-members-under = { $count ->
     [one] Lo deciden los miembros según la regla { $rules }.
    *[other] Lo deciden los miembros. Debe cumplir las reglas { $rules }.
-}
+    }
 decides-appeal = Los miembros deciden este recurso por mayoría simple. El Sí anula la decisión y el No la mantiene.
 decides-probation = Basta la mayoría simple para revocar un cargo fundacional en sus primeros 90 días.
 submit-decider = Consultar a los miembros

@@ -10,7 +10,7 @@ table-coops = Cooperativas miembro
 count-coops = { $count ->
     [one] 1 cooperativa
    *[other] { $count } cooperativas
-}
+    }
 coop-state-group = Vota en su propio grupo
 coop-state-delegate = Vota mediante un delegado
 coop-state-invited = Aún no ha aceptado su invitación
@@ -19,7 +19,7 @@ coop-state-left = Ha salido
 federation-unlisted = { $count ->
     [one] Otra cooperativa vota mediante un delegado.
    *[other] Otras { $count } cooperativas votan mediante delegados.
-}
+    }
 federation-plans = Grupos que se están incorporando
 federation-invite-group = Invitar a una cooperativa que usa Folkmoot
 federation-see-invitation = Ver la invitación

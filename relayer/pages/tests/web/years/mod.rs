@@ -59,6 +59,10 @@ impl History {
     async fn start(seed: u64) -> Self {
         let dice = Dice::new(seed);
         let holder = dice.pick(&[Club::Hikers, Club::Swimmers]);
+        Self::with_holder(seed, dice, holder).await
+    }
+
+    async fn with_holder(seed: u64, dice: Dice, holder: Club) -> Self {
         println!("the {holder:?} hold the account");
         Self {
             clubs: Clubs::with_venture(holder).await,

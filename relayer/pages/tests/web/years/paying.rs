@@ -7,12 +7,12 @@ use super::History;
 use super::bank::Purpose;
 use super::clubs::Club;
 
-fn side_of(obligation: &ObligationView, club: Club) -> Option<&SideView> {
+pub(super) fn side_of(obligation: &ObligationView, club: Club) -> Option<&SideView> {
     let mut sides = obligation.sides.iter();
     sides.find(|side| Club::named(&side.account_holder.name) == club)
 }
 
-fn record(amount: i64) -> Value {
+pub(super) fn record(amount: i64) -> Value {
     json!({ "record": { "amount": amount } })
 }
 
@@ -22,7 +22,12 @@ impl History {
         treasurer.obligation(treasurer.home, id).await
     }
 
-    async fn update(&self, club: Club, obligation: &ObligationView, step: Value) -> ObligationView {
+    pub(super) async fn update(
+        &self,
+        club: Club,
+        obligation: &ObligationView,
+        step: Value,
+    ) -> ObligationView {
         let treasurer = self.clubs.treasurer(club);
         let side = side_of(obligation, club).unwrap();
         println!(

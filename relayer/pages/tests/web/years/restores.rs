@@ -4,9 +4,12 @@ use folkmoot_database::Database;
 use folkmoot_services::books::LedgerRow;
 use folkmoot_services::paging::Paged;
 use folkmoot_services::{database, restores};
+use serde_json::json;
+use test_support::dice::Dice;
 
 use super::History;
 use super::clubs::{Club, Clubs, cents};
+use super::paying::{record, side_of};
 use crate::remote_steps::Backup;
 use crate::venture::Venture;
 
@@ -57,6 +60,21 @@ impl History {
             return self;
         }
         self.restored.push(host);
+        let (mut history, lost) = Box::pin(self.lose(host, Self::live_until_restore)).await;
+        history.bank.unread.extend(Club::ALL);
+        Box::pin(history.repeat_if_missing(lost)).await;
+        history.bank.unread.extend(Club::ALL);
+        history.catch_up().await;
+        history.note_direct_debts().await;
+        history
+    }
+
+    /// Backs up a club's site, lives through `events`, and restores the backup.
+    async fn lose(
+        mut self,
+        host: Club,
+        events: impl AsyncFnOnce(&mut Self) -> Lost,
+    ) -> (Self, Lost) {
         println!("the site of the {host:?} is backed up");
         let mut backup = Backup::default();
         let backup_at = self.clubs.treasurer(host).site.club.world.now().await;
@@ -65,7 +83,7 @@ impl History {
             .with_site_of(host, async |site| site.backed_up(&mut backup).await)
             .await;
         self.clubs.wait(1).await;
-        let lost = Box::pin(self.live_until_restore()).await;
+        let lost = Box::pin(events(&mut self)).await;
 
         println!("the site of the {host:?} is restored, after {lost:?}");
         self.clubs = self
@@ -75,12 +93,7 @@ impl History {
         self.clubs.record_restore(host, backup_at).await;
         self.clubs.sync().await;
         self.clubs.wait(1).await;
-        self.bank.unread.extend(Club::ALL);
-        Box::pin(self.repeat_if_missing(lost)).await;
-        self.bank.unread.extend(Club::ALL);
-        self.catch_up().await;
-        self.note_direct_debts().await;
-        self
+        (self, lost)
     }
 
     async fn live_until_restore(&mut self) -> Lost {
@@ -136,4 +149,62 @@ impl History {
                 .iter()
                 .any(|entry| cents(entry.money.amount) == amount)
     }
+}
+
+#[tokio::test]
+async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
+    let calm_seed = 0;
+    let mut history = Box::pin(History::with_holder(
+        calm_seed,
+        Dice::new(calm_seed),
+        Club::Hikers,
+    ))
+    .await;
+    history.slow_payer = None;
+    history.catch_up().await;
+    let earn_and_leave = async |history: &mut History| {
+        history.change_joint_money(30_000).await;
+        history
+            .record_entry(history.clubs.treasurer(Club::Hikers), 30_000)
+            .await;
+        history.catch_up().await;
+        history.vote_to_leave(Club::Hikers).await;
+        let sam = history.clubs.treasurer(Club::Swimmers);
+        let first = sam.books(sam.home).await.handovers.remove(0);
+        let first = sam.obligation(sam.home, &first.id).await;
+        history.update(Club::Swimmers, &first, record(30_000)).await;
+        history.clubs.sync().await;
+        Lost::Departure(Club::Hikers)
+    };
+    let (history, lost) = Box::pin(history.lose(Club::Hikers, earn_and_leave)).await;
+    Box::pin(history.repeat_if_missing(lost)).await;
+    let sam = history.clubs.treasurer(Club::Swimmers);
+    let repeated = sam.books(sam.home).await.handovers.remove(0);
+    assert!(repeated.warning.is_some(), "{repeated:?}");
+    let hana = history.clubs.treasurer(Club::Hikers);
+    let to_send = hana.books(hana.home).await.handovers.remove(0);
+    assert!(to_send.warning.is_some(), "{to_send:?}");
+    sam.act(
+        sam.home,
+        "books/accept-handover",
+        json!({ "id": repeated.id }),
+    )
+    .await;
+    history.clubs.sync().await;
+
+    let handover = sam.obligation(sam.home, &repeated.id).await;
+    let side = side_of(&handover, Club::Swimmers).unwrap();
+    assert_eq!((side.paid, side.owed), (0, 20_000), "{handover:#?}");
+    let step = json!({ "count_earlier": { "id": side.earlier[0].id } });
+    history.update(Club::Swimmers, &handover, step).await;
+    let all = sam.obligations().await;
+    let sides = all
+        .iter()
+        .filter_map(|obligation| side_of(obligation, Club::Swimmers));
+    let owed: i64 = sides.map(|side| side.owed).sum();
+    assert_eq!(
+        owed, -10_000,
+        "only their part of the lost income is left: {all:#?}"
+    );
+    history.clubs.stop().await;
 }

@@ -200,7 +200,14 @@ fn a_ventures_proxy_keeps_the_current_code_when_its_site_moves_to_a_network() {
                 .unwrap();
             let proxies = list("contracts")
                 .filter(|contract| contract["contract_info"]["code_id"] == current["code_id"]);
-            assert_eq!(proxies.count(), expected);
+            assert_eq!(proxies.clone().count(), expected);
+            for proxy in proxies {
+                let address = proxy["contract_address"].as_str().unwrap();
+                let mark = hex::encode(folkmoot_api::silence::updated_proxy_key(address));
+                let records = list("contracts")
+                    .flat_map(|contract| contract["contract_state"].as_array().unwrap());
+                assert_eq!(records.filter(|record| record["key"] == mark).count(), 1);
+            }
         }
     }
 }

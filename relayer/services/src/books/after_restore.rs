@@ -12,6 +12,7 @@ use super::holder_evidence::own_entries;
 use super::key::Key;
 use super::obligation::Obligation;
 use super::obligation_types::{ObligationKind, Role};
+use super::set_off::is_refund_of;
 use crate::context::Context;
 use crate::error::Error;
 use crate::restores::{self, Restore};
@@ -107,6 +108,7 @@ impl<'a> Repeats<'a> {
             share.payer.address() == refund.payee_address()
                 && share.payee_address() == refund.payer.address()
         });
+        let can_deduct = shares.clone().any(|share| is_refund_of(refund, share));
         let received = shares
             .filter_map(|share| share.side(Role::Payee))
             .filter(|side| side.is_stated);
@@ -114,7 +116,9 @@ impl<'a> Repeats<'a> {
             total(received.map(|side| side.unbooked().saturating_neg().min(side.owed()).max(0)));
         let words = self.cx.words;
         let amount = words.money(&refund.coin(missing));
-        (missing > 0).then(|| say!(words, "transfer-refund-after-bounce", amount = amount))
+        let mut sentences = vec![say!(words, "transfer-refund-after-bounce", amount = amount)];
+        sentences.extend(can_deduct.then(|| say!(words, "transfer-deduct-bounce")));
+        (missing > 0).then(|| sentences.join(" "))
     }
 
     /// An account holder's own refund has no transfer that would show it to be a repeat.

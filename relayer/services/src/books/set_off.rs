@@ -5,7 +5,8 @@ use super::obligation::Obligation;
 use super::obligation_types::ObligationKind;
 use super::transfer_steps::Target;
 
-fn is_refund_of(refund: &Obligation<'_>, share: &Obligation<'_>) -> bool {
+/// Whether both run between the same two bank accounts, in opposite directions.
+pub(super) fn is_refund_of(refund: &Obligation<'_>, share: &Obligation<'_>) -> bool {
     let ([refunder, leaver], [payer, holder]) = (refund.sides.as_slice(), share.sides.as_slice())
     else {
         return false;

@@ -24,6 +24,8 @@ use crate::ui::{Control, Form, Page, Table, Text};
 #[template(path = "screens/opening.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
+    /// Whether another entry could be the drafted balance.
+    has_entries: bool,
     accounts: Table,
     form: Form<'a>,
     discard: Form<'a>,
@@ -115,8 +117,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.redirect_after(discarded.map(|()| paths::below(group.address(), "treasury")));
     }
     let accounts = table(&mut page, &directory, &draft.accounts, &currency);
+    let history = &group.history;
+    let is_in_use = !history.movements.is_empty() || history.pending_entries().next().is_some();
     page.screen(&Screen {
         req,
+        has_entries: is_in_use && draft.money.balance > 0,
         accounts,
         form,
         discard,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -28,6 +29,14 @@ pub(crate) fn spending<'a>(
         }
     }
     sums
+}
+
+/// Joint books and committees get their money from other groups, and have no opening balance.
+fn has_empty_books(group: &Group) -> bool {
+    group.history.movements.is_empty()
+        && group.joint_books().is_none()
+        && group.budget().is_none()
+        && group.remote().is_none()
 }
 
 /// Says, for each fund that the actions spend from, what would be left.
@@ -75,6 +84,13 @@ pub(super) fn what_is_left(req: &RequestContext, group: &Group, actions: &[Actio
                 has = coins(has),
                 left = coins(left)
             )),
+            Err(_)
+                if !is_elsewhere
+                    && is_booked(&Coin::new(amount, denom))
+                    && has_empty_books(group) =>
+            {
+                warning(say!(words, "would-need-opening", needed = coins(amount)))
+            }
             Err(_) => warning(say!(
                 words,
                 "would-overdraw",

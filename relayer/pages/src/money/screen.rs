@@ -6,7 +6,7 @@ use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
 use folkmoot_services::books::funding::{offers_stakes, take_back_limit};
-use folkmoot_services::books::{joint_summary, partners_denom};
+use folkmoot_services::books::{joint_summary, opening, partners_denom};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::remote::is_overseen_copy;
 
@@ -17,6 +17,7 @@ use crate::books::accounts::card::AccountCard;
 use crate::books::funding::Funding;
 use crate::describe::cards;
 use crate::describe::spending::spending;
+use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Link, Page, Pager, Progress, ProposalCard, StepChart, Text, Timeline};
@@ -42,6 +43,7 @@ struct Screen<'a> {
     /// The group's usual currency comes first.
     balances: Vec<Balance>,
     other_balances: Vec<String>,
+    missing_balance: Option<Text>,
     pending: Vec<ProposalCard>,
     pending_pager: Pager,
     budgets: Vec<Budget>,
@@ -79,6 +81,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let funding = Funding::new(&mut page, group).await;
     let accounts = AccountCard::own(req, group).await?;
+    let missing_balance = Box::pin(missing_balance(req, group)).await?;
     let cx = req.services();
     let has_stakes = take_back_limit(cx, group).is_ok() && offers_stakes(cx, group).await?;
     let has_dues = folkmoot_services::books::has_dues(cx, group).await?;
@@ -124,6 +127,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .map(|sum| Balance::new(req, group, sum))
             .collect(),
         other_balances: others.map(|sum| req.words.money(&sum.balance)).collect(),
+        missing_balance,
         pending,
         pending_pager,
         budgets: budgets::current(&mut page, group),
@@ -133,6 +137,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+async fn missing_balance(req: &RequestContext, group: &Group) -> Result<Option<Text>, Refusal> {
+    let missing = opening::missing_balance(req.services(), group).await?;
+    Ok(missing.map(|(sentence, path)| match path {
+        Some(path) => Text::link(sentence, path),
+        None => Text::from(sentence),
+    }))
 }
 
 impl Balance {

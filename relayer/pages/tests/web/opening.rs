@@ -248,25 +248,69 @@ async fn a_program_founds_a_complete_group() {
 }
 
 #[tokio::test]
-async fn the_checklist_asks_for_the_balance_again_after_a_discard() {
+async fn a_discarded_balance_returns_as_a_draft_and_money_says_what_it_lacks() {
     let site = site().await;
     let list = "Name,Email,Office\nMaya Okafor,maya@example.org,Chair\nTom Becker,tom@example.org,Treasurer\nPriya Shah,priya@example.org,";
-    let (group, mut members) = site.found_complete(&[("balance", "1000")], list).await;
-    site.enter_drafts(&group, &mut members[1], &[]).await;
+    let (group, mut members) = site.found_complete(&MONEY, list).await;
+    let [_, tom, priya] = members.as_mut_slice() else {
+        panic!("three members have joined");
+    };
     let books = at(&group, "books");
-    let entry = form(members[2].open(&books).await, "confirm-entry");
-    site.act(
-        &mut members[2],
-        &books,
-        &entry,
-        &[("button", "discard-entry")],
-    )
-    .await;
-    let checklist = get(&members[1], &group, "checklist").await.to_string();
-    assert!(
-        checklist.contains("records it as the first income"),
-        "{checklist}"
+    let money = at(&group, "treasury");
+    priya
+        .open(&money)
+        .await
+        .shows(200, "It is a draft")
+        .lacks("/opening");
+    priya.open(&at(&group, "payments/new?payee=supplier")).await;
+    let request = [
+        ("title", "Door"),
+        ("amount", "80"),
+        ("supplier", "Hinge Ltd"),
+    ];
+    priya
+        .send("review", &request)
+        .await
+        .shows(200, "the books are still empty");
+
+    site.enter_drafts(&group, tom, &[]).await;
+    priya
+        .open(&money)
+        .await
+        .shows(200, "It is waiting for a second member");
+    let entry = form(priya.open(&books).await, "confirm-entry");
+    site.act(priya, &books, &entry, &[("button", "discard-entry")])
+        .await;
+    tom.open("/").await.shows(200, "Check the opening figures");
+    tom.open(&money).await.shows(200, "/opening");
+    assert_eq!(
+        get(tom, &group, "books/opening").await["money"]["balance"],
+        250_000
     );
+
+    site.enter_drafts(&group, tom, &[("balance", "2050")]).await;
+    let entry = form(priya.open(&books).await, "confirm-entry");
+    site.act(priya, &books, &entry, &[]).await;
+    priya
+        .open(&money)
+        .await
+        .shows(200, "$2,050")
+        .shows(200, "Riverside, 12345678")
+        .lacks("included yet");
+    assert_eq!(post(tom, &group, "books/opening", json!({})).await.0, 404);
+}
+
+#[tokio::test]
+async fn the_treasurer_is_warned_of_entries_that_the_drafted_balance_may_include() {
+    let site = site().await;
+    let (group, mut members) = site.found_complete(&MONEY, LIST).await;
+    let page = at(&group, "opening");
+    members[1].open(&page).await.lacks("already have entries");
+    site.fund(&group, &mut members[1..]).await;
+    members[1]
+        .open(&page)
+        .await
+        .shows(200, "already have entries");
 }
 
 #[tokio::test]

@@ -18,6 +18,7 @@ use super::access::require_statement;
 use super::accounts::{self, AccountAmount, DuesRate, Fund, ImportState, MAX_PARTS, NewDues};
 use super::income::record_income;
 use super::input::{check_amount, check_bank_details, checked_date, invalid};
+use super::movements::was_confirmed;
 use super::second_member::require_session;
 use super::store::Setting;
 use super::types::{DraftEntry, NewIncome};
@@ -61,6 +62,8 @@ pub struct OpeningChanges {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Progress {
     Drafted,
+    /// The balance waits for a second member.
+    BalanceWaits,
     /// Shares or arrears wait for a second member.
     Waiting,
     Done,
@@ -71,8 +74,11 @@ struct Stored {
     draft: Opening,
     /// The corrections that have been requested.
     submitted: Vec<Vec<AccountAmount>>,
-    /// The references of the entries that have been prepared for the balance. Signing any of them ends its draft.
+    /// The references of the entries that have been prepared for the balance.
     entries: Vec<String>,
+    /// The balance while its entry waits for a second member, and otherwise 0.
+    #[serde(default)]
+    waiting_balance: u64,
     /// The secret from which those references are derived.
     key: String,
 }
@@ -115,15 +121,7 @@ impl Stored {
         else {
             return Ok(None);
         };
-        let mut recorded = group.history.entries().iter();
-        // The treasurer may have recorded the balance under Bookkeeping instead.
-        let first = group.history.entries().first();
-        let is_first = first.is_some_and(|first| {
-            first.entry.amount.amount == Uint256::from(stored.draft.money.balance)
-        });
-        if is_first || recorded.any(|recorded| stored.entries.contains(&recorded.entry.reference)) {
-            stored.draft.money.balance = 0;
-        }
+        stored.follow_balance(group);
         for parts in std::mem::take(&mut stored.submitted) {
             match accounts::import_state(cx, group, &parts).await? {
                 ImportState::Absent => stored.draft.accounts.extend(parts),
@@ -138,6 +136,26 @@ impl Stored {
             return Ok(None);
         }
         Ok(Some(stored))
+    }
+
+    /// Takes the balance out of the draft once it has an entry, and puts it back if that entry is discarded.
+    fn follow_balance(&mut self, group: &Group) {
+        let drafted = std::mem::take(&mut self.draft.money.balance);
+        let waiting = std::mem::take(&mut self.waiting_balance);
+        let balance = if drafted > 0 { drafted } else { waiting };
+        let entries = group.history.entries().iter();
+        let kept =
+            entries.filter(|recorded| recorded.ended.is_none() || was_confirmed(group, recorded));
+        let found = kept.enumerate().find(|(index, recorded)| {
+            // The treasurer may have recorded the balance under Bookkeeping instead.
+            let is_by_hand = *index == 0 && recorded.entry.amount.amount == Uint256::from(balance);
+            is_by_hand || self.entries.contains(&recorded.entry.reference)
+        });
+        match found {
+            None => self.draft.money.balance = balance,
+            Some((_, recorded)) if recorded.ended.is_none() => self.waiting_balance = balance,
+            Some(_) => {}
+        }
     }
 
     async fn drafted(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
@@ -157,6 +175,8 @@ impl Stored {
     const fn progress(&self) -> Progress {
         if !self.draft.money.is_empty() || !self.draft.accounts.is_empty() {
             Progress::Drafted
+        } else if self.waiting_balance > 0 {
+            Progress::BalanceWaits
         } else if self.submitted.is_empty() {
             Progress::Done
         } else {
@@ -181,6 +201,7 @@ pub(crate) async fn store(
         },
         submitted: Vec::new(),
         entries: Vec::new(),
+        waiting_balance: 0,
         key: random_token(),
     };
     match stored.progress() {
@@ -210,6 +231,26 @@ pub(crate) fn require_keeper(cx: Context<'_>, group: &Group) -> Result<(), Error
 pub(crate) async fn progress(cx: Context<'_>, group: &Group) -> Result<Progress, Error> {
     let stored = Stored::load(cx, group).await?;
     Ok(stored.map_or(Progress::Done, |stored| stored.progress()))
+}
+
+/// Explains why the books lack the founder's balance. Also returns the path of the next step, if the caller can open it.
+pub async fn missing_balance(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Option<(String, Option<String>)>, Error> {
+    if !cx.may(group, Operation::ReadBooks) {
+        return Ok(None);
+    }
+    let (key, page) = match Stored::load(cx, group).await? {
+        Some(stored) if stored.waiting_balance > 0 => ("opening-balance-waits", Some("books")),
+        Some(stored) if stored.draft.money.balance > 0 => {
+            let is_keeper = require_keeper(cx, group).is_ok();
+            ("opening-balance-drafted", is_keeper.then_some("opening"))
+        }
+        _ => return Ok(None),
+    };
+    let path = page.map(|page| paths::below(group.address(), page));
+    Ok(Some((say!(cx.words, key), path)))
 }
 
 /// Returns the drafts about one member, for their own download.

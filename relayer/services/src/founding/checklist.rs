@@ -113,6 +113,7 @@ impl Steps<'_> {
                 ("opening", "first-status-drafted")
             }
             (opening::Progress::Drafted, _) => ("treasury", "first-status-drafted"),
+            (opening::Progress::BalanceWaits, _) => ("books", "first-status-balance-waits"),
             (_, Some(entry)) if entry.ended.is_none() => ("books", "first-status-balance-waits"),
             (opening::Progress::Waiting, _) => ("dues", "first-status-accounts-wait"),
             (opening::Progress::Done, None) => ("books", "first-status-no-balance"),

@@ -324,6 +324,7 @@ would-leave = { $source } has { $has } today; { $left } would be left.
 would-fail-today = If this passed today, it couldn't be carried out: { $reason }
 would-affect-money = This affects a member's money: { $reason }
 would-overdraw = { $source } has only { $has } today, and this needs { $needed }. It can't be paid unless more money comes in.
+would-need-opening = This needs { $needed }, but the books are still empty. It can't be paid until an opening balance or other income has been entered and confirmed.
 would-crowd-out = { $source } has { $has } today, but { $promised } is approved and not yet paid, and this needs { $needed }. Not everything can be paid unless more money comes in.
 whole-charter = Full rules
 no-change = The wording of the rules doesn't change.

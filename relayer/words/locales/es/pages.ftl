@@ -324,6 +324,7 @@ would-leave = { $source } tiene hoy { $has }; quedarían { $left }.
 would-fail-today = Si se aprobara hoy, no podría llevarse a cabo: { $reason }
 would-affect-money = Esto afecta al dinero de un miembro: { $reason }
 would-overdraw = { $source } solo tiene hoy { $has } y hacen falta { $needed }. No podrá pagarse si no entra más dinero.
+would-need-opening = Hacen falta { $needed }, pero los libros aún están vacíos. No podrá pagarse hasta que se anote y se confirme un saldo inicial u otro ingreso.
 would-crowd-out = { $source } tiene hoy { $has }, pero hay { $promised } aprobados y aún sin pagar, y para esto hacen falta { $needed }. No podrá pagarse todo si no entra más dinero.
 whole-charter = Reglas completas
 no-change = El texto de las reglas no cambia.

@@ -30,7 +30,7 @@ step('a co-op brings its board, shares and arrears, without a vote', async () =>
   const administrator = await setUp(host);
   await administrator.context.close();
   await moveIn(host, members);
-  await irene.takesUp('Check a correction');
+  await irene.takesUp('Check the opening shares');
   await irene.follows(/^Confirm/);
   await openDues(tom);
   await tom.sees(/Wes Hill[^]*60/);

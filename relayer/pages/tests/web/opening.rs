@@ -45,17 +45,59 @@ async fn balances(officer: &Browser, group: &str) -> Vec<[i64; 2]> {
     all
 }
 
-/// Confirms or discards the only waiting correction.
-async fn answer(officer: &Browser, group: &str, confirm: bool) {
+/// Confirms the only waiting correction.
+async fn confirm_accounts(officer: &Browser, group: &str) {
     let waiting = get(officer, group, "books/corrections").await;
     assert_eq!(waiting["items"].as_array().unwrap().len(), 1);
-    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": confirm });
+    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
     assert_eq!(
         post(officer, group, "books/corrections/answer", answer)
             .await
             .0,
         200
     );
+}
+
+async fn discard(officer: &mut Browser, group: &str, reason: &str) {
+    officer
+        .open("/")
+        .await
+        .shows(200, "Check the opening shares and arrears");
+    let id = get(officer, group, "books/corrections").await["items"][0]["id"].to_string();
+    officer
+        .open(&at(group, "dues"))
+        .await
+        .shows(200, "entered by Tom Becker");
+    let fields = [("correction", id.as_str()), ("discard-reason", reason)];
+    officer
+        .send(&format!("confirm-correction{id}"), &fields)
+        .await
+        .shows(200, "No account has changed");
+}
+
+#[tokio::test]
+async fn the_treasurer_reads_why_the_shares_were_discarded_until_a_listed_member_is_erased() {
+    let site = site().await;
+    let (group, mut members) = site.found_complete(&[], LIST).await;
+    site.enter_drafts(&group, &mut members[1], &[]).await;
+    discard(&mut members[0], &group, "Priya paid in cash").await;
+    members[1]
+        .open("/")
+        .await
+        .shows(200, "that you entered were discarded")
+        .shows(200, "paid in cash")
+        .lacks("corrected");
+    members[2].open("/").await.lacks("paid in cash");
+    let erase = form(members[2].open("/my-data").await, "erase-data");
+    members[2]
+        .send(&erase, &[])
+        .await
+        .shows(200, "has been erased");
+    members[1]
+        .open("/")
+        .await
+        .shows(200, "that you entered were discarded")
+        .lacks("paid in cash");
 }
 
 #[tokio::test]
@@ -104,11 +146,11 @@ async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agre
         .shows(200, "yet to confirm the shares");
 
     // Maya finds a mistake, and Tom has to type only that amount again.
-    answer(maya, &group, false).await;
+    discard(maya, &group, "Priya paid 20 in cash").await;
     tom.open("/").await.shows(200, "Check the opening figures");
     site.enter_drafts(&group, tom, &[("corrected-arrears", "Priya Shah: 40")])
         .await;
-    answer(maya, &group, true).await;
+    confirm_accounts(maya, &group).await;
     assert_eq!(
         balances(tom, &group).await,
         [[100_000, 0], [10_000, -500], [10_000, 4_000]]
@@ -335,7 +377,7 @@ async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
     site.wait(15 * DAY).await;
     site.confirm_officers(&group, &mut members).await;
     site.enter_drafts(&group, &mut members[1], &[]).await;
-    answer(&members[0], &group, true).await;
+    confirm_accounts(&members[0], &group).await;
 
     site.wait(50 * DAY).await;
     members[1]

@@ -122,9 +122,17 @@ impl Club {
         let id = self.waiting(name).await[0].id;
         let visit = self.site.visit(name).await;
         let (cx, group) = visit.in_group(&self.address);
-        accounts::answer_correction(cx, group, CorrectionAnswer { id, confirm })
-            .await
-            .map(drop)
+        accounts::answer_correction(
+            cx,
+            group,
+            CorrectionAnswer {
+                id,
+                confirm,
+                reason: String::new(),
+            },
+        )
+        .await
+        .map(drop)
     }
 
     async fn account(&self, name: &str, number: u32) -> Result<MemberAccount, Error> {

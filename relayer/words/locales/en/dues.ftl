@@ -122,6 +122,7 @@ balance-change-less-capital = The member has less share capital
 field-dues-parts = Dues, by member
 hint-dues-parts = Write a line such as “Jo Example: 120” for each member, or paste two columns from a spreadsheet.
 correction-saved = The correction is saved.
+correction-discarded = Discarded. No account has changed.
 correction-waits = This counts once a second member has confirmed it under Dues.
 dues-correction-waiting = A correction of this account is waiting for a second member.
 dues-obligation = { $amount } of dues from { $payer } to { $payee }

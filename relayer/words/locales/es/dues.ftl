@@ -122,6 +122,7 @@ balance-change-less-capital = El miembro tiene menos capital social
 field-dues-parts = Cuotas, por miembro
 hint-dues-parts = Escribe una línea como «Ana Ejemplo: 120» por miembro, o pega dos columnas de una hoja de cálculo.
 correction-saved = La corrección está guardada.
+correction-discarded = Se ha descartado. Ninguna cuenta ha cambiado.
 correction-waits = Contará cuando un segundo miembro lo confirme en Cuotas.
 dues-correction-waiting = Una corrección de esta cuenta espera a un segundo miembro.
 dues-obligation = { $amount } de cuotas de { $payer } a { $payee }

@@ -11,6 +11,7 @@ use folkmoot_services::books::accounts::{
 };
 
 use super::fields;
+use crate::books::forms::DISCARD_REASON;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Page};
@@ -35,6 +36,7 @@ pub(super) fn report_outcome(page: &mut Page<'_>) {
         "yes" => "dues-saved",
         "corrected" => "correction-saved",
         "waiting" => "correction-waits",
+        "no" => "correction-discarded",
         _ => return,
     };
     page.success(req.t(key));
@@ -148,13 +150,20 @@ pub(super) async fn waiting<'a>(
 ) -> Result<Vec<(WaitingCorrection, Form<'a>)>, Refusal> {
     let req = page.req;
     let cx = req.services();
-    if let Ok(id) = req.form_value("correction").parse() {
+    if let Ok(id) = req.form_value("correction").parse::<u32>() {
+        let reason = Form::about(req, "confirm-correction", id).text(DISCARD_REASON);
+        // The Enter key in the reason's field presses the first button, which would confirm.
         let confirm = req.form_value("form").starts_with("confirm-correction")
+            && reason.is_empty()
             && req.form_value("button") != "discard-correction";
         let result = Box::pin(accounts::answer_correction(
             cx,
             group,
-            CorrectionAnswer { id, confirm },
+            CorrectionAnswer {
+                id,
+                confirm,
+                reason,
+            },
         ))
         .await;
         finish(page, result, if confirm { "corrected" } else { "no" });
@@ -169,6 +178,7 @@ pub(super) async fn waiting<'a>(
         let mut form = Form::about(req, kind, correction.id);
         form.hidden_field("correction", correction.id);
         if correction.may_confirm {
+            form.optional(|form| form.line(DISCARD_REASON, MAX_TITLE));
             form.button("discard-correction");
         }
         all.push((correction, form));

@@ -205,6 +205,13 @@ impl Origin {
     }
 }
 
+fn is_repeat(ledger: &Ledger, request: &Line) -> bool {
+    ledger.waiting.values().any(|index| {
+        let other = &ledger.lines[*index];
+        other.event == request.event && other.by == request.by && other.reason == request.reason
+    })
+}
+
 async fn submit(
     cx: Context<'_>,
     group: &Group,
@@ -240,16 +247,16 @@ async fn submit(
         append(cx, group, &ledger, &lines).await?;
         return Ok(Corrected { is_waiting: false });
     }
-    let concerns = concerned(group, &change, &lines);
-    let mut request = Line::new(Event::Requested { change, concerns }, cx.now());
+    let event = Event::Requested {
+        concerns: concerned(group, &change, &lines),
+        change,
+        is_import: origin == Origin::Import,
+    };
+    let mut request = Line::new(event, cx.now());
     request.number = ledger.next_number();
     request.reason = reason;
     request.by = by;
-    let is_repeat = ledger.waiting.values().any(|index| {
-        let other = &ledger.lines[*index];
-        other.event == request.event && other.by == by && other.reason == request.reason
-    });
-    if is_repeat {
+    if is_repeat(&ledger, &request) {
         return Ok(Corrected { is_waiting: true });
     }
     if ledger.waiting.len() >= MAX_WAITING {
@@ -294,12 +301,16 @@ pub async fn answer_correction(
         return Err(Error::missing("not-waiting"));
     };
     if !answer.confirm {
+        if !answer.reason.is_empty() {
+            check_line("reason", &answer.reason, MAX_TITLE)?;
+        }
         let event = Event::Answered {
             request: answer.id,
             is_applied: false,
         };
         let mut line = Line::new(event, cx.now()).for_account(request.by);
         line.by = Some(seat);
+        line.reason = answer.reason;
         append(cx, group, &ledger, &[line]).await?;
         return Ok(Corrected { is_waiting: false });
     }

@@ -51,6 +51,9 @@ pub(super) enum Event {
     Requested {
         change: AccountChange,
         concerns: Vec<SeatId>,
+        /// Whether it has the shares and arrears from the founder's list.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_import: bool,
     },
     Answered {
         request: u32,
@@ -134,6 +137,27 @@ impl Line {
         self.ranges
             .get(place)
             .is_some_and(|(first, _)| *first <= account.0)
+    }
+
+    pub(super) const fn is_import(&self) -> bool {
+        matches!(
+            self.event,
+            Event::Requested {
+                is_import: true,
+                ..
+            }
+        )
+    }
+
+    /// Returns the number of the request that this line discards.
+    pub(super) const fn discarded(&self) -> Option<u32> {
+        match self.event {
+            Event::Answered {
+                request,
+                is_applied: false,
+            } => Some(request),
+            _ => None,
+        }
     }
 
     /// Names a request for a second member's agreement.

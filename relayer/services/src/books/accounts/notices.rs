@@ -1,9 +1,11 @@
-//! Asks about corrections and unclear payments, and reports corrections. No notice names another member's account.
+//! Asks about corrections and unclear payments, and reports corrections. No title names another member's account.
 
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::directory::has_accounts;
+use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::review::open_questions;
@@ -28,11 +30,17 @@ pub(in crate::books) async fn review_tasks(
     let mut waiting = visible(cx, home, &ledger).await?;
     waiting.retain(|(_, may_confirm)| *may_confirm);
     if let Some((last, _)) = waiting.last() {
-        let about = say!(cx.words, "dues-count-corrections", count = waiting.len());
+        let (what, about) = match last.is_import() {
+            true => ("confirm-opening-accounts", say!(cx.words, "opening-reason")),
+            false => (
+                "confirm-correction",
+                say!(cx.words, "dues-count-corrections", count = waiting.len()),
+            ),
+        };
         all.push(Notice::need(
             cx,
             home,
-            "confirm-correction",
+            what,
             &last.number.to_string(),
             about,
             dues_page,
@@ -73,38 +81,48 @@ pub(crate) async fn updates(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
             rate: Some(rate), ..
         } = &line.event
     {
-        add(
-            line,
-            wording::usual_rate(cx, group, rate),
-            dues_page.clone(),
-        );
+        add(line, wording::usual_rate(cx, group, rate), dues_page);
     }
     let lines = ledger.lines_of(seat);
     let is_correction =
         |line: &Line| !line.reason.is_empty() || line.by.is_some() && line.amount < 0;
-    if let Some(line) = lines.iter().copied().rfind(|line| is_correction(line)) {
+    if let Some(line) = lines
+        .iter()
+        .copied()
+        .rfind(|line| is_correction(line) && line.discarded().is_none())
+    {
         add(
             line,
             say!(cx.words, "update-account-corrected"),
             account_path(group, seat),
         );
     }
-    if let Some(line) = lines.iter().copied().rfind(|line| {
-        matches!(
-            line.event,
-            Event::Answered {
-                is_applied: false,
-                ..
-            }
-        )
-    }) {
-        add(
-            line,
-            say!(cx.words, "update-correction-discarded"),
-            dues_page,
-        );
-    }
+    all.extend(discard(cx, group, &ledger, seat));
     Ok(all)
+}
+
+/// Reports that somebody else has lately discarded a member's request, with their reason.
+fn discard(cx: Context<'_>, group: &Group, ledger: &Ledger, seat: SeatId) -> Option<Notice> {
+    let mut lines = ledger.lines_of(seat).into_iter();
+    let answer = lines.rfind(|line| line.discarded().is_some())?;
+    if RECENT.after(answer.at) <= cx.now() || answer.by == Some(seat) {
+        return None;
+    }
+    let request = ledger
+        .lines
+        .iter()
+        .rfind(|line| Some(line.number) == answer.discarded());
+    let title = match request.is_some_and(Line::is_import) {
+        true => say!(cx.words, "opening-accounts-discarded"),
+        false => say!(cx.words, "update-correction-discarded"),
+    };
+    let key = format!("dues/{}/{}", group.address(), answer.number);
+    let path = paths::below(group.address(), "dues");
+    let mut notice = Notice::update(cx, group, key, title, path, answer.at);
+    if !answer.reason.is_empty() {
+        notice.details.push(cx.words.quoted(&answer.reason));
+    }
+    Some(notice)
 }
 
 /// Leads a former member to each account that still has a balance.

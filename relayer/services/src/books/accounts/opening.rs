@@ -150,6 +150,7 @@ fn released_charges(cx: Context<'_>, group: &Group, rates: &Rates) -> Vec<Line> 
                     Event::Requested {
                         change,
                         concerns: Vec::new(),
+                        is_import: false,
                     },
                     now,
                 ));

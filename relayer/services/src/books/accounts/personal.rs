@@ -50,8 +50,15 @@ fn with_reason(lines: &[Line], own: [SeatId; 2]) -> Vec<u32> {
         .iter()
         .filter(|line| matches!(line.event, Event::Credit(_)) && is_own(line));
     let credits = Vec::from_iter(credits.map(|line| &line.event));
-    let found = lines
-        .iter()
-        .filter(|line| !line.reason.is_empty() && (is_own(line) || credits.contains(&&line.event)));
+    let own_lines = lines.iter().filter(|line| is_own(line));
+    let numbers = Vec::from_iter(own_lines.map(|line| line.number));
+    let discards_own = |line: &Line| {
+        line.discarded()
+            .is_some_and(|request| numbers.contains(&request))
+    };
+    let found = lines.iter().filter(|line| {
+        !line.reason.is_empty()
+            && (is_own(line) || discards_own(line) || credits.contains(&&line.event))
+    });
     found.map(|line| line.number).collect()
 }

@@ -216,12 +216,15 @@ pub struct WaitingCorrection {
     pub may_confirm: bool,
 }
 
-#[derive(Debug, Clone, Copy, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CorrectionAnswer {
     pub id: u32,
     /// False discards the correction.
     pub confirm: bool,
+    /// Why it is discarded, for the correction's author to read.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub reason: String,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

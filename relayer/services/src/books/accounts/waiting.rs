@@ -69,6 +69,9 @@ pub async fn waiting_corrections(
         .map(|(request, may_confirm)| WaitingCorrection {
             id: request.number,
             heading: match request.by {
+                Some(seat) if request.is_import() => {
+                    say!(cx.words, "opening-accounts-by", name = directory.name(seat))
+                }
                 Some(seat) => say!(cx.words, "correction-by", name = directory.name(seat)),
                 None => say!(cx.words, "correction-prepared"),
             },
@@ -81,7 +84,10 @@ pub async fn waiting_corrections(
 /// A member without an office learns only whether an account is her own or the author's.
 fn details(effects: Effects<'_>, directory: &Directory<'_>, request: &Line) -> Vec<String> {
     let Effects { cx, group, .. } = effects;
-    let Event::Requested { change, concerns } = &request.event else {
+    let Event::Requested {
+        change, concerns, ..
+    } = &request.event
+    else {
         return Vec::new();
     };
     let own = own_accounts(cx, group);

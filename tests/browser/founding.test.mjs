@@ -55,3 +55,10 @@ step('the officers take office and open the books, without a vote', async (t) =>
   assert.equal(await countVotes(fay, CLUB), 0);
   assert.deepEqual([...log.jargon], []);
 });
+
+step("the page of a link that can't be used loads again for a newer link", async () => {
+  const used = await linkFor(fay);
+  await ben.opens(used);
+  assert.equal(await ben.page.locator('#join').count(), 0);
+  await Promise.all([ben.page.waitForEvent('load'), ben.page.evaluate(() => void (location.hash = 'newer'))]);
+});

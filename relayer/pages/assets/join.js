@@ -38,6 +38,3 @@ function askForCode() {
     location.hash = field.value.replace(/\s/g, '').split(/#|%23/).pop() ?? '';
   });
 }
-
-// Opening a newer link to the same invitation changes only the fragment.
-addEventListener('hashchange', () => location.reload());

@@ -100,6 +100,7 @@ const ASSETS: &[Asset] = &[
     asset!("webauthn.js", SCRIPT),
     asset!("private-key.js", SCRIPT),
     asset!("join.js", SCRIPT),
+    asset!("newer-link.js", SCRIPT),
     asset!("recovery-code.js", SCRIPT),
 ];
 

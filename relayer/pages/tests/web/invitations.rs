@@ -93,7 +93,8 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
     coop.wait(14 * DAY).await;
     coop.try_to_join(&old[2], "Cy")
         .await
-        .shows(200, "has expired");
+        .shows(200, "has expired")
+        .shows(200, "/newer-link.js");
 
     // Only Cy needs a new link, and this one is on paper.
     coop.eve

@@ -5,6 +5,7 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::StoredList;
+use folkmoot_services::deciding::offices;
 use folkmoot_services::invitations::routes::JoinRequest;
 use folkmoot_services::invitations::{self, ProposedList, requests};
 use folkmoot_services::permissions::Operation;
@@ -73,10 +74,7 @@ impl<'a> Invite<'a> {
         let link = requests::link(cx, group, &req.site.settings.origin)?;
         Ok(Some(Self {
             req,
-            about: req.t(match invitations::is_membership_officer(cx, group) {
-                true => "invite-as-officer",
-                false => "invite-by-vote",
-            }),
+            about: who_admits(req, group),
             review,
             form,
             requests: waiting,
@@ -85,6 +83,27 @@ impl<'a> Invite<'a> {
                 .map(|link| (link.clone(), Figure::qr_code(req.t("scan-to-ask"), &link))),
         }))
     }
+}
+
+fn who_admits(req: &RequestContext, group: &Group) -> String {
+    if invitations::is_membership_officer(req.services(), group) {
+        return req.t("invite-as-officer");
+    }
+    let admitting = offices::all(group).filter_map(|(rule, office)| {
+        let left = offices::left(group, rule, office).admissions?;
+        (office.can_act && left > 0).then_some((office, left))
+    });
+    let Some((office, left)) = admitting.max_by_key(|(_, left)| *left) else {
+        return req.t("invite-by-vote");
+    };
+    let name = req.words.preset_label(&office.office);
+    let people = say!(req.words, "count-people", count = left);
+    say!(
+        req.words,
+        "invite-by-office",
+        office = name,
+        people = people
+    )
 }
 
 /// Each request's checkbox is named by its ID.

@@ -96,6 +96,7 @@ hint-invitees = One person per line: their name and email address. You can paste
 or-upload-list = Or upload a spreadsheet or contacts file
 submit-invite = Review the list
 invite-by-vote = The group votes once on the whole list. You then send everybody a link.
+invite-by-office = The { $office } can admit up to { $people }, and members have a week to appeal. The members vote on a longer list. You then send everybody a link.
 invite-as-officer = As the membership officer, you approve the list yourself. You then send everybody a link.
 act-invite = Approve invitations
 admit-one-by-one = Admit people one at a time

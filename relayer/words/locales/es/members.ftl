@@ -96,6 +96,7 @@ hint-invitees = Una persona por línea: su nombre y su correo. Puedes pegar celd
 or-upload-list = O sube una hoja de cálculo o un archivo de contactos
 submit-invite = Revisar la lista
 invite-by-vote = El grupo vota una sola vez sobre toda la lista. Después envías un enlace a cada persona.
+invite-by-office = El cargo «{ $office }» puede admitir hasta a { $people }, y los miembros tienen una semana para recurrir. Una lista más larga la votan los miembros. Después envías un enlace a cada persona.
 invite-as-officer = Como responsable de admisiones, apruebas tú la lista. Después envías un enlace a cada persona.
 act-invite = Aprobar invitaciones
 admit-one-by-one = Admitir a personas de una en una

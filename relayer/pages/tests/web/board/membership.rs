@@ -95,6 +95,9 @@ async fn an_expulsion_takes_effect_after_a_lost_appeal_and_never_reaches_a_direc
 #[tokio::test]
 async fn the_board_invites_up_to_its_yearly_number() {
     let mut shop = Shop::open().await;
+    shop.page(MAYA, "invitations")
+        .await
+        .shows(200, "The board can admit up to 2 people");
     let two = [(
         "members",
         "Ivy Lane;ivy@example.org\nJo Reed;jo@example.org",
@@ -110,6 +113,9 @@ async fn the_board_invites_up_to_its_yearly_number() {
         .await
         .shows(200, "Ivy Lane")
         .shows(200, APPEAL);
+    shop.page(MAYA, "invitations")
+        .await
+        .shows(200, "The group votes once");
     let third = [("members", "Lee Park;lee@example.org")];
     shop.page(MAYA, "invitations")
         .await

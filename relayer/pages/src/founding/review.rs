@@ -1,6 +1,10 @@
 //! Shows the founder how the list of members was read, and asks who the officers are.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
+use folkmoot_input::members::ListedOffice;
+use folkmoot_presets::officers::BOARD;
 use folkmoot_services::founding::PersonDetails;
 use folkmoot_services::secret::id_of;
 use folkmoot_words::say;
@@ -121,13 +125,44 @@ impl Review<'_> {
         self.draft.members.all.len() > MAX_OPTIONS
     }
 
+    /// Many lists call only the ordinary directors "director", although the officers are on the board too.
+    fn outside_board(&self) -> Option<String> {
+        let words = &self.req.words;
+        let officers = &self.draft.officers;
+        let directors = officers.filled().filter(|row| row.role == BOARD);
+        let directors = BTreeSet::from_iter(directors.map(|row| &row.person));
+        let everybody = BTreeSet::from_iter(officers.filled().map(|row| &row.person));
+        let names = Vec::from_iter(
+            everybody
+                .difference(&directors)
+                .map(|name| words.foreign(name)),
+        );
+        (!directors.is_empty() && !names.is_empty())
+            .then(|| say!(words, "wizard-outside-board", names = words.list(names)))
+    }
+
+    /// Whether somebody with this title has been given fewer offices than the list names.
+    fn is_unassigned(&self, title: &str) -> bool {
+        let is_title = |office: &ListedOffice| matches!(office, ListedOffice::Other(other) if other.to_lowercase() == title);
+        self.draft.members.all.iter().any(|member| {
+            let listed = &member.row.details.offices;
+            let chosen = self
+                .draft
+                .officers
+                .filled()
+                .filter(|row| row.person == member.label);
+            listed.iter().any(is_title) && chosen.count() < listed.len()
+        })
+    }
+
     fn unknown_titles(&self) -> Option<String> {
         let words = &self.req.words;
         let officers = &self.draft.officers;
         let unused = officers
             .unknown
             .iter()
-            .filter(|title| officers.filled().all(|row| row.role != **title));
+            .filter(|title| officers.filled().all(|row| row.role != **title))
+            .filter(|title| self.is_unassigned(title));
         let titles = Vec::from_iter(unused.map(|title| words.quoted(title)));
         (!titles.is_empty())
             .then(|| say!(words, "wizard-unknown-offices", titles = words.list(titles)))

@@ -362,3 +362,21 @@ async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
     };
     assert_eq!(changes, &[expected]);
 }
+
+#[tokio::test]
+async fn the_founder_sees_a_misspelt_title_until_it_is_corrected_and_who_isnt_on_the_board() {
+    let club = Club::open().await;
+    let mut eve = describe(&club).await;
+    let list = "Name;Email;Office\nJo;jo@example.org;Tresurer\nAl;al@example.org;Director";
+    press(&mut eve, "next", &[("own-name", "Eve"), ("members", list)])
+        .await
+        .shows(200, "also has “tresurer”");
+    press(
+        &mut eve,
+        "more-officers",
+        &[("first-officer-0-role", "treasurer")],
+    )
+    .await
+    .shows(200, "Not on the board: Jo.")
+    .lacks("also has “");
+}

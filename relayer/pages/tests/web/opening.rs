@@ -187,6 +187,9 @@ async fn a_joining_date_is_shown_and_can_be_corrected_but_gives_no_vote() {
     )
     .await;
     site.wait(60).await;
+    maya.open(&format!("/groups/{group}"))
+        .await
+        .shows(200, "One office is waiting for its holder to join");
     let mut members = site.club.invite(&mut maya, &group, &["Tom", "Priya"]).await;
     let priya = &mut members[1];
     priya

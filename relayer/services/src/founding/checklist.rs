@@ -95,9 +95,21 @@ impl Steps<'_> {
                 is_vacant.then(|| say!(cx.words, "first-status-no-officers")),
             );
         }
-        let status = self
-            .wait()
-            .unwrap_or_else(|| say!(cx.words, "first-status-reserved", count = count));
+        let absent = reservations(group, cx.now())
+            .filter(|reservation| reservation.seat.is_none())
+            .count();
+        let mut sentences = Vec::new();
+        if absent < count {
+            sentences.push(say!(
+                cx.words,
+                "first-status-reserved",
+                count = count - absent
+            ));
+        }
+        if absent > 0 {
+            sentences.push(say!(cx.words, "first-status-absent", count = absent));
+        }
+        let status = self.wait().unwrap_or_else(|| sentences.join(" "));
         self.step("officers", "officers", Some(status))
     }
 

@@ -46,6 +46,7 @@ wizard-nobody = Nobody yet
 wizard-term-ends = Term ends
 wizard-more-officers = Add board members or other officers
 wizard-unknown-offices = Your list also has { $titles }. Such a title becomes an office only if you choose it below.
+wizard-outside-board = Not on the board: { $names }. If they vote on the board, add them as board members too.
 fault-first-term-over = This term ended on { $day }. If they are still in office, enter the day of your next election.
 fault-first-term-long = This term ends on { $day }, but the rules allow it only until { $latest }.
 fault-first-officers-many = You can fill { $limit } offices, but have chosen { $count }.
@@ -148,6 +149,10 @@ first-status-reserved = { $count ->
     [one] One office is
    *[other] { $count } offices are
     } waiting for the members' confirmation.
+first-status-absent = { $count ->
+    [one] One office is waiting for its holder
+   *[other] { $count } offices are waiting for their holders
+    } to join.
 first-status-drafted = The treasurer has yet to check the founder's figures.
 first-status-balance-waits = A second member has yet to confirm the balance.
 first-status-accounts-wait = A second member has yet to confirm the shares and arrears.

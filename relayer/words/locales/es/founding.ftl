@@ -46,6 +46,7 @@ wizard-nobody = Nadie todavía
 wizard-term-ends = Fin del mandato
 wizard-more-officers = Añadir miembros del consejo u otros cargos
 wizard-unknown-offices = Tu lista también tiene { $titles }. Un título así solo será un cargo si lo eliges abajo.
+wizard-outside-board = No están en el consejo: { $names }. Si votan en él, añádelos también como miembros del consejo.
 fault-first-term-over = Este mandato terminó el { $day }. Si sigue en el cargo, indica el día de la próxima elección.
 fault-first-term-long = Este mandato termina el { $day }, pero las reglas solo lo permiten hasta el { $latest }.
 fault-first-officers-many = Puedes cubrir { $limit } cargos, pero has elegido { $count }.
@@ -148,6 +149,10 @@ first-status-reserved = { $count ->
     [one] Un cargo espera
    *[other] { $count } cargos esperan
     } la confirmación de los miembros.
+first-status-absent = { $count ->
+    [one] Un cargo espera a que se una su titular.
+   *[other] { $count } cargos esperan a que se unan sus titulares.
+    }
 first-status-drafted = La tesorería aún debe revisar las cifras iniciales.
 first-status-balance-waits = Otro miembro aún debe confirmar el saldo.
 first-status-accounts-wait = Otro miembro aún debe confirmar las aportaciones y los atrasos.

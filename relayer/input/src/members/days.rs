@@ -3,16 +3,35 @@
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
 
-use crate::fold::words;
+use crate::fold::{is_listed, words};
 use crate::statement::DateOrder;
 use crate::statement::dates::{Written, month_called};
 
 /// A spreadsheet shows an unformatted date as the number of days since this one.
 const SPREADSHEET_EPOCH: Date = date(1899, 12, 30);
 const YEARS: std::ops::RangeInclusive<i16> = 1900..=2200;
+const RANGE_MARKS: [&str; 6] = [" - ", "–", "—", " to ", " a ", " bis "];
+const FILLERS: &str = "de agm annual meeting until since hasta desde bis seit";
 
-/// Internal. Returns the first and the last day of a date, a month, a year or a range of years.
+/// Internal. Returns the first and the last day of a date, a month, a year or a range of them.
 pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
+    // A bare hyphen is tried last, because `2019-May-21` is one day.
+    range(cell, &RANGE_MARKS, order)
+        .or_else(|| period(cell, order))
+        .or_else(|| range(cell, &["-"], order))
+}
+
+/// Reads `May 2025 to May 2028`.
+fn range(cell: &str, marks: &[&str], order: DateOrder) -> Option<(Date, Date)> {
+    marks.iter().find_map(|mark| {
+        let (from, to) = cell.split_once(*mark)?;
+        let (first, _) = period(from.trim(), order)?;
+        let (_, last) = period(to.trim(), order)?;
+        (first <= last).then_some((first, last))
+    })
+}
+
+fn period(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
     if let Some(written) = Written::parse(cell) {
         return written.date(order).map(|day| (day, day));
     }
@@ -21,14 +40,20 @@ pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
         return Some((day, day));
     }
     let mut words = words(cell);
-    words.retain(|word| word != "de" && word != "agm");
+    words.retain(|word| !is_listed(FILLERS, word));
     let year = |word: &str| word.parse::<i16>().ok().filter(|year| YEARS.contains(year));
     let month = |word: &str| word.parse::<i16>().ok().or_else(|| month_called(word));
     let (year, month) = match words.as_slice() {
         [only] => return year(only).map(|year| (date(year, 1, 1), date(year, 12, 31))),
         [first, second] => match (year(first), year(second)) {
             (Some(from), Some(to)) => return Some((date(from, 1, 1), date(to, 12, 31))),
-            (Some(year), None) => (year, month(second)?),
+            (Some(year), None) => match month(second)? {
+                // `2025-28` is a range of years, but `2011-12` is a month.
+                end @ 13..=99 if end > year % 100 => {
+                    return Some((date(year, 1, 1), date(year - year % 100 + end, 12, 31)));
+                }
+                month => (year, month),
+            },
             (None, Some(year)) => (year, month(first)?),
             // Excel writes May 2028 as `May-28`.
             (None, None) if cell.contains('-') && second.len() == 2 => {

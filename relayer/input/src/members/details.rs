@@ -6,26 +6,34 @@ use super::offices::{BOARD, ListedOffice, offices_in};
 use super::values::{NO, YES, standing_in_table};
 use crate::fold::{is_listed, key, words};
 
-const OFFICE: &str =
-    "office offices officer officeheld boardrole boardposition committeerole cargo cargos amt";
+const OFFICE: &str = "office offices officer officeheld boardrole boardposition committeerole cargo cargos amt \
+    officerrole officerposition committeeposition positionheld";
 /// Read as the office only if the column names one of the usual offices.
 const MAYBE_OFFICE: &str =
     "role roles position post title function rol puesto funktion fonction functie";
 const TERM_END: &str = "termends termend termenddate endofterm termexpires termexpiry termexpiration termuntil \
-    officeuntil inofficeuntil findelmandato findemandato mandatohasta amtszeitbis findemandat";
+    officeuntil inofficeuntil findelmandato findemandato mandatohasta amtszeitbis findemandat termending \
+    termendson termexpirydate termexpirationdate boardtermends";
 /// Read as the end of a term only if nobody but officers has one. Otherwise it may end a membership.
-const MAYBE_TERM_END: &str = "until term ends enddate expires hasta mandato bis";
+const MAYBE_TERM_END: &str =
+    "until term ends enddate expires hasta mandato bis termofoffice boardterm currentterm";
 const JOINED: &str = "joined joinedon joindate datejoined joiningdate dateofjoining yearjoined membersince since \
     admitted dateadmitted admissiondate alta fechadealta fechaalta fechadeingreso sociodesde miembrodesde eintritt \
-    eintrittsdatum mitgliedseit datedadhesion lidsinds";
+    eintrittsdatum mitgliedseit datedadhesion lidsinds joineddate dateofadmission dateofentry entrydate \
+    membershipdate membershipstart membershipstartdate beitritt beitrittsdatum";
 const SHARE: &str = "sharecapital capital capitalpaid paidincapital shareamount sharepaid sharebalance share \
-    membershare equity memberequity equitypaid capitalsocial aportacion geschaftsguthaben einlage";
+    membershare equity memberequity equitypaid capitalsocial aportacion geschaftsguthaben einlage \
+    sharecapitalpaid paidupcapital capitalaccount capitalcontribution equitybalance valueofshares";
 /// Such a column may count shares instead of money.
 const SHARES: &str = "shares sharesheld numberofshares noofshares shareholding participaciones aportaciones anteile \
-    geschaftsanteile partssociales";
+    geschaftsanteile partssociales sharesowned membershares";
 const OWED: &str = "owes owed owing arrears amountowed amountowing duesowed duesowing rentarrears outstanding \
     outstandingbalance balancedue balanceowed amountdue pastdue overdue unpaid unpaiddues debe deuda atrasos \
-    cuotaspendientes ruckstand arrieres impayes achterstand";
+    cuotaspendientes ruckstand arrieres impayes achterstand duesoutstanding outstandingdues duesarrears \
+    duesinarrears amountoutstanding balanceowing totalowed totaldue feesowed subsowed subsowing rentowed";
+/// In a column of arrears, these mean 0.
+const SETTLED: &str =
+    "paid paidup paidinfull uptodate current ok no nothing pagado aldia alcorriente bezahlt ajour";
 const NOTHING: &str = "na none nil unknown tbd tbc";
 const TOTAL: &str = "total totals subtotal grandtotal sum suma totales summe gesamt totaal";
 
@@ -69,10 +77,17 @@ fn filled(row: &Row, column: usize) -> Option<&str> {
     })
 }
 
-/// Returns the columns that have one of these headings, the best first. A heading may end in a currency or a year.
+/// Returns the columns that have one of these headings, the best first. A heading may end in a currency or a date.
 fn headed(headings: &Headings<'_>, list: &str) -> Vec<usize> {
     let keys = Vec::from_iter(headings.cells.iter().map(|heading| {
         let mut words = words(heading.split('(').next().unwrap_or_default());
+        // As in `Arrears at 31 Dec 2026`.
+        let date_start = words
+            .iter()
+            .position(|word| is_listed("at as al per", word));
+        if let Some(start) = date_start.filter(|_| heading.contains(char::is_numeric)) {
+            words.truncate(start);
+        }
         words.retain(|word| {
             !is_listed("eur usd gbp chf cad aud", word) && word.parse::<u16>().is_err()
         });
@@ -121,7 +136,7 @@ impl DetailColumns {
             found.share = holding(SHARES, has_digit);
             found.may_count_shares = found
                 .share
-                .is_some_and(|column| cells(column).all(|cell| cell.parse::<u32>().is_ok()));
+                .is_some_and(|column| cells(column).all(may_be_count));
         }
         if found.term_end.is_none() {
             found.term_end = holding(MAYBE_TERM_END, has_digit).filter(|column| {
@@ -169,9 +184,20 @@ impl DetailColumns {
             joined: cell(self.joined),
             share: cell(self.share),
             may_count_shares: self.may_count_shares,
-            owed: cell(self.owed),
+            owed: cell(self.owed).filter(|cell| !is_listed(SETTLED, &key(cell))),
         }
     }
+}
+
+/// `1,000` and `2.5` may count shares. A currency or two decimals show that a cell is money.
+fn may_be_count(cell: &str) -> bool {
+    let has_cents = cell
+        .rsplit_once(['.', ','])
+        .is_some_and(|(_, decimals)| decimals.len() == 2);
+    let is_plain = |character: char| {
+        character.is_ascii_digit() || character.is_whitespace() || ".,'".contains(character)
+    };
+    !has_cents && cell.chars().all(is_plain)
 }
 
 fn is_total(label: &str) -> bool {

@@ -7,23 +7,25 @@ const SYNONYMS: [(&str, &str); 4] = [
     (
         "chair",
         "chair chairman chairwoman chairperson cochair president copresident presidente presidenta presidencia \
-         vorsitz vorsitzender vorsitzende voorzitter",
+         clubchair clubpresident 1vorsitzender 1vorsitzende vorsitz vorsitzender vorsitzende voorzitter",
     ),
     (
         "secretary",
         "secretary honsecretary honsec companysecretary secretario secretaria secretaire schriftfuhrer \
-         schriftfuhrerin secretaris",
+         schriftfuhrerin secretaris honorarysecretary clubsecretary generalsecretary",
     ),
     (
         "treasurer",
         "treasurer hontreasurer cotreasurer tesorero tesorera tesoreria tresorier tresoriere kassenwart \
-         kassenwartin schatzmeister schatzmeisterin penningmeester",
+         kassenwartin schatzmeister schatzmeisterin penningmeester honorarytreasurer clubtreasurer \
+         kassierer kassiererin",
     ),
     ("board", BOARD),
 ];
 pub const BOARD: &str = "board boardmember boardofdirectors director directors directoratlarge memberatlarge trustee \
     committee committeemember junta juntadirectiva consejo consejorector consejero consejera vocal vorstand \
-    vorstandsmitglied administrateur administratrice bestuur bestuurslid";
+    vorstandsmitglied administrateur administratrice bestuur bestuurslid managementcommittee boardoftrustees \
+    beisitzer beisitzerin";
 const NO_OFFICE: &str =
     "member members ordinarymember none no na socio socia miembro ninguno mitglied membre lid";
 
@@ -51,6 +53,18 @@ fn all_usual(part: &str) -> Option<Vec<ListedOffice>> {
     words.iter().map(|word| usual(word)).collect()
 }
 
+fn title(part: &str) -> Vec<ListedOffice> {
+    all_usual(part).unwrap_or_else(|| vec![ListedOffice::Other(part.trim().to_owned())])
+}
+
+/// Splits `Vice chair and director`, but not `Health and safety officer`.
+fn pair(part: &str) -> Option<Vec<ListedOffice>> {
+    let mut joins = [" and ", " & ", " y ", " - ", " – "].into_iter();
+    let (first, second) = joins.find_map(|join| part.split_once(join))?;
+    let has_usual = all_usual(first).is_some() || all_usual(second).is_some();
+    has_usual.then(|| [title(first), title(second)].concat())
+}
+
 pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
     let mut all = Vec::new();
     if is_listed(NO_OFFICE, &key(cell)) {
@@ -62,8 +76,7 @@ pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
         if is_ending || is_listed(NO_OFFICE, &key(part)) {
             continue;
         }
-        let other = || vec![ListedOffice::Other(part.trim().to_owned())];
-        all.extend(all_usual(part).unwrap_or_else(other));
+        all.extend(pair(part).unwrap_or_else(|| title(part)));
     }
     all
 }

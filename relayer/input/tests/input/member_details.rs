@@ -24,6 +24,12 @@ fn a_cell_can_name_several_offices() {
             "Vice-chair, trustee",
             vec![Other("Vice-chair".into()), Usual("board")],
         ),
+        (
+            "Vice chair & Director",
+            vec![Other("Vice chair".into()), Usual("board")],
+        ),
+        ("Health and safety", vec![Other("Health and safety".into())]),
+        ("Honorary Treasurer", vec![Usual("treasurer")]),
         ("N/A", vec![]),
         ("Member", vec![]),
     ] {
@@ -76,10 +82,17 @@ fn a_date_may_be_a_month_or_a_year() {
         "2028-05",
         "mayo de 2028",
         "46904",
+        "2028-May-31",
+        "June 2025 – May 2028",
+        "2025-06-01 - 2028-05-31",
+        "1/6/2025-31/5/2028",
+        "until May 2028",
     ] {
         let (_, last) = days_in(cell, DateOrder::DayFirst).unwrap();
         assert_eq!(last.to_string(), "2028-05-31", "{cell}");
     }
+    let (first, last) = days_in("2025-28", DateOrder::DayFirst).unwrap();
+    assert_eq!((first.year(), last.year()), (2025, 2028));
     for cell in ["May 28", "next AGM", "2028-13", "3 years"] {
         assert_eq!(days_in(cell, DateOrder::DayFirst), None, "{cell}");
     }
@@ -106,4 +119,13 @@ fn amounts_are_read_as_spreadsheets_format_them() {
     ] {
         assert_eq!(format.read_cell(cell).ok(), cents, "{cell}");
     }
+}
+
+#[test]
+fn arrears_may_have_a_dated_heading_and_say_paid() {
+    let read = rows(
+        "Name;Email;Arrears as at 31 Dec 2026\nJo;jo@example.org;5\nAl;al@example.org;Paid up",
+    );
+    assert_eq!(read[0].details.owed.as_deref(), Some("5"));
+    assert_eq!(read[1].details.owed, None);
 }

@@ -5,10 +5,8 @@ use std::collections::HashMap;
 use folkmoot_input::AmountFormat;
 use folkmoot_input::members::{Member, days_in, order_of_days};
 use folkmoot_input::statement::DateOrder;
-use folkmoot_services::books::date_of;
-use folkmoot_services::founding::{Listed, PersonDetails, check_joining_date};
+use folkmoot_services::founding::{Listed, PersonDetails, read_joining_date};
 use folkmoot_words::say;
-use jiff::ToSpan;
 use jiff::civil::Date;
 
 use crate::books::accounts::fields::amount;
@@ -151,7 +149,7 @@ impl Notation<'_> {
                 joined_on: cells
                     .joined
                     .as_deref()
-                    .map(|cell| self.joining_date(cell))
+                    .map(|cell| read_joining_date(self.req.services(), cell, self.order))
                     .transpose()?,
                 share: cells
                     .share
@@ -172,25 +170,11 @@ impl Notation<'_> {
             .ok_or_else(|| say!(words, "fault-listed-day", cell = words.quoted(cell)))
     }
 
-    fn joining_date(&self, cell: &str) -> Result<String, String> {
-        let cx = self.req.services();
-        let (mut day, _) = self.days(cell)?;
-        // In a joining date, the year `85` is 1985.
-        let has_century = cell.contains(&day.year().to_string()) || cell.parse::<u32>().is_ok();
-        if !has_century && day.year() > date_of(cx, cx.now()).year() + 1 {
-            day = day.saturating_sub(100.years());
-        }
-        check_joining_date(cx, &day.to_string()).map(|day| day.to_string())
-    }
-
     fn share(&self, cell: &str) -> Result<i64, String> {
         let units = match self.share_value {
             Some(value) => {
-                let total = cell
-                    .parse::<i64>()
-                    .ok()
-                    .and_then(|count| count.checked_mul(value.cast_signed()));
-                total.ok_or_else(|| self.req.t("fault-amount-large"))?
+                let total = self.amount(cell)?.checked_mul(value.cast_signed());
+                total.ok_or_else(|| self.req.t("fault-amount-large"))? / self.amount("1")?
             }
             None => self.amount(cell)?,
         };

@@ -1,12 +1,16 @@
 //! The secretary's form for the days on which members joined the organisation.
 
+use folkmoot_input::members::order_of_days;
 use folkmoot_services::books::accounts::{Directory, MAX_PARTS};
-use folkmoot_services::founding::{JoiningDate, check_joining_date, set_joining_dates};
+use folkmoot_services::founding::{JoiningDate, read_joining_date, set_joining_dates};
 use folkmoot_services::permissions::Operation;
+use folkmoot_words::say;
 
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, FormScreen, Page};
+
+const SEPARATORS: [char; 3] = [':', '\t', ';'];
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
@@ -15,13 +19,23 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let directory = Directory::new(cx, group);
     let mut page = Page::named(req, "joining-dates");
     let mut form = Form::new(req, "joining-dates");
+    let typed = form.text("joining-dates");
+    let rows = typed
+        .lines()
+        .filter_map(|line| line.rsplit_once(SEPARATORS));
+    let order = order_of_days(&Vec::from_iter(rows.map(|(_, day)| day.trim())));
     let dates = form.rows("joining-dates", 1..=MAX_PARTS, |line, _| {
         let (name, day) = line
-            .rsplit_once([':', '\t', ';'])
+            .rsplit_once(SEPARATORS)
             .ok_or_else(|| req.t("hint-joining-dates"))?;
         let day = match day.trim() {
             "" => None,
-            day => Some(check_joining_date(cx, day)?.to_string()),
+            day => {
+                let order = order.or_else(|_| order_of_days(&[day])).map_err(|cell| {
+                    say!(req.words, "fault-date-order", cell = req.words.quoted(cell))
+                })?;
+                Some(read_joining_date(cx, day, order)?)
+            }
         };
         Ok(JoiningDate {
             member: directory.find(name)?,

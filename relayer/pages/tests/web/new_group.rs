@@ -174,6 +174,13 @@ async fn a_doubtful_cell_is_asked_about_or_refused_with_its_row() {
         ),
         ("Shares", "3", None, 422, "seems to count shares"),
         ("Shares", "3", Some(("share-value", "25")), 200, "€75"),
+        (
+            "Shares",
+            "1,000",
+            Some(("share-value", "25")),
+            200,
+            "€25,000",
+        ),
         ("Share", "-3", None, 422, "t be negative"),
         ("Owes", "$3", None, 422, "as an amount in EUR"),
         (

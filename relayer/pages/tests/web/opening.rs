@@ -175,7 +175,7 @@ async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agre
 }
 
 #[tokio::test]
-async fn a_joining_date_is_shown_and_can_be_corrected_but_gives_no_vote() {
+async fn a_joining_date_is_shown_but_gives_no_vote() {
     let site = site().await;
     let (group, mut maya) = site.create_complete(&[], LIST).await;
     site.wait(15 * DAY).await;
@@ -205,7 +205,17 @@ async fn a_joining_date_is_shown_and_can_be_corrected_but_gives_no_vote() {
     maya.open(&at(&group, "proposals/1"))
         .await
         .shows(200, "id=\"form-vote\"");
+}
 
+#[tokio::test]
+async fn an_officer_corrects_joining_dates_as_a_spreadsheet_writes_them() {
+    let site = site().await;
+    let (group, mut members) = site
+        .found_complete(&[], &LIST.replace("Chair", "Secretary"))
+        .await;
+    let [maya, _, priya] = members.as_mut_slice() else {
+        panic!("three members have joined");
+    };
     let earlier = json!({ "dates": [{ "member": 3, "day": "1999-01-01" }] });
     assert_eq!(post(priya, &group, "joining-dates", earlier).await.0, 403);
     maya.open(&at(&group, "joining-dates")).await;
@@ -214,10 +224,13 @@ async fn a_joining_date_is_shown_and_can_be_corrected_but_gives_no_vote() {
         &[("joining-dates", "Priya Shah: 2031-05-04")],
     )
     .await
-    .shows(422, "must be from 1900-01-01 to 2026-01-16");
+    .shows(422, "must be from 1900-01-01 to 2026-01-01");
+    maya.send("joining-dates", &[("joining-dates", "Priya Shah: 4/5/21")])
+        .await
+        .shows(422, "the day or the month");
     maya.send(
         "joining-dates",
-        &[("joining-dates", "Priya Shah: 2021-05-04")],
+        &[("joining-dates", "Priya Shah: 4/5/21\nTom Becker\t20/6/19")],
     )
     .await
     .shows(200, "4 May 2021");

@@ -5,9 +5,12 @@
 use std::collections::BTreeMap;
 
 use folkmoot_api::msg::SeatView;
+use folkmoot_input::members::days_in;
+use folkmoot_input::statement::DateOrder;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
+use jiff::ToSpan;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -26,8 +29,20 @@ const FIRST_DAY: Date = Date::constant(1900, 1, 1);
 #[derive(Default, Serialize, Deserialize)]
 pub struct JoiningDates(BTreeMap<u32, String>);
 
+/// Reads a day, a month or a year as a list writes it, and returns a day such as `2019-05-01`. The error is a sentence.
+pub fn read_joining_date(cx: Context<'_>, cell: &str, order: DateOrder) -> Result<String, String> {
+    let (mut day, _) = days_in(cell, order)
+        .ok_or_else(|| say!(cx.words, "fault-listed-day", cell = cx.words.quoted(cell)))?;
+    // In a joining date, the year `85` is 1985.
+    let has_century = cell.contains(&day.year().to_string()) || cell.parse::<u32>().is_ok();
+    if !has_century && day.year() > date_of(cx, cx.now()).year() + 1 {
+        day = day.saturating_sub(100.years());
+    }
+    check_joining_date(cx, &day.to_string()).map(|day| day.to_string())
+}
+
 /// Refuses a day that is in the future, or before 1900. The error is a sentence.
-pub fn check_joining_date(cx: Context<'_>, day: &str) -> Result<Date, String> {
+fn check_joining_date(cx: Context<'_>, day: &str) -> Result<Date, String> {
     let today = date_of(cx, cx.now());
     let parsed = day.parse::<Date>().ok();
     parsed

@@ -24,7 +24,7 @@ pub use checklist::checklist;
 pub(crate) use invitees::SHUFFLED_SALT_PREFIX;
 pub use invitees::{FOUNDER_LIST, NewList, Person, check_people, founder_email};
 pub(crate) use invitees::{check_length, check_name};
-pub use joining_dates::{JoiningDates, check_joining_date, set_joining_dates};
+pub use joining_dates::{JoiningDates, read_joining_date, set_joining_dates};
 pub use new_group::{NewGroup, Sealed};
 pub(crate) use notices::notices;
 pub use officers::{confirm_officers, first_officers, officer_line, officers_for_invitee};

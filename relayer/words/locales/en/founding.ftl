@@ -132,6 +132,7 @@ field-joining-dates = Members and dates
 hint-joining-dates = Write a line such as “Jo Example: 2019-05-01” for each member. “Jo Example:” removes the date.
 submit-joining-dates = Save
 fault-joining-date = A joining date must be from 1900-01-01 to { $today }, but this is { $day }.
+fault-date-order = { $cell } could start with the day or the month. Write it like 2019-05-31.
 
 # The checklist
 first-steps = First steps

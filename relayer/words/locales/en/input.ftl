@@ -11,7 +11,7 @@ fault-day = Write a date as year, month and day, such as 2027-03-31.
 
 ## Problems in a list of members
 
-list-empty = The list has no members. Write a name and a wallet on each line.
+list-empty = The list has no members. Write one member on each line.
 list-more-problems = { $count ->
         [one] 1 more row has a problem.
        *[other] { $count } more rows have problems.

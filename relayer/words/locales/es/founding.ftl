@@ -132,6 +132,7 @@ field-joining-dates = Miembros y fechas
 hint-joining-dates = Escribe una línea como «Jo Ejemplo: 2019-05-01» por miembro. «Jo Ejemplo:» quita la fecha.
 submit-joining-dates = Guardar
 fault-joining-date = Una fecha de alta debe estar entre 1900-01-01 y { $today }, pero esta es { $day }.
+fault-date-order = { $cell } puede empezar por el día o por el mes. Escríbela como 2019-05-31.
 
 # The checklist
 first-steps = Primeros pasos

@@ -11,7 +11,7 @@ fault-day = Escribe la fecha con año, mes y día, por ejemplo 2027-03-31.
 
 ## Problems in a list of members
 
-list-empty = La lista no tiene miembros. Escribe un nombre y una cartera en cada línea.
+list-empty = La lista no tiene miembros. Escribe un miembro en cada línea.
 list-more-problems = { $count ->
         [one] Hay 1 fila más con problemas.
        *[other] Hay { $count } filas más con problemas.

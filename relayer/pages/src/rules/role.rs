@@ -168,7 +168,10 @@ fn filling(form: &mut Form<'_>, old: Option<Filling>) -> Option<Filling> {
         form.preset("filling", word);
     }
     let options = ways.map(|(way, word)| {
-        let label = say!(words, format!("filling-{word}"), time = words.time(window));
+        let label = match way {
+            Filling::Decision => say!(words, "rule-filling-decision"),
+            _ => say!(words, format!("filling-{word}"), time = words.time(window)),
+        };
         (way, word.to_owned(), label)
     });
     form.choice("filling", options)

@@ -409,3 +409,22 @@ async fn assert_swimmers_are_refused_as_newcomers(town: &Venture) {
         assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
     }
 }
+
+#[tokio::test]
+async fn a_proportion_can_be_typed_as_bylaws_write_it() {
+    let (site, [mut hana, ..], _) = Venture::clubs().await;
+    hana.open(&at(&site.hikers, "propose/rule")).await;
+    for (part, field, typed, shown) in [
+        ("procedure:ordinary", "rule-vote-share", "66 2/3%", "2/3"),
+        ("procedure:ordinary", "rule-vote-share", "¾", "75%"),
+        ("procedure:ordinary", "rule-vote-share", "66.67%", "2/3"),
+        ("procedure:ordinary", "rule-quorum", "33⅓ %", "1/3"),
+        ("procedure:ordinary", "rule-quorum", "50% + 1", "50.01%"),
+        ("elections", "demand-percent", "12,5", "12.5"),
+    ] {
+        edit(&mut hana, part, &[(field, typed)]).await;
+        open_part(&mut hana, part).await;
+        hana.shows(200, &format!("value=\"{shown}\""));
+        press(&mut hana, "edit-rules", &[], ("edit-rules", "table")).await;
+    }
+}

@@ -14,7 +14,7 @@ use super::fields;
 use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::ui::Form;
+use crate::ui::{Control, Form};
 
 /// The longest notice or counting period that the contract accepts.
 const MAX_DAYS: u64 = 90;
@@ -115,12 +115,28 @@ fn percent(
     least: u64,
 ) -> Option<Ratio> {
     let shown = old.map_or(0, |share| status::share_of(100, share));
-    form.preset(name, shown);
+    let exact = old
+        .filter(|share| *share != Ratio::LEAST)
+        .map(fields::format_share)
+        .unwrap_or_default();
+    let shown = exact
+        .strip_suffix('%')
+        .map_or_else(|| shown.to_string(), str::to_owned);
+    form.preset(name, &shown);
+    let typed = form.text(name);
+    let is_whole = typed.parse::<u64>().is_ok();
+    if let Some(share) =
+        fields::parse_share(&typed).filter(|share| !is_whole && *share != Ratio::LEAST)
+    {
+        form.field(name, Control::Number, |_| Ok(()));
+        form.in_sentence(name);
+        return if typed == shown { old } else { Some(share) };
+    }
     let percent = form.number(name, least..=100);
     form.in_sentence(name);
     match percent? {
         0 => None,
-        percent if u128::from(percent) == shown => old,
+        _ if typed == shown => old,
         percent => Ratio::new(percent, 100).ok(),
     }
 }

@@ -122,7 +122,7 @@ pub(super) fn needed_if<'v, T>(
     read.filter(|_| applies)
 }
 
-fn format_share(share: Ratio) -> String {
+pub(super) fn format_share(share: Ratio) -> String {
     if share == Ratio::LEAST {
         return "0%".to_owned();
     }
@@ -135,23 +135,48 @@ fn format_share(share: Ratio) -> String {
     format!("{}%", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-fn parse_share(typed: &str) -> Option<Ratio> {
-    let number = |text: &str| text.trim().parse::<u32>().ok().map(u64::from);
-    let (part, whole) = match typed.split_once('/') {
-        Some((part, whole)) => (number(part)?, number(whole)?),
-        None => {
-            let percent = typed.trim_end_matches('%').trim();
-            let (units, decimals) = percent.split_once(['.', ',']).unwrap_or((percent, ""));
-            let scale = [100, 1_000, WHOLE].get(decimals.len()).copied()?;
-            (number(&format!("{units}{decimals}"))?, scale)
-        }
+/// Returns the numerator and the denominator of `62.5%`, `2/3` or `66 2/3%`.
+fn parse_fraction(typed: &str) -> Option<(u64, u64)> {
+    let number = |text: &str| text.trim().parse::<u16>().ok().map(u64::from);
+    let mut text = typed.replace('%', "").replace(',', ".");
+    for (symbol, fraction) in [
+        ('½', " 1/2"),
+        ('⅓', " 1/3"),
+        ('⅔', " 2/3"),
+        ('¼', " 1/4"),
+        ('¾', " 3/4"),
+    ] {
+        text = text.replace(symbol, fraction);
+    }
+    match text.replace(' ', "").as_str() {
+        // Read literally, these would make two of three voters too few.
+        "66.67" | "66.7" => return Some((2, 3)),
+        "33.33" | "33.3" => return Some((1, 3)),
+        "50+1" => return Some((WHOLE / 2 + 1, WHOLE)),
+        _ => {}
+    }
+    let text = text.trim();
+    let Some((part, whole)) = text.split_once('/') else {
+        let (units, decimals) = text.split_once('.').unwrap_or((text, ""));
+        let scale = [100, 1_000, WHOLE].get(decimals.len()).copied()?;
+        return Some((number(&format!("{units}{decimals}"))?, scale));
     };
+    let whole = number(whole)?;
+    match part.trim().split_once([' ', '-']) {
+        Some((percent, part)) => Some((number(percent)? * whole + number(part)?, 100 * whole)),
+        None => Some((number(part)?, whole)),
+    }
+}
+
+pub(super) fn parse_share(typed: &str) -> Option<Ratio> {
+    let (part, whole) = parse_fraction(typed)?;
     if part == 0 && whole > 0 {
         return Some(Ratio::LEAST);
     }
     let share = Ratio::new(part, whole).ok()?;
     // Ratios are equal only if both of their numbers are, and these have names.
     let mut named = [
+        Ratio::new(1, 3).ok()?,
         Ratio::HALF,
         Ratio::TWO_THIRDS,
         Ratio::THREE_QUARTERS,

@@ -178,7 +178,18 @@ async fn a_demand_is_deleted_only_while_nobody_else_supports_it() {
     let page = format!("meeting-demands/{}", demand["id"]);
     let delete = format!("meetings/{}/delete", demand["id"]);
     club.post(CLEO, &format!("{page}/support"), json!({})).await;
-    assert_refused(&club.post(BEN, &delete, json!({})).await, "refused");
+    assert_refused(
+        &club.post(BEN, &delete, json!({})).await,
+        "demand-has-supporters",
+    );
+    let ben = &mut club.members[BEN];
+    ben.cookies
+        .insert("folkmoot-language".to_owned(), "es".to_owned());
+    ben.open("/my-words")
+        .await
+        .send(&format!("delete{}", demand["id"]), &[])
+        .await
+        .shows(409, "Otros miembros apoyan");
 
     let cleo = club.members[CLEO].open(&at(&club.group, &page)).await;
     cleo.shows(200, "Supporters: 2.");

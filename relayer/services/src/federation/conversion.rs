@@ -39,9 +39,8 @@ pub(super) fn proposal(
     if books::denom(cx, group).is_none() {
         let currency = currency.unwrap_or_default().to_uppercase();
         if Denomination::of_books(&folkmoot_api::books::denom(&currency)).is_none() {
-            let detail =
-                format!("the currency must be a code such as EUR or USD, but is {currency:?}");
-            return Err(Error::invalid("refused").because(detail));
+            let typed = cx.words.quoted(&currency);
+            return Err(Error::invalid("dues-currency-unknown").because(typed));
         }
         title = format!("{title} ({currency})");
         marker.sha256 = Sha256::digest(format!("{currency}\n{}", marker.uri))

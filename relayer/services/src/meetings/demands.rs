@@ -90,8 +90,7 @@ pub(crate) async fn require_deletable(cx: Context<'_>, post: &Post) -> Result<()
     if supports.iter().all(|other| other.author() == post.author()) {
         return Ok(());
     }
-    let detail = "other members support this demand, so you can only withdraw your own support";
-    Err(Error::conflict("refused").because(detail))
+    Err(Error::conflict("demand-has-supporters"))
 }
 
 /// Returns the demands that haven't expired, oldest first.

@@ -110,6 +110,7 @@ federation-news-left = { $name } has left the federation, and is charged no furt
 problem-not-a-federation = This group isn't a federation.
 problem-already-federation = This group is already a federation.
 problem-federation-needs-account = A federation needs its own bank account, so a venture with joint books or a committee can't become one. Create a new federation instead.
+problem-dues-currency-unknown = The currency must be a code such as EUR or USD. You entered:
 problem-coop-unknown = The federation has no such co-op. Choose one under Member co-ops.
 problem-coop-is-member = A co-op of this name is already a member, or is invited. It can get a new delegate, or its delegate can pass the vote to its own group.
 problem-delegate-only = Only the co-op's delegate can do this.

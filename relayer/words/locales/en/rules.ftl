@@ -25,6 +25,7 @@ problem-may-not-call-meeting = The group's rules don't let you call a meeting al
 problem-meeting-is-demanded = Members demanded this meeting, so only the member who called it can move or cancel it.
 problem-demands-not-in-rules = This group's rules don't provide for demanding a meeting.
 problem-demand-unknown = This demand has ended, or doesn't exist.
+problem-demand-has-supporters = Other members support this demand, so you can only withdraw your own support.
 problem-demand-needs-vote = Only voting members can demand a meeting.
 problem-demand-not-callable = You can call this meeting only if you and enough others support the demand, and nobody has called it yet.
 

@@ -110,6 +110,7 @@ federation-news-left = { $name } ha salido de la federación, y no se le cobran 
 problem-not-a-federation = Este grupo no es una federación.
 problem-already-federation = Este grupo ya es una federación.
 problem-federation-needs-account = Una federación necesita su propia cuenta bancaria, así que ni un proyecto con cuentas conjuntas ni una comisión pueden serlo. Crea una federación nueva.
+problem-dues-currency-unknown = La moneda debe ser un código como EUR o USD. Has escrito:
 problem-coop-unknown = La federación no tiene esa cooperativa. Elige una en Cooperativas miembro.
 problem-coop-is-member = Una cooperativa con este nombre ya es miembro o está invitada. Puede tener un nuevo delegado, o su delegado puede ceder el voto a su propio grupo.
 problem-delegate-only = Solo el delegado de la cooperativa puede hacerlo.

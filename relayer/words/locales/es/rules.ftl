@@ -25,6 +25,7 @@ problem-may-not-call-meeting = Las reglas del grupo no te permiten convocar una 
 problem-meeting-is-demanded = Los miembros exigieron esta reunión, así que solo quien la convocó puede cambiarla o cancelarla.
 problem-demands-not-in-rules = Las reglas de este grupo no prevén exigir una reunión.
 problem-demand-unknown = Esta petición ha terminado o no existe.
+problem-demand-has-supporters = Otros miembros apoyan esta petición, así que solo puedes retirar tu apoyo.
 problem-demand-needs-vote = Solo los miembros con voto pueden exigir una reunión.
 problem-demand-not-callable = Solo puedes convocar esta reunión si apoyas la petición, hay apoyos suficientes y nadie la ha convocado ya.
 

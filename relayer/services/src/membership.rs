@@ -212,6 +212,19 @@ pub fn has_partners(group: &Group) -> bool {
     group.state.seats.held_by_groups().any(has_joined)
 }
 
+/// Returns the roles that have a holder at a Unix time. A copy has those that its own site last reported.
+pub fn filled_roles(group: &Group, now: u64) -> Vec<String> {
+    let is_filled = |role: &String| match group.remote() {
+        Some(remote) => remote.filled_roles.contains(role),
+        None => !group.holders_of(role, now).is_empty(),
+    };
+    let roles = group.state.about.charter.charter.roles.iter();
+    roles
+        .map(|role| role.name.clone())
+        .filter(is_filled)
+        .collect()
+}
+
 /// Returns the group that holds a seat, if the model has it.
 pub fn group_in_seat<'m>(model: &'m Model, seat: &SeatView) -> Option<&'m Group> {
     seat.link?;

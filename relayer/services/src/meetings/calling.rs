@@ -6,6 +6,7 @@ use folkmoot_rules::Seconds;
 
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::filled_roles;
 
 fn rule_of(group: &Group) -> Option<&Calling> {
     group.special_rules().calling.as_ref()
@@ -13,14 +14,18 @@ fn rule_of(group: &Group) -> Option<&Calling> {
 
 /// Whether the caller can call a meeting without a demand. Any member can while all the named roles are vacant.
 pub fn may_call(cx: Context<'_>, group: &Group) -> bool {
-    // Demands don't cross sites, so the members on other sites would have no way to get a meeting.
-    let Some(rule) = rule_of(group).filter(|_| group.remote().is_none()) else {
+    let Some(rule) = rule_of(group) else {
         return true;
     };
-    let roles = rule.callers.iter();
-    let callers = Vec::from_iter(roles.flat_map(|role| group.holders_of(role, cx.now())));
+    let mut roles = filled_roles(group, cx.now());
+    roles.retain(|role| rule.callers.contains(role));
+    let callers = Vec::from_iter(
+        roles
+            .iter()
+            .flat_map(|role| group.holders_of(role, cx.now())),
+    );
     let own = cx.member_of(group);
-    callers.is_empty() || own.is_ok_and(|own| callers.contains(&own.seat))
+    roles.is_empty() || own.is_ok_and(|own| callers.contains(&own.seat))
 }
 
 /// Returns the earliest start of a meeting that is called now, in Unix seconds.
@@ -42,6 +47,5 @@ pub(super) fn require_notice(cx: Context<'_>, group: &Group, at: u64) -> Result<
 
 /// Returns how many of today's voting members can demand a meeting, or `None` if the rules have no demands.
 pub fn supporters_needed(group: &Group) -> Option<u32> {
-    let rule = rule_of(group).filter(|_| group.remote().is_none())?;
-    rule.needed_to_demand(group.state.about.group.electorate.seats)
+    rule_of(group)?.needed_to_demand(group.state.about.group.electorate.seats)
 }

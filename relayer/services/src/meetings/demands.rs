@@ -1,14 +1,15 @@
 //! Members' demands for a meeting. Once a demand has enough supporters, any of them calls the meeting, so no officer
-//! has to act. A demand is a post, and each member's support is a post in its thread.
+//! has to act. A demand is a post, and each member's support is a post in its thread. Both reach partners' sites
+//! without their authors' names.
 
 use std::collections::BTreeSet;
 
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_journal::Group;
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_journal::{Group, Model};
+use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::agenda::checked_topics;
 use super::calling::supporters_needed;
@@ -22,7 +23,7 @@ use crate::notices::Notice;
 use crate::paths;
 use crate::updates::RECENT;
 
-const THREAD: &str = "demands";
+pub(crate) const THREAD: &str = "demands";
 /// How long members can support a demand and call its meeting.
 const LIFETIME: Seconds = Seconds::days(120);
 
@@ -108,10 +109,10 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Demand>, Error> 
         };
         let posts = support_posts(cx, group, post.id).await?;
         let authors = Vec::from_iter(posts.iter().map(Post::author));
-        let seats = authors
+        let voters = authors
             .iter()
-            .filter_map(|author| voting_seat(cx, group, author));
-        let supporters = u32::try_from(BTreeSet::from_iter(seats).len()).unwrap_or(u32::MAX);
+            .filter_map(|author| voter(cx.chain, group, author));
+        let supporters = u32::try_from(BTreeSet::from_iter(voters).len()).unwrap_or(u32::MAX);
         let is_supported_by_you = authors.contains(&caller);
         let meetings = meetings_for(cx, group, &post).await?;
         let is_met = meetings
@@ -141,7 +142,7 @@ pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<Demand, Err
 
 /// Refuses a caller whose support wouldn't count.
 pub fn require_voter(cx: Context<'_>, group: &Group) -> Result<(), Error> {
-    match voting_seat(cx, group, &author_in(cx, group)?) {
+    match voter(cx.chain, group, &author_in(cx, group)?) {
         Some(_) => Ok(()),
         None => Err(Error::forbidden("demand-needs-vote")),
     }
@@ -202,38 +203,54 @@ async fn meetings_for(
 /// call its meeting for next year, and an officer to cancel it at the last moment.
 fn settles(cx: Context<'_>, group: &Group, meeting: &Meeting) -> bool {
     const PROMPT: Seconds = Seconds::days(30);
-    let organiser = &meeting.organiser;
-    let mut holders = group
-        .state
-        .about
-        .roles
-        .iter()
-        .flat_map(|role| &role.holders);
-    let is_officer = organiser.is_direct() && holders.any(|holder| holder.seat == organiser.seat);
     let rule = group.special_rules().calling.as_ref();
     let notice = rule.map_or(Seconds::ZERO, |rule| Seconds(rule.notice));
     let is_prompt = meeting.at <= PROMPT.after(notice.after(meeting.announced_at));
-    let is_member = voting_seat(cx, group, organiser).is_some();
-    meeting.has_begun(cx) || (is_prompt && is_member && !is_officer)
+    meeting.has_begun(cx) || (is_prompt && has_independent_organiser(cx.chain, group, meeting))
 }
 
-/// Returns the voting seat that a person's support counts for. A partner counts once, however many of its members sign.
-fn voting_seat(cx: Context<'_>, group: &Group, person: &Author) -> Option<SeatId> {
-    let home = person.home_group(cx.chain, group)?;
-    let own = home.state.seats.get(person.seat)?;
-    if own.left_at.is_some() || !own.standing.is_core() {
-        return None;
+/// Whether a meeting's organiser has a vote and holds no role.
+pub(super) fn has_independent_organiser(chain: &Model, group: &Group, meeting: &Meeting) -> bool {
+    let organiser = &meeting.organiser;
+    let roles = group.state.about.roles.iter();
+    let mut holders = roles.flat_map(|role| &role.holders);
+    let is_officer = organiser.is_direct() && holders.any(|holder| holder.seat == organiser.seat);
+    !is_officer && !meeting.plan.leaves_demand_open && voter(chain, group, organiser).is_some()
+}
+
+/// Whether a person's support counts today. Other sites can't check that, so they are sent no other support.
+pub(crate) fn has_vote(chain: &Model, group: &Group, person: &Author) -> bool {
+    voter(chain, group, person).is_some()
+}
+
+/// Returns the voter that a person's support counts for. A partner counts once, however many of its members sign.
+fn voter(chain: &Model, group: &Group, person: &Author) -> Option<Author> {
+    let home = person.home_group(chain, group)?;
+    if home.remote().is_none() {
+        let own = home.state.seats.get(person.seat)?;
+        if own.left_at.is_some() || !own.standing.is_core() {
+            return None;
+        }
     }
-    if person.is_direct() {
-        return Some(own.seat);
+    if home.address() == group.address() {
+        return Some(person.clone());
     }
+    // Another site's clock may be ahead, so a partner may seem to join in the future.
     let includes_home = |partner: &Group| {
-        let below = with_partners_at(cx.chain, partner, cx.now());
+        let below = with_partners_at(chain, partner, u64::MAX);
         below.iter().any(|group| group.address() == person.home)
     };
     let mut partners = group.state.seats.held_by_groups();
     let partner = partners.find(|seat| {
-        seat.standing.is_core() && group_in_seat(cx.chain, seat).is_some_and(includes_home)
+        seat.standing.is_core() && group_in_seat(chain, seat).is_some_and(includes_home)
     })?;
-    Some(partner.seat)
+    Some(Author::direct(partner.seat))
+}
+
+/// Returns a demand's details as they cross a link, or `None` if no member could have entered the demand.
+pub(crate) fn shared_details(title: &str, details: Value) -> Option<Value> {
+    text::line("the title", title, MAX_TITLE).ok()?;
+    let details: Details = serde_json::from_value(details).ok()?;
+    let topics = checked_topics(&details.topics).ok()?;
+    Some(json!(Details { topics }))
 }

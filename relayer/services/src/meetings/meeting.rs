@@ -47,6 +47,9 @@ pub(super) struct Plan {
     /// When the members' demand for this meeting was started. Unlike the demand's ID, this survives an archive's import.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub demanded_at: Option<u64>,
+    /// Set by another site if the organiser of a demanded meeting holds a role there, or has lost their vote.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub leaves_demand_open: bool,
     /// Set only for a meeting that was called on another site. Otherwise the agenda has a post of its own.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub agenda: Vec<Item>,

@@ -3,17 +3,23 @@
 //! Attendance and minutes name members who have written nothing for all partners, so they stay where it was called.
 
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Model};
 use serde_json::{Value, json};
 
 use super::agenda::{Item, MAX_AGENDA, StoredSubject};
+use super::demands::has_independent_organiser;
 use super::meeting::{Meeting, Plan};
 use super::record::MeetingRecord;
 use super::scheduling::{MAX_MINUTES, MAX_REASON};
 use crate::discussion::Post;
 
 /// Returns the details to send with a meeting's post. `entries` are the posts of its thread, oldest first.
-pub(crate) fn details_to_share(group: &Group, post: &Post, entries: Vec<Post>) -> Option<Value> {
+pub(crate) fn details_to_share(
+    chain: &Model,
+    group: &Group,
+    post: &Post,
+    entries: Vec<Post>,
+) -> Option<Value> {
     let meeting = Meeting::of(group, post.clone())?;
     let record = MeetingRecord::of(meeting.id, entries);
     let agenda = record.agenda(group, &meeting).into_iter();
@@ -27,6 +33,8 @@ pub(crate) fn details_to_share(group: &Group, post: &Post, entries: Vec<Post>) -
         is_cancelled: meeting.is_cancelled,
         reason: meeting.cancellation_reason().unwrap_or_default().to_owned(),
         agenda: without_notes.take(MAX_AGENDA).collect(),
+        leaves_demand_open: meeting.plan.demanded_at.is_some()
+            && !has_independent_organiser(chain, group, &meeting),
         ..meeting.plan.clone()
     }))
 }

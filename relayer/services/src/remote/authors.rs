@@ -2,6 +2,7 @@
 
 use folkmoot_rules::SeatId;
 
+use super::details::is_anonymous;
 use super::items::SharedAuthor;
 use super::scope::Scope;
 use crate::database::Database;
@@ -32,8 +33,8 @@ impl Authors<'_> {
         }
         let seat = SeatId(post.seat);
         let home = self.scope.chain.group(address);
-        let name = match home.is_some_and(|home| anchors::is_same_seat(home, seat, post.seat_since))
-        {
+        let has_seat = home.is_some_and(|home| anchors::is_same_seat(home, seat, post.seat_since));
+        let name = match has_seat && !is_anonymous(post) {
             true => self.name(address, seat, post.at).await?,
             false => String::new(),
         };

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_api::limits::MAX_NAME;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Model};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -13,6 +13,7 @@ use crate::database::Database;
 use crate::discussion::files::{FileDetails, MAX_FILE};
 use crate::discussion::polls::{Choice, Details, MAX_CHOICES, SharedAnswers, answered_poll};
 use crate::discussion::{Kind, Post};
+use crate::meetings::demands;
 use crate::{file_store, meetings};
 
 /// In hexadecimal digits.
@@ -26,7 +27,12 @@ pub(super) struct Checked {
 }
 
 /// Returns `None` for a post that stays on this site. `entries` are the posts of a meeting's thread.
-pub(super) fn to_send(group: &Group, post: &Post, entries: Vec<Post>) -> Option<Value> {
+pub(super) fn to_send(
+    chain: &Model,
+    group: &Group,
+    post: &Post,
+    entries: Vec<Post>,
+) -> Option<Value> {
     match post.kind {
         Kind::Remark | Kind::Round | Kind::Share => Some(Value::Null),
         Kind::File => Some(json!(FileDetails::of(post)?)),
@@ -34,9 +40,25 @@ pub(super) fn to_send(group: &Group, post: &Post, entries: Vec<Post>) -> Option<
             Some(json!(from_json::<SharedAnswers>(&post.details)?))
         }
         Kind::Poll => Some(json!(Details::parse(&post.details)?.for_other_sites()?)),
-        Kind::Meeting => meetings::details_to_share(group, post, entries),
+        Kind::Meeting if post.thread == demands::THREAD => {
+            demands::shared_details(&post.text, from_json(&post.details)?)
+        }
+        Kind::Meeting if is_support(post) => {
+            demands::has_vote(chain, group, &post.author()).then_some(Value::Null)
+        }
+        Kind::Meeting => meetings::details_to_share(chain, group, post, entries),
         Kind::Draft => None,
     }
+}
+
+/// Whether a shared post supports a demand for a meeting. The entries of a meeting's own thread are never shared.
+fn is_support(post: &Post) -> bool {
+    post.kind == Kind::Meeting && post.thread.parse::<i64>().is_ok()
+}
+
+/// Whether a shared post goes without its author's name. No page names the members who demand a meeting.
+pub(super) fn is_anonymous(post: &Post) -> bool {
+    post.thread == demands::THREAD || is_support(post)
 }
 
 /// Adds a file's bytes to its item, which is given in JSON.
@@ -56,8 +78,11 @@ pub(super) fn check(post: &SharedPost, stored: &str) -> Option<Checked> {
         (Kind::File, _) => return check_file(post, stored),
         (Kind::Poll, Thread::Answers(_)) => check_answers(sent)?,
         (Kind::Poll, _) => check_poll(sent, stored)?,
-        (Kind::Meeting, _) => meetings::received_details(sent, MAX_TIME)?,
-        (Kind::Remark | Kind::Round | Kind::Share, _) => json!({}),
+        (Kind::Meeting, Thread::Named(name)) if name == demands::THREAD => {
+            demands::shared_details(&post.text, sent)?
+        }
+        (Kind::Meeting, Thread::Named(_)) => meetings::received_details(sent, MAX_TIME)?,
+        (Kind::Remark | Kind::Round | Kind::Share | Kind::Meeting, _) => json!({}),
         (Kind::Draft, _) => return None,
     };
     Some(Checked {

@@ -16,6 +16,7 @@ use super::scope::Scope;
 use super::{accounts, dues, posts, receive, turnout, unread};
 use crate::database::Database;
 use crate::ledger_cache::LedgerCache;
+use crate::membership::filled_roles;
 use crate::register::Registers;
 use crate::ventures::forwarding::items::SharedAnswer;
 use crate::ventures::{forwarding, silence};
@@ -174,6 +175,9 @@ impl Exchange {
         for group in &scope.shared {
             let silences = silence::lasting(group, chain.now.at);
             counts.extend(silences.iter().map(|silence| silence.since.cast_signed()));
+            // A term ends without any change to the group.
+            let roles = filled_roles(group, chain.now.at);
+            counts.push(i64::try_from(roles.len()).unwrap_or_default());
         }
         let profiles = self.registers.profiles();
         counts.push(profiles.values().map(|profile| profile.version).sum());

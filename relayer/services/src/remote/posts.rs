@@ -2,7 +2,7 @@
 //!
 //! A received post is stored like any other. Its author's name is in its details, so erasing the post erases the name.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::LinkSide;
@@ -22,6 +22,7 @@ use crate::discussion::files::FileDetails;
 use crate::discussion::polls::{answered_poll, answers_thread};
 use crate::discussion::{Kind, Post, SHARED_MEETINGS, anchors, documents};
 use crate::file_store::{FileEntry, Owner};
+use crate::meetings::demands;
 use crate::secret::id_of;
 
 /// The threads whose posts start a thread of their own, each with the kind of post that is shared.
@@ -31,7 +32,11 @@ const TOPIC_THREADS: [(&str, Kind); 3] = [
     (POLLS, Kind::Poll),
 ];
 /// The other threads that a joint group's partners share.
-const LIST_THREADS: [(&str, Kind); 2] = [("meetings", Kind::Meeting), ("documents", Kind::File)];
+const LIST_THREADS: [(&str, Kind); 3] = [
+    ("meetings", Kind::Meeting),
+    (demands::THREAD, Kind::Meeting),
+    ("documents", Kind::File),
+];
 const POLLS: &str = "polls";
 /// In bytes.
 const MAX_TEXT: usize = 32_000;
@@ -127,9 +132,15 @@ async fn load(
     let all: Vec<Post> = query.fetch_all(db.readers()).await?;
     let mut posts = Vec::new();
     let mut entries = HashMap::<i64, Vec<Post>>::new();
+    let mut demand_ids = HashSet::new();
     for post in all.into_iter().filter(|post| post.belongs_to(group)) {
+        if post.thread == demands::THREAD {
+            demand_ids.insert(post.id);
+        }
         match post.thread.parse::<i64>() {
-            Ok(id) if post.kind == Kind::Meeting => entries.entry(id).or_default().push(post),
+            Ok(id) if post.kind == Kind::Meeting && !demand_ids.contains(&id) => {
+                entries.entry(id).or_default().push(post)
+            }
             _ if post.joint_since != 0 => posts.push(post),
             _ => {}
         }
@@ -184,7 +195,10 @@ impl Sender<'_> {
         let key = origin.map_or_else(|| own_key(&post), |(key, _)| key.clone());
         let is_partners = origin.is_some_and(|(_, proxy)| proxy == scope.proxy.address());
         let author = (post.home.clone(), post.seat, post.seat_since);
-        let first_id = *self.numbers.entry(author).or_insert(post.id);
+        let first_id = match details::is_anonymous(&post) {
+            true => post.id,
+            false => *self.numbers.entry(author).or_insert(post.id),
+        };
         if post.text.is_empty() {
             self.shared.insert(post.id, (key, String::new()));
             return Ok(None);
@@ -193,7 +207,7 @@ impl Sender<'_> {
         // Meetings and answers keep changing, and a former partner must not learn how.
         let is_answers = matches!(thread, Thread::Answers(_));
         let is_withheld = scope.is_former() && (is_answers || post.kind == Kind::Meeting);
-        let details = details::to_send(self.group, &post, entries);
+        let details = details::to_send(scope.chain, self.group, &post, entries);
         let Some(details) = details.filter(|_| !is_withheld) else {
             return Ok(None);
         };
@@ -305,6 +319,12 @@ async fn thread_of(
         Thread::Named(thread) => {
             let is_allowed = is_shared(scope, scope.chain.group(group), thread, post.kind);
             is_allowed.then(|| thread.clone())
+        }
+        Thread::Under(key) if post.kind == Kind::Meeting => {
+            let is_allowed = is_shared(scope, None, demands::THREAD, post.kind);
+            let demand = find(db, group, key).await?;
+            let demand = demand.filter(|(_, thread)| is_allowed && thread == demands::THREAD);
+            demand.map(|(id, _)| id.to_string())
         }
         Thread::Under(key) => {
             let is_reply = matches!(post.kind, Kind::Remark | Kind::Share | Kind::File);

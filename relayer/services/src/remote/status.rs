@@ -58,7 +58,7 @@ pub fn has_page(chain: &Model, group: &Group, section: &str) -> bool {
         "" | "about" | "proposals" | "charter" | "feed.atom" | "calendar.ics" => true,
         "treasury" | "meetings" => is_joint || is_overseen_copy(chain, group),
         "seats" | "books" | "report" | "payments" | "propose" | "talk" | "threads" | "polls"
-        | "documents" | "federation" => is_joint,
+        | "documents" | "federation" | "meeting-demands" => is_joint,
         _ => false,
     }
 }

@@ -15,7 +15,7 @@ use super::items::{GroupSummary, Item, ProposalSummary, Relayed, to_json};
 use super::scope::Scope;
 use crate::books::ENTRY;
 use crate::group_names::founded_at;
-use crate::membership::group_in_seat;
+use crate::membership::{filled_roles, group_in_seat};
 use crate::register::{Privacy, Reference, Registers};
 use crate::ventures::refused_shares::refused_share_at;
 use crate::ventures::silence;
@@ -146,6 +146,7 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         silent: Vec::new(),
         refused_share_at: None,
         special_rules: None,
+        filled_roles: Vec::new(),
     };
     Summary {
         key: format!("group/{}", group.address()),
@@ -235,6 +236,10 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         },
         special_rules: (is_joint && *special_rules != SpecialRules::default())
             .then(|| special_rules.clone()),
+        filled_roles: match is_joint {
+            true => filled_roles(group, scope.chain.now.at),
+            false => Vec::new(),
+        },
         refused_share_at: match scope.proxy.side {
             LinkSide::Above => refused_share_at(group, scope.local.address()),
             LinkSide::Below if group.remote().is_none() => {

@@ -5,6 +5,7 @@ use folkmoot_rules::{ProposalId, Status};
 use serde_json::json;
 
 use super::valley::{BAKERY, BANK, HIKERS, Valley, assert_refused, sign_prepared};
+use crate::outbox::eventually;
 use crate::remote_steps::{assert_pages_work, save_page};
 use crate::two_sites::TwoSites;
 use crate::venture::{Planned, Venture, at};
@@ -198,11 +199,13 @@ async fn a_coop_on_another_site_takes_over_its_vote_and_its_debt_and_then_leaves
         .shows(200, "$6,300");
 }
 
-#[tokio::test]
-async fn a_group_on_another_site_is_admitted_later() {
-    let (sites, (_, mut swimmers)) = Box::pin(TwoSites::with_clubs()).await;
-    let TwoSites { town, country } = &sites;
-    let mut valley = Box::pin(Valley::found(town)).await;
+/// Has the federation admit the Swimmers from their own site. Returns the address of its copy there.
+pub(super) async fn admit_swimmers(
+    sites: &TwoSites,
+    valley: &mut Valley,
+    swimmers: &mut [Browser],
+) -> String {
+    let TwoSites { town, country } = sites;
     valley
         .cora
         .open(&format!("/ventures/invite?group={}", valley.address))
@@ -214,11 +217,35 @@ async fn a_group_on_another_site_is_admitted_later() {
             .await,
     );
     let copy = Box::pin(sites.answer(&mut swimmers[0], &plan)).await;
-    Box::pin(sites.put_to_vote(town, &mut valley.cora, &plan)).await;
+    Box::pin(sites.until(&mut valley.cora, &plan.page, "form-agree")).await;
+    sites.until_linked().await;
+    Box::pin(town.agree(&mut valley.cora, &plan.page)).await;
     valley.agree(town, 0).await;
     Box::pin(sites.put_to_vote(country, &mut swimmers[0], &copy)).await;
-    Box::pin(country.decide(&country.swimmers, &mut swimmers, "yes")).await;
+    Box::pin(country.decide(&country.swimmers, swimmers, "yes")).await;
     sites.wait(1).await;
+    country.link().own().proxy.clone()
+}
+
+impl TwoSites {
+    /// Waits until both sites have created their proxies, and have called each other if they can.
+    pub(super) async fn until_linked(&self) {
+        for site in [&self.town, &self.country] {
+            let has_link = async || !site.links().statuses().is_empty();
+            site.club
+                .while_polling(eventually("the proxy", has_link))
+                .await;
+        }
+        self.settles().await;
+    }
+}
+
+#[tokio::test]
+async fn a_group_on_another_site_is_admitted_later() {
+    let (sites, (_, mut swimmers)) = Box::pin(TwoSites::with_clubs()).await;
+    let town = &sites.town;
+    let mut valley = Box::pin(Valley::found(town)).await;
+    Box::pin(admit_swimmers(&sites, &mut valley, &mut swimmers)).await;
     assert_eq!(voters(town, &valley.address).await, (4, 1));
     swimmers[0]
         .open("/")

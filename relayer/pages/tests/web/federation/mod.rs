@@ -3,4 +3,5 @@
 mod becoming;
 mod delegates;
 mod groups;
+mod meetings;
 mod valley;

@@ -82,6 +82,8 @@ pub struct Remote {
     pub silent: Vec<Silence>,
     /// When a partner's latest proposal to pay in opened, if its members turned that down.
     pub refused_share_at: Option<u64>,
+    /// False if the group's site, or one on the way, runs release 0.1.1.
+    pub reads_special_rules: bool,
     /// A joint group's roles that have a holder. The holders' names stay on its site.
     pub filled_roles: Vec<String>,
     /// This site's address for each group address on the group's own chain.

@@ -2,12 +2,14 @@
 
 use std::pin::Pin;
 
+use serde_json::json;
+
 use super::paired::press_answer;
 use super::partners::BARBECUE;
 use super::remote_steps::{SENT, assert_pages_work, delete_own_comment};
 use super::two_sites::{TwoSites, settle_sites};
 use super::venture::{Venture, at};
-use super::{Browser, between};
+use super::{Browser, DAY, between};
 
 /// Steps are boxed, because three sites' futures would overflow a test's stack.
 type Step<'a> = Pin<Box<dyn Future<Output = ()> + 'a>>;
@@ -97,6 +99,39 @@ async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
         members,
     ))
     .await;
+    Box::pin(assert_third_sites_release_counts(
+        [lake, town],
+        &league,
+        &club,
+        &rowers[0],
+    ))
+    .await;
+}
+
+/// The league's site never hears from the Swimmers' site, so it relies on the summary that the middle site passes on.
+async fn assert_third_sites_release_counts(
+    [lake, town]: [&Venture; 2],
+    league: &str,
+    club: &str,
+    rower: &Browser,
+) {
+    let change = json!({ "special_rules": { "from": {}, "to": { "calling": { "notice": DAY } } } });
+    let action = json!({ "change_rules": { "version": 1, "changes": [change] } });
+    let proposal = json!({ "title": "Notice", "actions": [action] });
+    let act = json!({ "act": { "propose_upstream": { "group": league, "proposal": proposal } } });
+    let route = format!("/api/v1{}", at(club, "prepare"));
+    let (status, answer) = rower.api_post(&route, &act).await;
+    assert!(status < 300, "{answer}");
+
+    let attachments = town.club.relay.pages().unwrap().attachments();
+    let link = town.links().status(&lake.link().partner().proxy).unwrap();
+    let page = attachments.outgoing(&link, None).await.unwrap().unwrap();
+    let json = serde_json::to_string(&page).unwrap();
+    town.set_connected(false).await;
+    lake.accept_json(&json.replace("reads_special_rules", "unknown_field"))
+        .await;
+    let (_, refusal) = rower.api_post(&route, &act).await;
+    assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
 }
 
 async fn work_together(

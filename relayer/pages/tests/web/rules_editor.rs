@@ -326,17 +326,21 @@ async fn a_program_edits_the_rules() {
 
 /// Gives a site the state that it has while its partner runs 0.1.1, which reports no release.
 async fn forget_partners_release(site: Venture) -> Venture {
-    const FORGET: &str = "UPDATE links SET partner_release = NULL";
+    change_links(site, "UPDATE links SET partner_release = NULL").await
+}
+
+/// Runs a statement on the relayer's database while the site is stopped.
+pub(super) async fn change_links(site: Venture, update: &'static str) -> Venture {
     site.restarted(async |_, config| match &config.postgres {
         Some(Secret(url)) => {
             let db = sqlx::PgPool::connect(url).await.unwrap();
-            sqlx::query(FORGET).execute(&db).await.unwrap();
+            sqlx::query(update).execute(&db).await.unwrap();
         }
         None => {
             let db = sqlx::SqlitePool::connect(config.database.to_str().unwrap())
                 .await
                 .unwrap();
-            sqlx::query(FORGET).execute(&db).await.unwrap();
+            sqlx::query(update).execute(&db).await.unwrap();
             db.close().await;
         }
     })

@@ -66,6 +66,9 @@ pub(super) struct GroupSummary {
     /// Only for a joint group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) special_rules: Option<SpecialRules>,
+    /// Release 0.1.1 neither sets this nor passes it on.
+    #[serde(default)]
+    pub(super) reads_special_rules: bool,
     /// A joint group's roles that have a holder.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) filled_roles: Vec<String>,

@@ -39,8 +39,8 @@ pub use copies::Copies;
 pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
 pub(crate) use former::movements_for;
-pub(crate) use releases::require_room;
 pub use releases::{Gap, gap_notices, runs_old_release};
+pub(crate) use releases::{may_run_old_release, require_room};
 pub use status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
     is_overseen_copy, is_relayed, is_unreachable, last_heard, news, require_content, sendings,

@@ -25,6 +25,11 @@ pub fn runs_old_release(cx: Context<'_>, group: &Group) -> bool {
     link_of(cx, group).is_some_and(|link| link.has_old_partner())
 }
 
+/// Like [`runs_old_release`], but also true until the site has been heard from. Use it before sending anything new.
+pub(crate) fn may_run_old_release(cx: Context<'_>, group: &Group) -> bool {
+    link_of(cx, group).is_some_and(|link| link.partner_release.is_none())
+}
+
 /// Refuses a file of `bytes` that a partner's site would skip, with the error `code`.
 pub(crate) async fn require_room(
     cx: Context<'_>,
@@ -33,7 +38,10 @@ pub(crate) async fn require_room(
     code: &'static str,
 ) -> Result<(), Error> {
     let groups = with_partners_at(cx.chain, group, cx.now());
-    if !groups.iter().any(|partner| runs_old_release(cx, partner)) {
+    if !groups
+        .iter()
+        .any(|partner| may_run_old_release(cx, partner))
+    {
         return Ok(());
     }
     let usage = Usage::of(cx.db.readers(), group.address()).await?;

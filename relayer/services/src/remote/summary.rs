@@ -146,6 +146,9 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         silent: Vec::new(),
         refused_share_at: None,
         special_rules: None,
+        reads_special_rules: group
+            .remote()
+            .is_none_or(|remote| remote.reads_special_rules),
         filled_roles: Vec::new(),
     };
     Summary {
@@ -236,6 +239,9 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         },
         special_rules: (is_joint && *special_rules != SpecialRules::default())
             .then(|| special_rules.clone()),
+        reads_special_rules: group
+            .remote()
+            .is_none_or(|remote| remote.reads_special_rules),
         filled_roles: match is_joint {
             true => filled_roles(group, scope.chain.now.at),
             false => Vec::new(),

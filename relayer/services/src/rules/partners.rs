@@ -3,19 +3,24 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
 use folkmoot_journal::Group;
+use folkmoot_protocol::links::LinkStatus;
 
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::with_partners_at;
 use crate::oversight::overseers;
-use crate::remote::runs_old_release;
 
-/// Applies [`require_readable`] to the proposal or new version in a message to `home`.
+/// Applies [`require_readable`] to the proposal or new version in a message to `home`, and to a delegate's offer.
 pub(crate) fn require_readable_act(
     cx: Context<'_>,
     home: &Group,
     act: &GroupMsg,
 ) -> Result<(), Error> {
+    if let GroupMsg::OfferSeat(seat) = act {
+        for address in seat.holder.keys() {
+            require_newer_newcomer(cx, home, address)?;
+        }
+    }
     let (group, spec) = match act.base() {
         Some(ExecuteMsg::Amend { spec, .. }) => (Some(home), Some(spec)),
         Some(ExecuteMsg::AmendUpstream { group, spec, .. }) => (cx.chain.group(group), Some(spec)),
@@ -67,30 +72,50 @@ pub(super) fn require_readable(
 fn require_newer_sites(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     let mut readers = with_partners_at(cx.chain, group, cx.now());
     readers.extend(overseers(cx.chain, group));
-    for reader in readers {
-        let Some(remote) = reader.remote() else {
-            continue;
-        };
-        let link = cx.links.and_then(|links| links.status(&remote.proxy));
-        if link.is_none_or(|link| link.partner_release.is_none()) {
-            let name = cx.words.quoted(reader.name());
-            return Err(Error::conflict("rules-need-newer-partner").because(name));
-        }
+    readers
+        .into_iter()
+        .try_for_each(|reader| require_newer_site(cx, reader))
+}
+
+fn require_newer_site(cx: Context<'_>, reader: &Group) -> Result<(), Error> {
+    let Some(remote) = reader.remote() else {
+        return Ok(());
+    };
+    let link = cx.links.and_then(|links| links.status(&remote.proxy));
+    require_release(cx, link.as_ref(), reader.name())?;
+    // A group behind the link's partner may be on a third site, which never calls this one.
+    if remote.proxy != reader.address() && !remote.reads_special_rules {
+        return Err(
+            Error::conflict("rules-need-newer-partner").because(cx.words.quoted(reader.name()))
+        );
     }
     Ok(())
 }
 
-/// An old site would show and recount decisions by the charter alone, and would block every change of the special rules.
-fn require_newer_newcomer(cx: Context<'_>, group: &Group, address: &str) -> Result<(), Error> {
-    let has_rules = !group.special_rules().is_empty();
-    let Some(newcomer) = cx.chain.group(address).filter(|_| has_rules) else {
-        return Ok(());
+fn require_release(cx: Context<'_>, link: Option<&LinkStatus>, name: &str) -> Result<(), Error> {
+    let refusal = match link {
+        Some(link) if link.partner_release.is_some() => return Ok(()),
+        Some(link) if link.has_old_partner() => Error::conflict("rules-need-newer-partner"),
+        _ => Error::conflict("rules-partner-unheard"),
     };
-    for reader in with_partners_at(cx.chain, newcomer, cx.now()) {
-        if runs_old_release(cx, reader) {
-            let name = cx.words.quoted(reader.name());
-            return Err(Error::conflict("rules-need-newer-partner").because(name));
-        }
+    Err(refusal.because(cx.words.quoted(name)))
+}
+
+/// An old site would recount decisions by the charter alone, and let anybody call a meeting. It never learns who holds
+/// an office, so terms that continue until a successor is chosen don't affect it.
+fn require_newer_newcomer(cx: Context<'_>, group: &Group, address: &str) -> Result<(), Error> {
+    let mut rules = group.special_rules().clone();
+    rules.holdover.clear();
+    if rules.is_empty() {
+        return Ok(());
     }
-    Ok(())
+    if let Some(newcomer) = cx.chain.group(address) {
+        let mut readers = with_partners_at(cx.chain, newcomer, cx.now()).into_iter();
+        return readers.try_for_each(|reader| require_newer_site(cx, reader));
+    }
+    // A group on another site has no copy until a proposal names its proxy.
+    let link = cx.links.and_then(|links| links.status(address));
+    link.map_or(Ok(()), |link| {
+        require_release(cx, Some(&link), &link.partner().name)
+    })
 }

@@ -9,7 +9,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::membership::{Membership, all_memberships};
 use crate::permissions::Operation;
-use crate::remote::runs_old_release;
+use crate::remote::may_run_old_release;
 
 /// How long after its deadline a plan still counts as current.
 const AFTERMATH: Seconds = Seconds::days(14);
@@ -79,7 +79,7 @@ pub fn groups_elsewhere(cx: Context<'_>) -> Vec<&Group> {
 /// An answer crosses only one link, and release 0.1.1 doesn't read it.
 pub(super) fn takes_forwarded_answers(cx: Context<'_>, group: &Group) -> bool {
     let remote = group.remote();
-    remote.is_some_and(|remote| remote.proxy == group.address()) && !runs_old_release(cx, group)
+    remote.is_some_and(|remote| remote.proxy == group.address()) && !may_run_old_release(cx, group)
 }
 
 /// Returns the numbers of the partners for which the caller can act.

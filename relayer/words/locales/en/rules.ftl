@@ -205,4 +205,5 @@ problem-rules-invalid = The group can't have these rules.
 problem-rules-unchanged = These edits change nothing.
 problem-rules-no-demand = If only officers call meetings, the rules must say how many members can demand one.
 problem-rules-secret-consent = A matter that is always secret can't be decided by consent, because a block needs a name.
+problem-rules-partner-unheard = These rules need a recent Folkmoot on every connected site, and one site hasn't reported its version yet. Try again in a few minutes, or ask this group's host whether the site is running:
 problem-rules-need-newer-partner = This kind of rule needs a newer Folkmoot on every connected site. Ask this group's host to update, and then try again:

@@ -205,4 +205,5 @@ problem-rules-invalid = El grupo no puede tener estas reglas.
 problem-rules-unchanged = Estas modificaciones no cambian nada.
 problem-rules-no-demand = Si solo los cargos convocan reuniones, las reglas deben decir cuántos miembros pueden exigir una.
 problem-rules-secret-consent = Un asunto que siempre es secreto no puede decidirse por consentimiento, porque un bloqueo lleva nombre.
+problem-rules-partner-unheard = Estas reglas necesitan un Folkmoot reciente en todos los sitios conectados, y uno aún no ha comunicado su versión. Vuelve a intentarlo en unos minutos, o pregunta si funciona el sitio de este grupo:
 problem-rules-need-newer-partner = Este tipo de regla necesita un Folkmoot más reciente en todos los sitios conectados. Pide que actualicen el sitio de este grupo y vuelve a intentarlo:

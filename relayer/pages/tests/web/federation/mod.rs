@@ -4,4 +4,5 @@ mod becoming;
 mod delegates;
 mod groups;
 mod meetings;
+mod releases;
 mod valley;

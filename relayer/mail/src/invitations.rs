@@ -42,6 +42,7 @@ struct Recipient {
     invitee: Invitee,
     /// The readable name.
     name: String,
+    is_delegate: bool,
     message_id: String,
     /// When the server first put this recipient off, in Unix seconds.
     deferred_since: Option<u64>,
@@ -60,6 +61,7 @@ pub fn send_once_issued(
     let mut recipients = Vec::from_iter(draft.people.iter().map(|invitee| Recipient {
         invitee: invitee.clone(),
         name: resolver.shown(&invitee.name),
+        is_delegate: invitee.is_delegate(view.group),
         message_id: random_token(),
         deferred_since: None,
     }));
@@ -101,6 +103,25 @@ pub fn send_once_issued(
             () = site.outbox().stopped() => {}
         }
     });
+}
+
+/// Returns the heading of an invitation's mail, page and slip. `coop` is set for a delegate. Names must be ready for display.
+pub fn heading(words: &Words, inviter: &str, group: &str, coop: Option<&str>) -> String {
+    match coop {
+        Some(coop) => say!(
+            words,
+            "invitation-heading-delegate",
+            inviter = inviter,
+            group = group,
+            coop = coop
+        ),
+        None => say!(
+            words,
+            "invitation-heading",
+            inviter = inviter,
+            group = group
+        ),
+    }
 }
 
 async fn is_signed_in_time(site: &dyn Site, group: &str, root: &HexBinary) -> bool {
@@ -211,23 +232,30 @@ impl Mailing {
         let words = &self.words;
         let inviter = words.foreign(&self.inviter);
         let group = words.foreign(&self.group_name);
-        let subject = say!(
+        let name = words.foreign(&recipient.name);
+        let subject = heading(
             words,
-            "invitation-heading",
-            inviter = inviter,
-            group = group
+            &inviter,
+            &group,
+            recipient.is_delegate.then_some(name.as_str()),
         );
+        let opening = match recipient.is_delegate {
+            true => say!(
+                words,
+                "mail-invitation-delegate",
+                inviter = inviter,
+                group = group,
+                coop = name
+            ),
+            false => say!(words, "mail-invitation", inviter = inviter, group = group),
+        };
         let link = self.seed.link(origin, &recipient.invitee);
         // Some mail filters remove the fragment of a link.
         let code = link.rsplit('#').next().unwrap_or_default();
         let code = format!("{}\n{code}", say!(words, "mail-invitation-code"));
         let mut paragraphs = vec![
-            say!(
-                words,
-                "mail-greeting",
-                name = words.foreign(&recipient.name)
-            ),
-            say!(words, "mail-invitation", inviter = inviter, group = group),
+            say!(words, "mail-greeting", name = name),
+            opening,
             link,
             code,
             self.officers.clone(),

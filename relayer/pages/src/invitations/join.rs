@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_api::invitation::Invitation;
+use folkmoot_mail::invitations::heading;
 use folkmoot_mail::joined;
 use folkmoot_services::books::opening::dues_for_invitee;
 use folkmoot_services::founding::officers_for_invitee;
@@ -106,6 +107,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = opened.group;
     let words = &req.words;
     let inviter = words.foreign(&opened.inviter);
+    let is_delegate = opened.invitee.is_delegate(group);
+    // A link that no longer works doesn't reveal whom it was for.
+    let is_usable = matches!(
+        opened.usability,
+        Usability::Open { .. } | Usability::ForAnother
+    );
+    let coop = (is_delegate && is_usable).then(|| words.foreign(&opened.name));
     let mut page = Page::named(req, "join");
     let step = match &opened.usability {
         Usability::UsedByCaller => return Ok(welcome(&opened)),
@@ -115,6 +123,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             say!(words, "invitation-used-by-another", inviter = inviter)
         )),
         Usability::Closed => Step::Closed(say!(words, "invitation-closed", inviter = inviter)),
+        Usability::ForAnother if group.is_federation() => {
+            Step::Closed(req.t("federation-second-passkey"))
+        }
         Usability::ForAnother => Step::Closed(req.t("invitation-for-another")),
         // This is all of a claim that doesn't depend on the wallet, for `folkmoot invitation claim`.
         Usability::Open { invitation, proof } if req.query_param("format") == "json" => {
@@ -143,11 +154,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         avatar: req.group_avatar(group).large(),
-        heading: say!(
+        heading: heading(
             words,
-            "invitation-heading",
-            inviter = inviter,
-            group = words.foreign(group.name())
+            &inviter,
+            &words.foreign(group.name()),
+            coop.as_deref(),
         ),
         purpose: words.foreign(&req.profile(group).purpose),
         step,
@@ -214,8 +225,12 @@ fn offer<'r>(
             .is_chain_closed()
             .then_some("public-on-closed-chain"),
     ];
+    let joins_as = match opened.invitee.is_delegate(opened.group) {
+        true => "join-as-delegate",
+        false => "join-as",
+    };
     Offer {
-        name: say!(req.words, "join-as", name = req.words.foreign(&opened.name)),
+        name: say!(req.words, joins_as, name = req.words.foreign(&opened.name)),
         notes: notes.into_iter().flatten().map(|key| req.t(key)).collect(),
         setup: setup.to_string(),
         has_account,

@@ -1,6 +1,7 @@
 //! The sheet of QR codes for invitations that are handed out on paper.
 
 use askama::Template;
+use folkmoot_mail::invitations::heading;
 use folkmoot_words::say;
 
 use super::{batch, issue};
@@ -12,7 +13,6 @@ use crate::ui::{Figure, Page, Pager};
 #[template(path = "screens/invitation_slips.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    heading: String,
     slips: Vec<Slip>,
     /// Leads to the other parts of a long sheet.
     pager: Pager,
@@ -20,6 +20,7 @@ struct Screen<'a> {
 
 struct Slip {
     name: String,
+    heading: String,
     link: String,
     code: Option<Figure>,
     note: String,
@@ -41,26 +42,23 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let people = view.slips(&seed, &places).await?;
     let words = &req.words;
     let resolver = req.resolver();
+    let inviter = req.member_name(view.group, view.batch.spec.inviter);
+    let group = words.foreign(view.group.name());
     let slips = people.into_iter().map(|(invitee, expires)| {
         let link = seed.link(&req.site.settings.origin, &invitee);
         let day = words.full_date(expires);
+        let name = words.foreign(&resolver.shown(&invitee.name));
+        let coop = invitee.is_delegate(view.group).then_some(name.as_str());
         Slip {
-            name: words.foreign(&resolver.shown(&invitee.name)),
+            heading: heading(words, &inviter, &group, coop),
+            name,
             code: Figure::qr_code(req.t("scan-to-join"), &link),
             link,
             note: say!(words, "invitation-is-personal", day = day),
         }
     });
-    let inviter = req.member_name(view.group, view.batch.spec.inviter);
-    let group = words.foreign(view.group.name());
     page.screen(&Screen {
         req,
-        heading: say!(
-            words,
-            "invitation-heading",
-            inviter = inviter,
-            group = group
-        ),
         slips: slips.collect(),
         pager,
     });

@@ -6,10 +6,11 @@ use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::{
-    Fault, ListFileError, Member, MemberList, decode_list, split_wallets,
+    Fault, ListFileError, Member, MemberList, Notice, decode_list, split_wallets,
 };
 use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_mail::public_address;
+use folkmoot_presets::DUES_FEDERATION;
 use folkmoot_services::founding::Person;
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
@@ -220,9 +221,20 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
             invitees,
             rows,
             notices,
-            repeats: repeats.iter().map(|one| words.list_notice(one)).collect(),
+            repeats: repeats.iter().map(|one| repeat_warning(req, one)).collect(),
         }),
         false => Err(errors.join("\n")),
+    }
+}
+
+/// In a new federation, an officer who is also a co-op's delegate needs both rows.
+fn repeat_warning(req: &RequestContext, notice: &Notice) -> String {
+    match notice {
+        Notice::SharedAddresses(lines) if req.form_value("preset") == DUES_FEDERATION.name() => {
+            let rows = req.words.list(lines.iter().map(usize::to_string));
+            say!(req.words, "federation-shared-addresses", rows = rows)
+        }
+        _ => req.words.list_notice(notice),
     }
 }
 

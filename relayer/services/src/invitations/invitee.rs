@@ -105,6 +105,11 @@ impl<'a> Dispatch<'a> {
 }
 
 impl Invitee {
+    /// Whether the person will vote for a co-op in a federation. The invitation then has the co-op's name.
+    pub fn is_delegate(&self, group: &Group) -> bool {
+        group.is_federation() && self.standing().is_core()
+    }
+
     pub(super) fn standing(&self) -> Standing {
         let mut others = [Standing::Contributor, Standing::Observer].into_iter();
         others

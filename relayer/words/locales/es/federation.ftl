@@ -1,6 +1,11 @@
 ## Founding
 
 federation-wizard-people = Anota cada cooperativa con el correo de su contacto, que será su delegado. Una cooperativa que use Folkmoot, en cualquier sitio, puede asumir después ese voto. Anota a cada cargo en una fila propia, con su puesto. Ni tú ni los cargos tenéis voto.
+federation-shared-addresses = Estas filas tienen la misma dirección de correo que otra fila: { $rows }. Si tú o un cargo sois también delegados de una cooperativa, deja las dos filas. Cada fila necesita su propia llave de acceso.
+federation-second-passkey = Tu llave de acceso ya corresponde a un miembro de esta federación, y cada miembro necesita la suya. Si esta invitación también es para ti, cierra la sesión, vuelve a abrir el enlace y únete con una llave nueva, en una cuenta aparte. Si es para otra persona, puede abrirla en su dispositivo.
+invitation-heading-delegate = { $inviter } te invita a unirte a { $group } como delegado de { $coop }
+mail-invitation-delegate = { $inviter } te invita a unirte a { $group } en Folkmoot como delegado de { $coop }. Emitirás su voto y recibirás los avisos de sus cuotas. Abre este enlace en el móvil o el ordenador que quieras usar:
+join-as-delegate = Votarás por { $name } como su delegado, y aparecerás con su nombre.
 federation-wizard-dues = Cada cooperativa paga esto, y los cargos no pagan nada. La tesorería puede fijar después una cuota propia para una cooperativa.
 
 ## The list of co-ops

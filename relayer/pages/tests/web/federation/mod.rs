@@ -3,6 +3,7 @@
 mod becoming;
 mod delegates;
 mod groups;
+mod inviting;
 mod meetings;
 mod releases;
 mod valley;

@@ -3,15 +3,18 @@
 use askama::Template;
 use folkmoot_api::special_rules::Topic;
 use folkmoot_journal::Group;
-use folkmoot_services::books::accounts::{account_path, own_accounts};
+use folkmoot_services::books::accounts::{account_path, own_accounts, own_dues};
 use folkmoot_services::federation;
 use folkmoot_services::federation::routes::{CoopState, MemberCoop};
+use folkmoot_services::membership::filled_roles;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::forms::link;
-use crate::books::accounts::card::AccountCard;
+use crate::books::accounts::card::{AccountCard, describe_rate};
 use crate::describe::other_sites;
+use crate::error::Refusal;
+use crate::members::list::officers;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Buttons, Page, Pager, ProposalCard, Text};
@@ -30,13 +33,20 @@ struct Screen<'a> {
     /// The visitor's own co-ops.
     own: Vec<Row>,
     accounts: Vec<AccountCard<'a>>,
-    officers: Buttons,
+    /// Sentences about the usual dues.
+    dues: Vec<String>,
+    officers: Vec<ProposalCard>,
+    /// Lists the filled offices on another site, which doesn't get their holders' names.
+    offices: Option<String>,
+    appointments: Buttons,
 }
 
 struct Row {
     avatar: Avatar,
     name: String,
     detail: String,
+    /// Its rate and its debt. Empty unless the visitor is an officer.
+    dues: String,
     links: Vec<Text>,
 }
 
@@ -47,6 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     coops.sort_by_cached_key(|coop| (coop.state == CoopState::Left, coop.name.to_lowercase()));
     let accounts = AccountCard::own(req, group).await?;
     let plans = open_plans(req, group).await?;
+    let dues = Box::pin(usual_dues(req, group)).await?;
     let mut page = Page::named(req, "federation");
     page.export("coops", ["member", "status"], &coops, |coop| {
         [
@@ -79,9 +90,43 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         admissions: Buttons::new(as_group.into_iter().chain(by_delegate)),
         own,
         accounts,
+        dues,
         officers: officers(req, group),
+        offices: offices_elsewhere(req, group),
+        appointments: appointments(req, group),
     });
     page.finish()
+}
+
+async fn usual_dues(req: &RequestContext, group: &Group) -> Result<Vec<String>, Refusal> {
+    if group.remote().is_some() || req.books_denom(group).is_none() {
+        return Ok(Vec::new());
+    }
+    let terms = own_dues(req.services(), group).await?.terms;
+    Ok(terms.map(|terms| terms.sentences).unwrap_or_default())
+}
+
+fn dues_of(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> String {
+    let denom = req.books_denom(federation).unwrap_or_default();
+    let currency = folkmoot_api::books::currency(&denom).unwrap_or_default();
+    let rate = coop
+        .rate
+        .as_ref()
+        .map(|rate| describe_rate(req, rate, currency));
+    let debt = coop.owed.map(|owed| {
+        let amount = req.price(owed, currency);
+        say!(req.words, "federation-coop-owes", amount = amount)
+    });
+    Vec::from_iter(rate.into_iter().chain(debt)).join(" ")
+}
+
+fn offices_elsewhere(req: &RequestContext, group: &Group) -> Option<String> {
+    group.remote()?;
+    let roles = filled_roles(group, req.now());
+    let offices = req
+        .words
+        .list(roles.iter().map(|role| req.words.preset_label(role)));
+    (!roles.is_empty()).then(|| say!(req.words, "federation-offices-filled", offices = offices))
 }
 
 fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
@@ -117,6 +162,7 @@ fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
         avatar: Avatar::group(&coop.name),
         name: req.words.foreign(&coop.name),
         detail: details.join(" · "),
+        dues: dues_of(req, federation, coop),
         links,
     }
 }
@@ -158,7 +204,7 @@ fn own_row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     row
 }
 
-fn officers(req: &RequestContext, group: &Group) -> Buttons {
+fn appointments(req: &RequestContext, group: &Group) -> Buttons {
     let cx = req.services();
     let mut links = Vec::new();
     for seat in federation::without_office(group, req.now()) {

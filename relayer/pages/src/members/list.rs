@@ -205,7 +205,7 @@ fn export(page: &mut Page<'_>, group: &Group) {
     });
 }
 
-fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
+pub(crate) fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
     let (words, roles) = (&req.words, group.state.about.roles.iter());
     let holders = roles.flat_map(|role| role.holders.iter().map(move |holder| (role, holder)));
     let cards = holders.map(|(role, holder)| {

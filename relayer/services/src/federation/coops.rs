@@ -6,8 +6,8 @@ use folkmoot_rules::SeatId;
 
 use super::routes::{CoopState, MemberCoop};
 use super::succession::Succession;
-use crate::books::accounts::Directory;
-use crate::books::invited;
+use crate::books::accounts::{Directory, DuesAccounts};
+use crate::books::{denom, invited};
 use crate::context::Context;
 use crate::error::Error;
 use crate::invitations::voting_places;
@@ -52,7 +52,17 @@ pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>
             state,
             group: own_group.map(|seat| seat.holder.keys().concat()),
             batch: open_batch.map(|batch| batch.batch),
+            rate: None,
+            owed: None,
         }));
+    }
+    if cx.may(federation, Operation::ReadArrears) && denom(cx, federation).is_some() {
+        let accounts = Box::pin(DuesAccounts::of_all(cx, federation)).await?;
+        for coop in &mut all {
+            let is_charged = !matches!(coop.state, CoopState::Left | CoopState::Expired);
+            coop.rate = accounts.rate(coop.account, cx.now()).filter(|_| is_charged);
+            coop.owed = Some(accounts.owed(coop.account)).filter(|owed| *owed > 0);
+        }
     }
     Ok(all)
 }

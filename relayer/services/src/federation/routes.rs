@@ -6,6 +6,7 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::books::accounts::DuesRate;
 use crate::paging::{PageQuery, Paged};
 use crate::preflight::routes::PreparedAct;
 
@@ -45,6 +46,12 @@ pub struct MemberCoop {
     /// The batch with its delegate's invitation, while that is open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub batch: Option<u32>,
+    /// The rate that it pays now. Only officers get this.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rate: Option<DuesRate>,
+    /// Its unpaid dues, if any, in the currency's smallest unit. Only officers get this.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owed: Option<i64>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -36,11 +36,14 @@ federation-let-board-vote = Let our board cast our vote
 federation-change-voters = Change who casts our vote
 federation-leave = Leave the federation
 federation-officers = The co-ops appoint the officers, who can make proposals. An office gives no vote.
+federation-offices-filled = These offices are filled: { $offices }. The officers' names stay on the federation's site.
 federation-appoint = Appoint { $name }
 
 ## Dues
 
 federation-rate = Each co-op pays { $amount } { $every }, from { $day }, unless it has its own rate.
+federation-coop-rate = Its dues are { $amount } { $every }.
+federation-coop-owes = It owes { $amount }.
 federation-pay = Pay from { $group }
 federation-last-payment = Your last payment was requested on { $day }
 

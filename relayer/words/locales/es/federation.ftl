@@ -36,11 +36,14 @@ federation-let-board-vote = Dejar que nuestra junta emita el voto
 federation-change-voters = Cambiar quién emite nuestro voto
 federation-leave = Salir de la federación
 federation-officers = Las cooperativas nombran a los cargos, que pueden hacer propuestas. Un cargo no da voto.
+federation-offices-filled = Estos cargos están cubiertos: { $offices }. Los nombres de sus titulares se quedan en el sitio de la federación.
 federation-appoint = Nombrar a { $name }
 
 ## Dues
 
 federation-rate = Cada cooperativa paga { $amount } { $every }, desde el { $day }, salvo que tenga una cuota propia.
+federation-coop-rate = Su cuota es de { $amount } { $every }.
+federation-coop-owes = Debe { $amount }.
 federation-pay = Pagar desde { $group }
 federation-last-payment = Vuestro último pago se solicitó el { $day }
 

@@ -35,8 +35,8 @@ const PARTS: &[&str] = &[
     "committees",
     "commons",
     "ventures",
-    "federation",
     "members",
+    "federation",
     "founding",
     // Pages that combine features
     "propose",

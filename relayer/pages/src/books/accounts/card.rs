@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::books::accounts::{self, Fund, MemberAccount};
+use folkmoot_services::books::accounts::{self, DuesRate, Fund, MemberAccount};
 use folkmoot_words::say;
 
 use super::group_payment::GroupPayment;
@@ -69,6 +69,9 @@ impl<'a> AccountCard<'a> {
             .unconfirmed
             .map(|units| req.price(units, &view.currency));
         let details = [
+            view.rate
+                .as_ref()
+                .map(|rate| describe_rate(req, rate, &view.currency)),
             unconfirmed.map(|amount| say!(words, "dues-unconfirmed", amount = amount)),
             (view.owed < 0).then(|| say!(words, "dues-in-advance", amount = amount)),
             view.next_day
@@ -111,4 +114,16 @@ impl<'a> AccountCard<'a> {
             )),
         }
     }
+}
+
+/// Says what one co-op pays to its federation.
+pub(crate) fn describe_rate(req: &RequestContext, rate: &DuesRate, currency: &str) -> String {
+    let amount = req.price(i64::try_from(rate.amount).unwrap_or(i64::MAX), currency);
+    let every = say!(req.words, "dues-per", every = rate.every.as_str());
+    say!(
+        req.words,
+        "federation-coop-rate",
+        amount = amount,
+        every = every
+    )
 }

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::valley::{BAKERY, BANK, HIKERS, MILL, Valley, assert_refused, sign_prepared};
-use crate::DAY;
 use crate::remote_steps::save_page;
+use crate::{DAY, between};
 
 const REPLACE: &str = "federation/replace?account=4";
 const DIRK: [(&str, &str); 3] = [
@@ -185,4 +185,27 @@ async fn a_later_coop_owes_dues_and_a_later_officer_has_neither_dues_nor_a_vote(
         stranger.api_get(&valley.api("federation/members")).await.0,
         403
     );
+}
+
+#[tokio::test]
+async fn all_see_the_officers_and_the_usual_dues_and_only_officers_see_each_debt() {
+    let (_site, mut valley, ..) = Valley::founded().await;
+    let page = valley.at("federation");
+    let route = valley.api("federation/members");
+    valley
+        .tess
+        .open(&page)
+        .await
+        .shows(200, "Its dues are $300 a year. It owes $300.")
+        .shows(200, "Its dues are $120 a year. It owes $120.");
+    save_page(&valley.tess, "federation-treasurer");
+    let (_, coops) = valley.tess.api_get(&route).await;
+    assert_eq!(coops["items"][0]["rate"]["amount"], 30_000);
+    assert_eq!(coops["items"][0]["owed"], 30_000);
+
+    let milo = valley.delegates[1].open(&page).await;
+    milo.shows(200, "Each co-op pays $120 a year").lacks("$300");
+    let officers = between(&milo.html, "id=\"officers\"", "</section>");
+    assert!(officers.contains("Tess") && officers.contains("Cora"));
+    assert!(!milo.api_get(&route).await.1.to_string().contains("30000"));
 }

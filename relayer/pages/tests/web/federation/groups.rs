@@ -153,6 +153,8 @@ async fn a_coop_on_another_site_takes_over_its_vote_and_its_debt_and_then_leaves
     sam.open(&at(&proxy, "federation"))
         .await
         .shows(200, "Swimmers owes $300")
+        .shows(200, "Its dues are $300 a year")
+        .shows(200, "These offices are filled: chair and treasurer")
         .shows(200, &reference)
         .shows(200, BANK)
         .shows(200, "Pay from Swimmers")

@@ -217,6 +217,16 @@ impl<'a> DuesAccounts<'a> {
         found
     }
 
+    /// Returns an account's own or usual rate at a Unix time.
+    pub(crate) fn rate(&self, number: SeatId, now: u64) -> Option<DuesRate> {
+        let today = self.ledger.offset.day_of(now);
+        self.ledger.rates.current(number, today).cloned()
+    }
+
+    pub(crate) fn owed(&self, number: SeatId) -> i64 {
+        self.ledger.balance(number).owed()
+    }
+
     pub fn account(&self, number: SeatId) -> DuesAccount {
         let balance = self.ledger.balance(number);
         let capital = self.ledger.capital(number);

@@ -71,6 +71,13 @@ impl Rates {
         rate.as_ref()
     }
 
+    /// Returns the rate that an account pays today, or the one that it will pay if its dues have yet to begin.
+    pub(super) fn current(&self, account: SeatId, today: Date) -> Option<&DuesRate> {
+        [today, Date::MAX]
+            .into_iter()
+            .find_map(|day| self.on(Some(account), day).0)
+    }
+
     /// Returns the rate, and whether it is the account's own.
     fn on(&self, account: Option<SeatId>, day: Date) -> (Option<&DuesRate>, bool) {
         match self.set_for(account, day) {

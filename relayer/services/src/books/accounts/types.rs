@@ -241,6 +241,9 @@ pub struct MemberAccount {
     pub unconfirmed: Option<i64>,
     /// The next day on which dues fall due.
     pub next_day: Option<String>,
+    /// In a federation, the rate that a member co-op pays now, whether its own or the usual one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rate: Option<DuesRate>,
     /// The member's own rate, if they have one.
     pub own_rate: Option<DuesRate>,
     /// Oldest first.

@@ -180,6 +180,10 @@ pub(super) async fn view(
         .rates
         .next_day(Some(account), today)
         .filter(|_| !has_left);
+    let seat = group.state.seats.get(account);
+    let is_coop =
+        group.is_federation() && !has_left && seat.is_some_and(|seat| stands_for_coop(seat));
+    let rate = ledger.rates.current(account, today).filter(|_| is_coop);
     Ok(MemberAccount {
         account,
         name: Directory::new(cx, group).name(account),
@@ -189,6 +193,7 @@ pub(super) async fn view(
         capital: ledger.capital(account),
         unconfirmed: unconfirmed::by_account(cx, group).remove(&account),
         next_day: next_day.map(|day| day.to_string()),
+        rate: rate.cloned(),
         own_rate: ledger.rates.set_for(Some(account), Date::MAX).cloned(),
         lines,
         bank_details,

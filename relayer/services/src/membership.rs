@@ -5,8 +5,9 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, SeatView, Text};
-use folkmoot_journal::{Group, Model};
+use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, SeatView, Standing, Text};
+use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_rules::Status;
 
 /// One way in which a person belongs to a group.
 #[derive(Debug, Clone)]
@@ -161,11 +162,27 @@ pub fn has_joined(seat: &SeatView) -> bool {
 }
 
 /// Whether a seat in a federation is, or was, a member co-op's. The other seats are officers' and open offers.
-pub fn stands_for_coop(seat: &SeatView) -> bool {
+pub fn stands_for_coop(federation: &Group, seat: &SeatView) -> bool {
     match seat.holder.is_group() {
         true => has_joined(seat),
-        false => seat.standing.is_core(),
+        false => seat.standing.is_core() || is_suspended(federation, seat),
     }
+}
+
+/// Whether a decision has made a voter an observer. The chain keeps no earlier standing, but the decision shows it: the
+/// member was among its voters or was recused, or an office used its power to suspend.
+fn is_suspended(group: &Group, seat: &SeatView) -> bool {
+    let takes_vote = |action: &Action| matches!(action, Action::ChangeSeat { seat: changed, standing: Some(Standing::Observer), .. } if *changed == seat.seat);
+    let suspends = |proposal: &Proposal| {
+        let recused = proposal.formalities().and_then(|found| found.recused);
+        proposal.view.status == Status::Executed
+            && proposal.mirrors().is_none()
+            && proposal.content.actions.iter().any(takes_vote)
+            && (proposal.electorate.contains(seat.seat)
+                || recused == Some(seat.seat)
+                || proposal.view.electorate_kind.is_office())
+    };
+    seat.standing == Standing::Observer && seat.revision > 1 && group.proposals().any(suspends)
 }
 
 /// Whether a partner was among the last in a joint group that has closed. Its members go on reading that group.

@@ -7,7 +7,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::Directory;
 use folkmoot_services::federation;
 use folkmoot_services::federation::routes::{FederationChange, NewDelegate};
-use folkmoot_services::permissions::Operation;
+use folkmoot_services::permissions::{Office, Operation};
 
 use super::pass_vote;
 use crate::error::Refusal;
@@ -65,6 +65,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         _ => return Err(Refusal::missing("no-such-path")),
     };
     let mut page = Page::new(req, req.words.term("federation-form", name));
+    let outgoing = req.query_param("account").parse::<SeatId>();
+    if outgoing.is_ok_and(|seat| Office::Any.holders(group, req.now()).contains(&seat)) {
+        page.warning(req.t("federation-replaced-officer"));
+    }
     if let Some(change) = form.submitted(change) {
         page.attempt(Box::pin(propose(req, group, change)).await);
     }

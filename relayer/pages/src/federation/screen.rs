@@ -158,6 +158,7 @@ fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
             &[("account", &coop.account.to_string())],
         ));
     }
+    links.extend(voting_link(req, federation, coop));
     Row {
         avatar: Avatar::group(&coop.name),
         name: req.words.foreign(&coop.name),
@@ -167,15 +168,30 @@ fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     }
 }
 
+/// Offers to suspend the vote of a co-op that is behind with its dues, or to give a suspended vote back.
+fn voting_link(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Option<Text> {
+    let (kind, label) = match coop.state {
+        CoopState::Suspended => ("restore-vote", "federation-restore-vote"),
+        CoopState::Group | CoopState::Delegate if coop.owed.is_some() => {
+            ("suspend", "federation-suspend")
+        }
+        _ => return None,
+    };
+    let form = req.offer_for_voters(federation, kind, federation.state.seats.get(coop.account))?;
+    Some(req.link(label, form.href))
+}
+
 fn own_row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     let address = federation.address();
     let mut row = row(req, federation, coop);
     let Some(own) = coop.group.as_ref().and_then(|own| req.model.group(own)) else {
-        row.detail = req.t("federation-you-vote");
-        row.links = vec![
-            link(req, federation, "pass-vote", &[]),
-            req.link("federation-leave", paths::below(address, "do/leave")),
-        ];
+        row.links.clear();
+        if coop.state != CoopState::Suspended {
+            row.detail = req.t("federation-you-vote");
+            row.links.push(link(req, federation, "pass-vote", &[]));
+        }
+        row.links
+            .push(req.link("federation-leave", paths::below(address, "do/leave")));
         return row;
     };
     let topic = Topic::JointVote(address.to_owned());
@@ -197,6 +213,9 @@ fn own_row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
             ("federation-let-board-vote", req.offer(own, "rule", &fields))
         }
     };
+    if coop.state == CoopState::Suspended {
+        row.detail = req.t("coop-state-suspended");
+    }
     row.links = Vec::from_iter(form.map(|form| req.link(label, form.href)));
     let leave = req.offer(own, "leave-group", &[("group", address)]);
     row.links

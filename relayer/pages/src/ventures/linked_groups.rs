@@ -41,7 +41,7 @@ impl MapNode {
         // Only somebody who can read a federation gets the names on its delegates' seats.
         let shows_delegates = group.is_federation() && req.model.group(group.address()).is_some();
         let mut members = match shows_delegates {
-            true => Vec::from_iter(seats.held().filter(|seat| stands_for_coop(seat))),
+            true => Vec::from_iter(seats.held().filter(|seat| stands_for_coop(group, seat))),
             false => Vec::from_iter(seats.held_by_groups()),
         };
         members.truncate(if levels > 0 { *room } else { 0 });

@@ -43,7 +43,7 @@ pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>
         let state = match (open_batch, batch) {
             (Some(_), _) => Some(CoopState::Invited),
             (None, Some(_)) => Some(CoopState::Expired),
-            (None, None) => seat.and_then(state_of),
+            (None, None) => seat.and_then(|seat| state_of(federation, seat)),
         };
         let own_group = seat.filter(|seat| seat.holder.is_group() && batch.is_none());
         all.extend(state.map(|state| MemberCoop {
@@ -67,13 +67,14 @@ pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>
     Ok(all)
 }
 
-fn state_of(seat: &SeatView) -> Option<CoopState> {
+fn state_of(federation: &Group, seat: &SeatView) -> Option<CoopState> {
     let is_group = seat.holder.is_group();
-    if !stands_for_coop(seat) {
+    if !stands_for_coop(federation, seat) {
         return (is_group && seat.left_at.is_none()).then_some(CoopState::Invited);
     }
     Some(match seat.left_at {
         Some(_) => CoopState::Left,
+        None if !seat.standing.is_core() => CoopState::Suspended,
         None if is_group => CoopState::Group,
         None => CoopState::Delegate,
     })
@@ -95,18 +96,18 @@ pub(crate) async fn require_new_name(
     }
 }
 
-/// Returns the caller's seat, if the caller is a co-op's delegate.
+/// Returns the caller's seat, if the caller is a co-op's delegate and can vote.
 pub fn own_delegate<'g>(cx: Context<'_>, group: &'g Group) -> Option<&'g SeatView> {
     let own = cx.member_of(group).ok()?;
-    (group.is_federation() && stands_for_coop(own)).then_some(own)
+    (group.is_federation() && own.standing.is_core()).then_some(own)
 }
 
-/// Returns the people who have neither a vote nor an office.
+/// Returns the people who neither stand for a co-op nor hold an office.
 pub fn without_office(federation: &Group, now: u64) -> Vec<SeatId> {
     let officers = Office::Any.holders(federation, now);
     let seats = federation.state.seats.held();
     seats
-        .filter(|seat| !seat.holder.is_group() && !seat.standing.is_core())
+        .filter(|seat| !seat.holder.is_group() && !stands_for_coop(federation, seat))
         .map(|seat| seat.seat)
         .filter(|seat| !officers.contains(seat))
         .collect()

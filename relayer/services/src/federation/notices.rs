@@ -32,7 +32,7 @@ pub(crate) fn notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
     for seat in seats.ended_since(0) {
         // `updates` reports a group's departure.
         let is_reported = seat.holder.is_group() && !succession.is_replaced(seat.seat);
-        if is_reported || !stands_for_coop(seat) || succession.has_moved(seat.seat) {
+        if is_reported || !stands_for_coop(group, seat) || succession.has_moved(seat.seat) {
             continue;
         }
         events.push(match succession.invitation(seat.seat) {

@@ -60,6 +60,8 @@ pub enum CoopState {
     /// It votes in its own group.
     Group,
     Delegate,
+    /// It has no vote, and still owes dues.
+    Suspended,
     /// Its delegate or its group has yet to accept.
     Invited,
     /// Its delegate's invitation ended unused.
@@ -72,6 +74,7 @@ impl CoopState {
         match self {
             Self::Group => "group",
             Self::Delegate => "delegate",
+            Self::Suspended => "suspended",
             Self::Invited => "invited",
             Self::Expired => "expired",
             Self::Left => "left",

@@ -1,5 +1,6 @@
 //! Federations that live on dues.
 
+mod arrears;
 mod becoming;
 mod delegates;
 mod groups;

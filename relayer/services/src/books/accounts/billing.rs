@@ -367,7 +367,7 @@ impl<'a> Billing<'a> {
                 .state
                 .seats
                 .get(self.ledger.succession.first(account));
-            return first.unwrap_or(seat).since < time.end && stands_for_coop(seat);
+            return first.unwrap_or(seat).since < time.end && stands_for_coop(self.group, seat);
         }
         seat.since < time.end
             && (!seat.holder.is_group() || rate.groups_too && has_joined(seat))

@@ -184,7 +184,9 @@ impl<'a> DuesAccounts<'a> {
         let (behind, _) = self.behind();
         let seats = &self.group.state.seats;
         if self.group.is_federation() {
-            let coops = seats.held().filter(|seat| stands_for_coop(seat));
+            let coops = seats
+                .held()
+                .filter(|seat| stands_for_coop(self.group, seat));
             return behind.len() + coops.filter(|seat| !behind.contains(&seat.seat)).count();
         }
         let others = seats.ended_since(0).chain(seats.held_by_groups());

@@ -182,7 +182,7 @@ pub(super) async fn view(
         .filter(|_| !has_left);
     let seat = group.state.seats.get(account);
     let is_coop =
-        group.is_federation() && !has_left && seat.is_some_and(|seat| stands_for_coop(seat));
+        group.is_federation() && !has_left && seat.is_some_and(|seat| stands_for_coop(group, seat));
     let rate = ledger.rates.current(account, today).filter(|_| is_coop);
     Ok(MemberAccount {
         account,
@@ -234,7 +234,9 @@ pub async fn own_views(cx: Context<'_>, group: &Group) -> Result<Vec<MemberAccou
     let ledger = load(cx, group, Purpose::Balances).await?;
     for account in accounts {
         let is_current = match group.state.seats.get(account) {
-            Some(seat) if group.is_federation() => seat.left_at.is_none() && stands_for_coop(seat),
+            Some(seat) if group.is_federation() => {
+                seat.left_at.is_none() && stands_for_coop(group, seat)
+            }
             _ => cx.member_of(group).is_ok_and(|own| own.seat == account),
         };
         if !ledger.is_settled(account) || is_current && ledger.has_dues() {

@@ -6,6 +6,7 @@
 mod ballot_boxes;
 mod ballots;
 mod closed_chain;
+mod former_address;
 mod group_code;
 mod links;
 mod local_client;

@@ -23,8 +23,8 @@ use utoipa_axum::routes;
 
 use super::openapi::document;
 use super::{
-    AppState, MAX_BODY, ballots, closed_chain, links, metrics, middleware, orders, probes, problem,
-    receipts,
+    AppState, MAX_BODY, ballots, closed_chain, former_address, links, metrics, middleware, orders,
+    probes, problem, receipts,
 };
 
 /// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
@@ -58,23 +58,6 @@ pub(crate) async fn serve_operator(
 
 /// The public routes.
 fn member_router(state: AppState, pages: Option<Pages>) -> Router {
-    let cors = CorsLayer::new()
-        .allow_origin(Any)
-        .allow_methods([Method::GET, Method::POST, Method::DELETE])
-        .allow_headers([
-            header::CONTENT_TYPE,
-            header::AUTHORIZATION,
-            header::IF_MATCH,
-            header::IF_NONE_MATCH,
-            header::HeaderName::from_static("idempotency-key"),
-            header::HeaderName::from_static("last-event-id"),
-        ])
-        .expose_headers([
-            header::ETAG,
-            header::LINK,
-            header::LOCATION,
-            header::RETRY_AFTER,
-        ]);
     let limiter = state.limiter.clone();
     let limited = |routes: Router, bytes: usize| {
         routes
@@ -109,19 +92,41 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         .method_not_allowed_fallback(problem::no_such_method);
     let api = guarded(api.with_state(state))
         .merge(commons.unwrap_or_default())
-        .layer(cors)
+        .layer(cors())
         .merge(chain.unwrap_or_default())
         .merge(links)
         .layer(TraceLayer::new_for_http().on_failure(log_failure));
     let private = folkmoot_pages::site_api_routes(pages.clone(), |routes| {
         guarded(routes.method_not_allowed_fallback(problem::no_such_method))
     });
+    let redirect = from_fn_with_state(pages.clone(), former_address::redirect);
     // Private data and the web app get no CORS headers, and their URLs aren't logged.
-    let all = api.merge(private).fallback_service(match pages {
+    let for_programs = api.merge(private).layer(redirect);
+    let all = for_programs.fallback_service(match pages {
         Some(pages) => pages.routes(guarded),
         None => guarded(Router::new().fallback(problem::no_such_path)),
     });
     all.layer(map_response(middleware::suggest_retry))
+}
+
+fn cors() -> CorsLayer {
+    CorsLayer::new()
+        .allow_origin(Any)
+        .allow_methods([Method::GET, Method::POST, Method::DELETE])
+        .allow_headers([
+            header::CONTENT_TYPE,
+            header::AUTHORIZATION,
+            header::IF_MATCH,
+            header::IF_NONE_MATCH,
+            header::HeaderName::from_static("idempotency-key"),
+            header::HeaderName::from_static("last-event-id"),
+        ])
+        .expose_headers([
+            header::ETAG,
+            header::LINK,
+            header::LOCATION,
+            header::RETRY_AFTER,
+        ])
 }
 
 /// A 503 is the expected answer during a start or an outage, and its cause is logged where it arises.

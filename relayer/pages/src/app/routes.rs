@@ -134,7 +134,8 @@ fn site_routes() -> Router<Pages> {
         .route("/receipts/{id}", page!(receipt::receipt, await))
         .nest("/groups/{group}", group_routes())
         .fallback(|req: RequestContext| async move {
-            req.respond(Err(Refusal::missing("no-such-path")))
+            let moved = Box::pin(super::former_address::intercept(&req)).await;
+            moved.unwrap_or_else(|| req.respond(Err(Refusal::missing("no-such-path"))))
         })
 }
 

@@ -21,7 +21,7 @@ pub(crate) async fn stream(
     from: Option<Extension<ClientAddr>>,
     head: Parts,
 ) -> Response {
-    if pages.admit_to_chain(&head).await.is_err() {
+    if pages.is_earlier_address(&head.headers) || pages.admit_to_chain(&head).await.is_err() {
         return StatusCode::NO_CONTENT.into_response();
     }
     let Pages(site) = pages;

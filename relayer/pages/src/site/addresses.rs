@@ -2,7 +2,15 @@
 
 use axum::http::{HeaderMap, header};
 
-use super::Site;
+use super::{Pages, Site};
+
+impl Pages {
+    /// Internal. Whether a request was sent to an address that the site has moved from.
+    #[doc(hidden)]
+    pub fn is_earlier_address(&self, headers: &HeaderMap) -> bool {
+        self.0.earlier_address(headers).is_some()
+    }
+}
 
 impl Site {
     /// Returns the addresses at which members can still approve a new passkey, oldest first.

@@ -1,6 +1,9 @@
 //! `folkmoot site address`. `tests/browser/new-address.test.mjs` moves the passkeys.
 
+use reqwest::Method;
+use reqwest::redirect::Policy;
 use serde_json::json;
+use tokio::runtime::Runtime;
 
 use super::site::Site;
 use crate::cli::harness::assert_has;
@@ -45,4 +48,78 @@ fn a_link_to_localhost_comes_with_a_warning() {
     );
     site.json(&["site", "address", NEW]);
     assert_eq!(warning(), "");
+}
+
+/// Sends a request to the site as its proxy would for [`OLD`]. Returns the status and the `Location` header.
+fn at_old_address(site: &Site, request: &str, token: Option<&str>) -> (u16, String) {
+    let (method, path) = request.split_once(' ').unwrap();
+    let method: Method = method.parse().unwrap();
+    let base = site.started["rpc"]
+        .as_str()
+        .unwrap()
+        .trim_end_matches("/rpc");
+    Runtime::new().unwrap().block_on(async {
+        let http = reqwest::Client::builder()
+            .redirect(Policy::none())
+            .build()
+            .unwrap();
+        let mut request = http
+            .request(method, format!("{base}{path}"))
+            .header("host", "old.example.org");
+        if let Some(token) = token {
+            request = request.bearer_auth(token);
+        }
+        let response = request.send().await.unwrap();
+        let location = response.headers().get("location");
+        let location = location.map_or("", |value| value.to_str().unwrap());
+        (response.status().as_u16(), location.to_owned())
+    })
+}
+
+#[test]
+fn the_former_address_sends_programs_to_the_new_one_and_still_answers_partners() {
+    let site = Site::start_with(&[("FOLKMOOT_PUBLIC_URL", OLD)]);
+    site.wait_until_ready();
+    let unchanged = [
+        "POST /api/v1/links/pairing",
+        "POST /api/v1/links/00/sync",
+        "POST /api/v1/links/00/revoke",
+        "POST /mail/token",
+        "OPTIONS /api/v1/groups/club/orders",
+        "GET /healthz",
+    ];
+    let responses = || unchanged.map(|request| at_old_address(&site, request, None));
+    let before = responses();
+    assert_eq!(at_old_address(&site, "GET /rpc/status", None).0, 200);
+
+    site.json(&["site", "address", NEW]);
+    site.wait_until_ready();
+    assert_eq!(responses(), before);
+    for (request, status) in [
+        ("GET /api/v1/groups?limit=1", 307),
+        ("POST /api/v1/sign-in", 307),
+        ("POST /api/v1/groups/club/orders", 307),
+        ("POST /api/v1/graphql", 307),
+        ("GET /api/v1/receipts/1", 307),
+        ("POST /rpc", 307),
+        ("GET /rpc/status", 307),
+        ("GET /chain/export", 307),
+        ("GET /groups/club/calendar.ics", 303),
+        ("GET /nowhere", 303),
+    ] {
+        let (_, path) = request.split_once(' ').unwrap();
+        assert_eq!(
+            at_old_address(&site, request, None),
+            (status, format!("{NEW}{path}"))
+        );
+    }
+    assert_eq!(
+        at_old_address(&site, "GET /groups/club/events", None).0,
+        204
+    );
+    assert_eq!(
+        at_old_address(&site, "GET /api/v1/groups", Some("token")).0,
+        421
+    );
+    assert_eq!(site.get("/rpc/status").0, 200);
 }

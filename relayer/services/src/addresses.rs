@@ -19,6 +19,14 @@ impl Addresses {
         !self.former.is_empty()
     }
 
+    /// Returns the same page at the current address, if `link` leads to a group or a shared resource at an earlier one.
+    /// Other paths stay, because the earlier name may now serve another website.
+    pub fn update_link(&self, link: &str) -> Option<String> {
+        let path = link.strip_prefix(self.earlier(link)?)?;
+        let is_own = path.starts_with("/groups/") || path.starts_with("/commons/");
+        is_own.then(|| format!("{}{path}", self.current))
+    }
+
     /// Returns the former or ended address that has the host name of `url`.
     pub fn earlier(&self, url: &str) -> Option<&str> {
         let mut all = self.former.iter().chain(&self.ended);

@@ -51,6 +51,7 @@ impl Description {
     }
 
     fn linked(req: &RequestContext, uri: &str, sha256: &HexBinary) -> Self {
+        let uri = &req.site.current_link(uri);
         let mut link = Text::uri(uri);
         if uri.starts_with(&format!("{}/", req.site.settings.origin)) {
             link = req.link("read-full-text", uri);

@@ -235,7 +235,8 @@ impl<'a> Effect<'a> {
         let answers = document.answers.iter();
         self.details = answers.map(|one| words.answer(one).into()).collect();
         let origin = &req.site.settings.origin;
-        let uri = &super::other_sites::document_uri(req, group, &document.uri);
+        let uri = super::other_sites::document_uri(req, group, &document.uri);
+        let uri = &req.site.current_link(&uri);
         let upload = paths::document(group, &document.sha256.to_hex());
         if uri.ends_with(&upload) {
             let link = req.link("download-document", upload);

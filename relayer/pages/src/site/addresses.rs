@@ -38,6 +38,13 @@ impl Site {
         open.any(|former| former == earlier).then_some(earlier)
     }
 
+    /// Updates a link to this site that was stored before its address changed.
+    pub(crate) fn current_link(&self, link: &str) -> String {
+        let addresses = self.registers.addresses.get();
+        let updated = addresses.and_then(|addresses| addresses.update_link(link));
+        updated.unwrap_or_else(|| link.to_owned())
+    }
+
     /// Returns the origin that a request's cookies and sign-in belong to.
     pub(crate) fn origin_for(&self, headers: &HeaderMap) -> &str {
         self.former_address(headers)

@@ -5,6 +5,7 @@
 
 mod account;
 mod added_messages;
+mod addresses;
 mod api_groups;
 mod api_sign_in;
 mod api_tokens;

@@ -118,6 +118,12 @@ pub enum BackupError {
         "the site will read its passphrase from {0}, which doesn't have the one that opens these keys: copy the right passphrase to that file"
     )]
     OtherPassphrase(PathBuf),
+    /// Internal.
+    #[doc(hidden)]
+    #[error(
+        "the site will read its passphrase from {0}, which doesn't exist: copy the passphrase to that file. If the passphrase is lost, unset FOLKMOOT_PASSPHRASE_FILE, put a relay.toml without `passphrase_file` in the home folder, and name it with --config"
+    )]
+    MissingPassphrase(PathBuf),
     #[error("the work was interrupted: {0}")]
     Interrupted(#[from] tokio::task::JoinError),
 }

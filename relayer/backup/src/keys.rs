@@ -33,9 +33,18 @@ pub enum Keys {
     },
 }
 
-fn credential() -> Option<PathBuf> {
-    let folder = std::env::var_os("CREDENTIALS_DIRECTORY")?;
-    Some(Path::new(&folder).join(PASSPHRASE)).filter(|file| file.exists())
+/// Internal. Returns the file from which a site reads its passphrase, or `None` if it reads the environment.
+///
+/// A file that the settings name is returned even if it is missing. Otherwise, the systemd credential comes before the
+/// home's own file.
+pub fn passphrase_source(named: Option<&Path>, in_home: &Path) -> Option<PathBuf> {
+    if let Some(named) = named {
+        return Some(named.to_owned());
+    }
+    let credentials = std::env::var_os("CREDENTIALS_DIRECTORY");
+    let credential = credentials.map(|folder| Path::new(&folder).join(PASSPHRASE));
+    let mut usual = credential.into_iter().chain([in_home.to_owned()]);
+    usual.find(|file| file.exists())
 }
 
 /// Fails if the site would prefer a file with another passphrase to the one that a restore saves in its home.
@@ -43,8 +52,9 @@ pub(crate) fn check_overriding_file(
     layout: &Layout,
     right: &SecretString,
 ) -> Result<(), BackupError> {
-    let preferred = layout.passphrase_file.clone().or_else(credential);
-    let Some(file) = preferred.filter(|file| *file != layout.home.join(PASSPHRASE)) else {
+    let in_home = layout.home.join(PASSPHRASE);
+    let preferred = passphrase_source(layout.passphrase_file.as_deref(), &in_home);
+    let Some(file) = preferred.filter(|file| *file != in_home) else {
         return Ok(());
     };
     match passphrase_of_file(&file) {
@@ -53,19 +63,19 @@ pub(crate) fn check_overriding_file(
     }
 }
 
-/// Looks for the passphrase wherever the site or relayer would.
-pub(crate) fn find_passphrase(layout: &Layout) -> Result<Option<SecretString>, BackupError> {
-    let files = [
-        layout.passphrase_file.clone(),
-        credential(),
-        Some(layout.home.join(PASSPHRASE)),
-    ];
-    Ok(
-        match files.into_iter().flatten().find(|file| file.exists()) {
-            Some(file) => Some(passphrase_of_file(&file)?),
-            None => passphrase_of_environment()?,
-        },
-    )
+/// Reads the passphrase that the site or relayer will use.
+pub(crate) fn find_passphrase(
+    layout: &Layout,
+    runs_chain: bool,
+) -> Result<Option<SecretString>, BackupError> {
+    let in_home = layout.home.join(PASSPHRASE);
+    match passphrase_source(layout.passphrase_file.as_deref(), &in_home) {
+        Some(file) if file.exists() => Ok(Some(passphrase_of_file(&file)?)),
+        Some(file) if runs_chain => Err(BackupError::MissingPassphrase(file)),
+        // A relayer's keys stay in place, so its operator can add the file later.
+        Some(_) => Ok(None),
+        None => Ok(passphrase_of_environment()?),
+    }
 }
 
 /// Decrypts every key in `folder`. The passphrase is wrong if it opens none of them.

@@ -38,6 +38,8 @@ pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};
 pub use error::BackupError;
 pub use keys::Keys;
+#[doc(hidden)]
+pub use keys::passphrase_source;
 pub use layout::Layout;
 pub use manifest::{Entry, Manifest, Part, Postgres};
 pub use move_to_postgres::{MovedFile, move_to_postgres};

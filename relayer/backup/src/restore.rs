@@ -257,7 +257,7 @@ fn check_keys(
         return Ok(Keys::None);
     }
     let Some(passphrase) = given else {
-        return match keys::find_passphrase(layout)? {
+        return match keys::find_passphrase(layout, runs_chain)? {
             Some(passphrase) => keys::open(&folder.join(KEYS), &passphrase),
             None if runs_chain => keys::set_aside(folder, &layout.home),
             None => Ok(Keys::Unchecked),

@@ -96,12 +96,7 @@ impl SiteHome {
     /// Internal. Returns the file that [`Self::passphrase`] reads, if any.
     #[doc(hidden)]
     pub fn passphrase_source(&self, named: Option<&Path>) -> Option<PathBuf> {
-        let credentials = std::env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from);
-        let credential = credentials.map(|folder| folder.join("passphrase"));
-        let mut usual = credential.into_iter().chain([self.passphrase_file()]);
-        named
-            .map(Path::to_owned)
-            .or_else(|| usual.find(|file| file.exists()))
+        folkmoot_backup::passphrase_source(named, &self.passphrase_file())
     }
 }
 

@@ -96,6 +96,24 @@ fn a_restore_checks_the_passphrase_that_the_site_will_read() {
         &new.run(&restore).error(),
         &["nothing was restored", name(&of_service)],
     );
+
+    // The site doesn't fall back on its home's own file if the named one is missing.
+    std::fs::remove_file(&of_service).unwrap();
+    std::fs::create_dir_all(new.home()).unwrap();
+    std::fs::copy(&right, new.home().join("passphrase")).unwrap();
+    assert_has(
+        &new.run(&["restore", name(&file)]).error(),
+        &[name(&of_service), "doesn't exist", "--config"],
+    );
+
+    let mut without_passphrase = Site::unstarted(&[]);
+    std::fs::create_dir_all(without_passphrase.home()).unwrap();
+    let config = without_passphrase.home().join("relay.toml");
+    std::fs::write(&config, "").unwrap();
+    without_passphrase.text(&["restore", name(&file), "--config", name(&config)]);
+    without_passphrase.restart();
+    without_passphrase.stop();
+
     std::fs::copy(&right, &of_service).unwrap();
     new.text(&restore);
     new.restart();

@@ -36,6 +36,7 @@ step('she prints a card, and must read it back to join', async () => {
     await check(rosa.page, 'join-without-passkeys', 'en');
     await rosa.printsCard();
     assert.match(await rosa.page.locator('.voting-card').innerText(), /Rosa Lind.*Guard this card/s);
+    assert.match(await rosa.page.locator('.card-sheet .warning').innerText(), /open only on the computer/);
     await check(rosa.page, 'voting-card', 'en');
     await rosa.page.pdf({ path: fileURLToPath(new URL('../../artifacts/screenshots/voting-card.pdf', import.meta.url)) });
     await rosa.page.getByRole('button', { name: 'I have it on paper' }).click();

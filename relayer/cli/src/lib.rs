@@ -18,6 +18,7 @@ mod help;
 mod input;
 mod keystore;
 mod list_file;
+mod local_links;
 mod names;
 mod output;
 mod parse;

@@ -38,6 +38,7 @@ async function build(say, holder, code) {
   const confirm = create('button', { type: 'button', textContent: say['card-printed'] });
   const cancel = create('button', { type: 'button', textContent: say['card-cancel'] });
   const sheet = create('main', { className: 'card-sheet stack' }, paper, create('p', { className: 'buttons' }, printing, confirm, cancel));
+  if (say['card-warning']) sheet.prepend(create('p', { className: 'warning unprinted', textContent: say['card-warning'] }));
   printing.addEventListener('click', () => print());
   return { sheet, confirm, cancel };
 }

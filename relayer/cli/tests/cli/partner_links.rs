@@ -34,6 +34,10 @@ fn a_partners_link_is_read_replaced_and_cancelled() {
     );
     refuses("venture propose CLUB Picnic", "can't vote yet");
 
+    assert_has(
+        &hikers.text("venture link Picnic 1"),
+        &["open only on the computer"],
+    );
     let second = hikers.json("venture link Picnic 1");
     refuses(&read(&first), "revoked or replaced");
     assert_has(

@@ -159,7 +159,8 @@ async fn decline(req: &RequestContext, chosen: JoinRequestIds) -> Result<Done, R
 
 async fn request_link(req: &RequestContext, (): ()) -> Result<JoinRequestLink, Refusal> {
     let link = requests::link(req.services(), req.group()?, &req.site.settings.origin)?;
-    Ok(JoinRequestLink { link })
+    let warnings = Vec::from_iter(req.local_link_warning().filter(|_| link.is_some()));
+    Ok(JoinRequestLink { link, warnings })
 }
 
 async fn switch_request_link(

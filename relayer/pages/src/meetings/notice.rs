@@ -113,6 +113,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     }
     page.shows_section = false;
+    crate::ui::warn_if_local(&mut page);
     let cx = req.services();
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     let path = paths::meeting(group.address(), id);

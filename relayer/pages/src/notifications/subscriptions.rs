@@ -61,6 +61,7 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
     let feed = |wallet| Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom")));
     let mut settings = None;
     if require_sign_in(&mut page).await.is_some() {
+        crate::ui::warn_if_local(&mut page);
         let later_groups = later_groups(&mut page).await?;
         let (private_links, new_links) = private_links(&mut page).await?;
         let mail = match req.site.outbox.is_enabled() {

@@ -50,7 +50,11 @@ pub(super) fn for_sign_in(req: &RequestContext) -> Value {
 /// Like [`for_sign_in`], and also offers to print a card. `holder` is printed on it.
 pub(super) fn for_newcomer(req: &RequestContext, holder: &str) -> Value {
     let keys = [&PROMPT[..], &SHEET[..]].concat();
-    json!({ "say": sentences(req, &keys), "holder": holder })
+    let mut say = sentences(req, &keys);
+    if let Some(warning) = req.local_link_warning() {
+        say["card-warning"] = warning.into();
+    }
+    json!({ "say": say, "holder": holder })
 }
 
 /// Returns the settings for a message that one of `wallets` must sign, or null if the visitor signed in without a card.

@@ -382,6 +382,9 @@ pub struct JoinRequestIds {
 pub struct JoinRequestLink {
     /// Null while the link is turned off.
     pub link: Option<String>,
+    /// Says so if the link opens only on the site's own computer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -147,6 +147,7 @@ fn make_links(
     state: &mut BatchState,
     places: &BTreeSet<u32>,
 ) -> Vec<InvitationLink> {
+    crate::local_links::print_warning(&list.site);
     let seed = rand::random();
     let expires = InvitationKey::LIFETIME
         .after(state.now)

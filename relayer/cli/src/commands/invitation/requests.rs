@@ -51,6 +51,9 @@ async fn read(app: &WebApp, group: &str) -> Result<JoinQueue, CliError> {
     let Some(link) = (app.call_if_supported(&routes::REQUEST_LINK, &[group], &())).await? else {
         return former::queue(app, group).await;
     };
+    if let Some(link) = &link.link {
+        crate::local_links::print_warning(link);
+    }
     let mut queue = JoinQueue {
         link: link.link,
         requests: Vec::new(),

@@ -7,13 +7,12 @@ use folkmoot_rules::Seconds;
 use folkmoot_services::database::Database;
 use folkmoot_services::founding::links::{self, Link, short_id};
 use folkmoot_services::secret::{id_of, random_token};
-use folkmoot_words::say;
 use serde::Serialize;
 
 use super::local_site::{LocalSite, database_failed};
 use crate::commands::relay::ConfigArgs;
-use crate::output::{Report, print_stderr};
-use crate::{CliError, Output, display};
+use crate::output::Report;
+use crate::{CliError, Output, display, local_links};
 
 /// Let somebody create one group, without any access to the site's settings
 #[derive(Args, Debug)]
@@ -106,14 +105,7 @@ impl FounderLinks {
         links::grant(&self.db, &secret, label, expires)
             .await
             .map_err(database_failed)?;
-        if folkmoot_outbound::is_loopback(&self.origin) {
-            let warning = say!(
-                display::locale(),
-                "links-are-local",
-                url = self.origin.as_str()
-            );
-            print_stderr(&format!("warning: {warning}"));
-        }
+        local_links::print_warning(&self.origin);
         Ok(NewLink {
             id: short_id(&id_of(&secret)).to_owned(),
             link: format!("{}{}{secret}", self.origin, links::PATH),

@@ -5,6 +5,7 @@ use folkmoot_protocol::site_api::ventures::{
 };
 
 use crate::display::{self, line};
+use crate::local_links;
 use crate::output::Report;
 
 impl Report for VenturePlan {
@@ -37,6 +38,11 @@ impl Report for VenturePlan {
                 ));
             }
         }
+        lines.extend(
+            self.links
+                .first()
+                .and_then(|link| local_links::warning(&link.link)),
+        );
         for link in &self.links {
             lines.push(format!(
                 "Send this link to {}. It is shown only now, and works once until {}:\n  {}",

@@ -131,5 +131,9 @@ fn names_and_email_addresses_make_a_private_group() {
     let as_bo = format!("invitation send {group} 1 --print --key bo");
     assert_has(&run(&site, &as_bo).error(), &["Only the inviter"]);
     let requests = format!("invitation requests {group} --link on --key bo");
+    assert_has(
+        &run(&site, &requests).stderr,
+        &["open only on the computer"],
+    );
     assert_has(&run(&site, &requests).text(), &["/ask-to-join/"]);
 }

@@ -1,7 +1,7 @@
 //! Deletes a post at its author's request. Authors keep this right after they have left the group.
 
 use crate::context::Context;
-use crate::discussion::{Kind, Posts, documents, require_own};
+use crate::discussion::{Kind, Post, Posts, documents, require_own};
 use crate::error::Error;
 use crate::meetings;
 use crate::register::Withdrawal;
@@ -15,14 +15,19 @@ pub async fn delete_post(cx: Context<'_>, id: i64) -> Result<(), Error> {
         return Err(Error::conflict("document-adopted"));
     }
     meetings::demands::require_deletable(cx, &post).await?;
-    if let Some(withdrawal) = Withdrawal::of(cx, &post).await? {
+    erase_post(cx, &post).await
+}
+
+/// Like [`delete_post`], for an operation that has checked the caller's permission.
+pub(crate) async fn erase_post(cx: Context<'_>, post: &Post) -> Result<(), Error> {
+    if let Some(withdrawal) = Withdrawal::of(cx, post).await? {
         let mut transaction = cx.db.begin_write().await?;
         withdrawal.hide(transaction.connection()).await?;
         transaction.commit().await?;
     }
     match post.kind {
-        Kind::Meeting => meetings::erase(cx, &post).await,
-        _ => Posts(cx.db).erase(id).await,
+        Kind::Meeting => meetings::erase(cx, post).await,
+        _ => Posts(cx.db).erase(post.id).await,
     }
 }
 

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::books::{DUES, confirm, upload};
 use super::coop::Coop;
 use super::host::become_host;
+use super::venture::{Venture, at};
 use super::{Browser, DAY};
 
 const TASK: &str = "Make room for files";
@@ -205,4 +206,70 @@ async fn the_secretary_deletes_a_former_members_files_except_for_the_groups_reco
     assert!(!coop.club.stores("the unpaid receipt").await);
     assert!(coop.club.stores("the paid receipt").await);
     assert_eq!(used(&coop).await, 146);
+}
+
+async fn share_draft(coop: &Coop, member: &mut Browser, title: &str) {
+    let fields = [
+        ("form", "review"),
+        ("button", "draft"),
+        ("title", title),
+        ("amount", "5"),
+    ];
+    member.open(&coop.at("payments/new")).await;
+    upload(member, &fields, &format!("receipt for {title}"))
+        .await
+        .shows(200, title);
+}
+
+#[tokio::test]
+async fn the_secretary_frees_a_receipt_that_only_a_former_members_draft_holds() {
+    let (mut coop, [mut ada, mut bo, _]) = funded().await;
+    share_draft(&coop, &mut ada, "Yeast").await;
+    share_draft(&coop, &mut bo, "Sugar").await;
+    let page = coop.at("storage");
+    coop.eve.open(&page).await.shows(200, "no files to delete");
+
+    coop.act(&mut ada, "do/leave", "review", &[]).await;
+    let (_, unused) = coop.eve.api_get(&coop.api("storage/unused")).await;
+    let files = unused["items"].as_array().unwrap();
+    assert_eq!(files.len(), 1, "{unused}");
+    coop.eve
+        .open(files[0]["path"].as_str().unwrap())
+        .await
+        .shows(200, "receipt for Yeast");
+    assert_eq!(used(&coop).await, 34);
+
+    coop.eve.open(&page).await;
+    coop.eve
+        .send("delete1", &[])
+        .await
+        .shows(200, "no files to delete");
+    assert_eq!(used(&coop).await, 17);
+    assert!(!coop.club.stores("receipt for Yeast").await);
+    bo.open(&coop.at("talk"))
+        .await
+        .shows(200, "Sugar")
+        .lacks("Yeast");
+    assert_eq!(coop.eve.api_get(&coop.api("archive")).await.0, 200);
+}
+
+#[tokio::test]
+async fn a_former_members_draft_keeps_its_receipt_once_it_is_proposed() {
+    let (site, _, [mut sam, mut sue, _]) = Venture::funded().await;
+    let fields = [
+        ("form", "review"),
+        ("button", "draft"),
+        ("title", "Charcoal"),
+        ("amount", "5"),
+    ];
+    sue.open(&at(&site.venture, "payments/new?payee=me")).await;
+    let draft = upload(&mut sue, &fields, "the receipt").await.path.clone();
+    site.act(&mut sue, &at(&site.swimmers, "do/leave"), "review", &[])
+        .await;
+    let route = format!("/api/v1{}", at(&site.venture, "storage/unused"));
+    let (_, unused) = sam.api_get(&route).await;
+    assert_eq!(unused["items"][0]["bytes"], 11, "{unused}");
+
+    site.act(&mut sam, &draft, "proposal", &[]).await;
+    assert_eq!(sam.api_get(&route).await.1["items"], json!([]));
 }

@@ -84,7 +84,7 @@ pub(super) async fn size_of_receipts(
 
 /// The parts that only a draft refers to, which are hidden again when the draft is deleted.
 pub(crate) struct Withdrawal<'a> {
-    draft: &'a Post,
+    pub(crate) draft: &'a Post,
     parts: Vec<Part>,
     /// In Unix seconds, or 0 if the model can't show that the parts are unsigned.
     keep_until: u64,
@@ -117,6 +117,40 @@ impl<'a> Withdrawal<'a> {
             parts,
             keep_until,
         }))
+    }
+
+    /// Returns the withdrawals of the drafts that `is_abandoned` accepts, without the parts that the chain or another draft
+    /// refers to. The model must have the group's whole history.
+    pub(crate) async fn of_abandoned(
+        cx: Context<'_>,
+        group: &str,
+        drafts: &'a [Post],
+        is_abandoned: impl Fn(&Post) -> bool,
+    ) -> sqlx::Result<Vec<Self>> {
+        let mut withdrawals = Vec::new();
+        let (abandoned, others): (Vec<&Post>, Vec<&Post>) =
+            drafts.iter().partition(|draft| is_abandoned(draft));
+        if abandoned.is_empty() {
+            return Ok(withdrawals);
+        }
+        let Some(mut used) = mentions::anywhere(cx.chain, group) else {
+            return Ok(withdrawals);
+        };
+        for draft in others {
+            used.extend(mentions::in_text(&draft.details));
+        }
+        for draft in abandoned {
+            withdrawals.push(Self {
+                draft,
+                parts: parts(cx.db, group, &draft.details, &used).await?,
+                keep_until: expiry::for_program(cx.now()),
+            });
+        }
+        Ok(withdrawals)
+    }
+
+    pub(crate) fn includes(&self, hash: &str) -> bool {
+        self.parts.iter().any(|part| part.hash == hash)
     }
 
     /// The parts count towards the author's quota. They get no author's key, so they appear again whoever has signed the

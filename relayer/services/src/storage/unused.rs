@@ -13,13 +13,15 @@ use crate::archive::references::failed_requests;
 use crate::archive::require_mover;
 use crate::books::Payment;
 use crate::context::Context;
+use crate::deletion::erase_post;
 use crate::discussion::documents::is_group_record;
 use crate::discussion::files::FileDetails;
-use crate::discussion::{LOGO_THREAD, Post, is_readable};
+use crate::discussion::{LOGO_THREAD, Post, Posts, is_readable};
 use crate::error::Error;
 use crate::membership::with_partners_at;
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::paths;
+use crate::register::{Withdrawal, references_in};
 
 /// Each takes a file's ID. Triggers then delete the file.
 const DELETE_OWNER: [&str; 2] = [
@@ -38,44 +40,63 @@ struct IndexRow {
 
 from_row!(IndexRow { id, post, receipt, bytes as i64, uploader, at as i64 });
 
-/// The receipt of a request that ended without a payment.
+/// The receipt of a request that ended without a payment, or that is only a draft.
 struct UnpaidReceipt {
     name: String,
+    /// The group in which the proposer had their seat.
+    home: String,
     proposer: SeatId,
+    drafts: Vec<i64>,
+}
+
+struct Deletable {
+    file: UnusedFile,
+    /// These posts go with the file, so that nobody proposes a payment whose receipt is gone.
+    drafts: Vec<i64>,
 }
 
 /// Returns former members' attachments, their documents that the group hasn't adopted, and the receipts of their failed
-/// requests, oldest first.
+/// requests and their drafts, oldest first.
 pub async fn unused(cx: Context<'_>, group: &Group) -> Result<Vec<UnusedFile>, Error> {
+    let all = deletable(cx, group).await?;
+    Ok(all.into_iter().map(|unused| unused.file).collect())
+}
+
+async fn deletable(cx: Context<'_>, group: &Group) -> Result<Vec<Deletable>, Error> {
     require_mover(cx, group)?;
     let address = group.address();
     let mut attachments = unused_attachments(cx, group).await?;
-    let mut receipts = unpaid_receipts(cx, group);
+    let mut receipts = unpaid_receipts(cx, group).await?;
     let query = sqlx::query_as("SELECT * FROM file_index WHERE grp = $1 ORDER BY id");
     let rows: Vec<IndexRow> = query.bind(address).fetch_all(cx.db.readers()).await?;
     let describe = |row: IndexRow| {
-        let (name, path) = match row.post {
-            Some(post) => (attachments.remove(&post)?, format!("/files/{post}")),
+        let (name, path, drafts) = match row.post {
+            Some(post) => (
+                attachments.remove(&post)?,
+                format!("/files/{post}"),
+                Vec::new(),
+            ),
             None => {
                 let hash = row.receipt?;
                 let receipt = receipts.remove(&hash)?;
-                let (home, seat) =
-                    parse_uploader(&row.uploader).unwrap_or((address, receipt.proposer));
+                let (home, seat) = parse_uploader(&row.uploader)
+                    .unwrap_or((receipt.home.as_str(), receipt.proposer));
                 if !has_left(cx, group, home, seat) {
                     return None;
                 }
                 let path = paths::below(address, &format!("payments/receipts/{hash}"));
                 let path = paths::with(&path, &[("name", &receipt.name)]);
-                (receipt.name, path)
+                (receipt.name, path, receipt.drafts)
             }
         };
-        Some(UnusedFile {
+        let file = UnusedFile {
             id: row.id,
             name,
             bytes: row.bytes,
             at: row.at,
             path,
-        })
+        };
+        Some(Deletable { file, drafts })
     };
     Ok(rows.into_iter().filter_map(describe).collect())
 }
@@ -95,16 +116,19 @@ pub async fn unused_page(
 
 /// Deletes nothing unless all the files are among the [`unused`] ones.
 pub async fn delete_unused(cx: Context<'_>, group: &Group, ids: &[i64]) -> Result<(), Error> {
-    let unused = unused(cx, group).await?;
-    if let Some(id) = ids
-        .iter()
-        .find(|id| unused.iter().all(|file| file.id != **id))
-    {
-        return Err(Error::conflict("file-in-use").because(id));
-    }
+    let all = deletable(cx, group).await?;
+    let mut chosen = Vec::new();
     for id in ids {
+        let found = all.iter().find(|unused| unused.file.id == *id);
+        chosen.push(found.ok_or_else(|| Error::conflict("file-in-use").because(id))?);
+    }
+    for unused in chosen {
+        for id in &unused.drafts {
+            let draft = Posts(cx.db).get(*id).await?;
+            erase_post(cx, &draft).await?;
+        }
         for statement in DELETE_OWNER {
-            let delete = sqlx::query(statement).bind(*id);
+            let delete = sqlx::query(statement).bind(unused.file.id);
             delete.execute(cx.db.writer()).await?;
         }
     }
@@ -120,11 +144,7 @@ async fn unused_attachments(cx: Context<'_>, group: &Group) -> sqlx::Result<Hash
     let mut posts: Vec<Post> = query.fetch_all(cx.db.readers()).await?;
     let adopted = ever_adopted(group);
     posts.retain(|post| {
-        let home = match post.home.is_empty() {
-            true => &post.group,
-            false => &post.home,
-        };
-        has_left(cx, group, home, SeatId(post.seat))
+        has_left(cx, group, home_of(post), SeatId(post.seat))
             && is_readable(cx, group, post)
             && !is_group_record(cx, post)
             && FileDetails::of(post).is_none_or(|file| !adopted.contains(&file.sha256))
@@ -146,20 +166,69 @@ fn ever_adopted(group: &Group) -> HashSet<String> {
 }
 
 /// Returns the receipts by hash. While the journal lacks part of the group's history, any receipt may have been paid.
-fn unpaid_receipts(cx: Context<'_>, group: &Group) -> HashMap<String, UnpaidReceipt> {
-    let mut receipts = HashMap::new();
+async fn unpaid_receipts(
+    cx: Context<'_>,
+    group: &Group,
+) -> sqlx::Result<HashMap<String, UnpaidReceipt>> {
     if group.history.missing_to.is_some() || !group.state.unreadable.is_empty() {
-        return receipts;
+        return Ok(HashMap::new());
     }
+    let mut receipts = receipts_of_drafts(cx, group).await?;
     for (record, proposal) in failed_requests(group) {
         let payment = cx.record::<Payment>(group.address(), record);
         if let Some((name, file)) = payment.and_then(|payment| payment.receipt)
             && let Origin::Own { seat: proposer } = proposal.view.origin
         {
-            receipts.insert(file.hex(), UnpaidReceipt { name, proposer });
+            let receipt = UnpaidReceipt {
+                name,
+                home: group.address().to_owned(),
+                proposer,
+                drafts: Vec::new(),
+            };
+            receipts.insert(file.hex(), receipt);
         }
     }
-    receipts
+    Ok(receipts)
+}
+
+/// Returns the receipts that only former members' drafts refer to, by hash.
+async fn receipts_of_drafts(
+    cx: Context<'_>,
+    group: &Group,
+) -> sqlx::Result<HashMap<String, UnpaidReceipt>> {
+    let address = group.address();
+    let query = sqlx::query_as(
+        "SELECT * FROM posts WHERE grp = $1 AND thread = 'topics' AND kind = 'draft' AND text != '' ORDER BY id",
+    );
+    let drafts: Vec<Post> = query.bind(address).fetch_all(cx.db.readers()).await?;
+    let is_abandoned = |draft: &Post| has_left(cx, group, home_of(draft), SeatId(draft.seat));
+    let withdrawals = Withdrawal::of_abandoned(cx, address, &drafts, is_abandoned).await?;
+    let mut receipts = HashMap::new();
+    for withdrawal in withdrawals {
+        let draft = withdrawal.draft;
+        let payments = references_in(&draft.details)
+            .filter_map(|record| cx.record::<Payment>(address, record));
+        for (name, file) in payments.filter_map(|payment| payment.receipt) {
+            if withdrawal.includes(&file.hex()) {
+                let receipt = receipts.entry(file.hex()).or_insert_with(|| UnpaidReceipt {
+                    name,
+                    home: home_of(draft).to_owned(),
+                    proposer: SeatId(draft.seat),
+                    drafts: Vec::new(),
+                });
+                receipt.drafts.push(draft.id);
+            }
+        }
+    }
+    Ok(receipts)
+}
+
+/// Returns the group in which a post's author had their seat.
+fn home_of(post: &Post) -> &str {
+    match post.home.is_empty() {
+        true => &post.group,
+        false => &post.home,
+    }
 }
 
 fn parse_uploader(uploader: &str) -> Option<(&str, SeatId)> {

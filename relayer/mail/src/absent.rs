@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_journal::Group;
-use folkmoot_services::founding::absent::{News, Stage};
+use folkmoot_services::founding::absent::{News, Stage, end_of_wait};
 use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::secret::id_of;
 use folkmoot_services::{Context, Error};
@@ -13,6 +13,7 @@ use crate::letter::Letter;
 use crate::round::Round;
 use crate::schedule::{Failure, Priority};
 use crate::site::Site;
+use crate::up_to_date::Visit;
 
 /// A long list takes several rounds, so that other notices don't wait for it.
 const MAX_PER_ROUND: usize = 200;
@@ -22,11 +23,14 @@ pub(crate) async fn send_news(
     group: &Group,
     now: u64,
     round: &mut Round<'_>,
-) -> Result<(), Error> {
+) -> Result<Visit, Error> {
+    if site.is_suspended(group.address()) {
+        return Ok(Visit::Retry);
+    }
     let db = site.db();
-    let news = News::due(db, group, now).await?;
-    let Some(news) = news.filter(|_| !site.is_suspended(group.address())) else {
-        return Ok(());
+    let next_deadline = Some(end_of_wait(group)).filter(|at| now < *at);
+    let Some(news) = News::due(db, group, now).await? else {
+        return Ok(Visit::Done { next_deadline });
     };
     let words = Words {
         language: news.language,
@@ -39,7 +43,7 @@ pub(crate) async fn send_news(
     let mut is_complete = true;
     for invitee in &news.invitees {
         if attempts == MAX_PER_ROUND {
-            return Ok(());
+            return Ok(Visit::Retry);
         }
         let Some(recipient) = news.recipient(db, invitee).await? else {
             continue;
@@ -47,7 +51,7 @@ pub(crate) async fn send_news(
         // Like invitations, a long list leaves part of the server's limit for members' notices.
         match site.outbox().admit(&invitee.email, Priority::Invitation) {
             Ok(()) => {}
-            Err(Failure::Paused(_)) => return Ok(()),
+            Err(Failure::Paused(_)) => return Ok(Visit::Retry),
             Err(_) => {
                 is_complete = false;
                 continue;
@@ -60,10 +64,11 @@ pub(crate) async fn send_news(
             .send_and_record(db, &letter, &recipient, &keys, now)
             .await?;
     }
-    if is_complete {
-        news.finish(db, group).await?;
+    if !is_complete {
+        return Ok(Visit::Retry);
     }
-    Ok(())
+    news.finish(db, group).await?;
+    Ok(Visit::Done { next_deadline })
 }
 
 /// Returns the subject and the body.

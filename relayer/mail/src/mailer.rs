@@ -18,8 +18,8 @@ use tokio::sync::Mutex;
 use crate::edits::EditedGroups;
 use crate::round::Round;
 use crate::site::Site;
-use crate::up_to_date::UpToDate;
-use crate::{joined, recovery, writing};
+use crate::up_to_date::{UpToDate, Visit};
+use crate::{absent, joined, recovery, writing};
 
 /// A long round looks for new recoveries this often.
 const RECOVERY_INTERVAL: Duration = Duration::from_secs(60);
@@ -29,11 +29,6 @@ pub struct Mailer {
     pub edited_groups: EditedGroups,
     /// Locked for a whole round, so that rounds never overlap.
     up_to_date: Mutex<UpToDate>,
-}
-
-enum Visit {
-    Done { next_deadline: Option<u64> },
-    Retry,
 }
 
 /// A step that fails must not keep other members from their mail. The next round tries it again.
@@ -62,7 +57,7 @@ impl Mailer {
             return;
         }
         let mut round = Round::new(site.outbox());
-        logged(warn_host(&site, &mut round).await);
+        logged(warn_host(&site, &mut up_to_date, &mut round).await);
         if chain.groups.is_empty() {
             round.finish();
             return;
@@ -87,9 +82,7 @@ impl Mailer {
                 up_to_date.insert(to, next_deadline);
             }
         }
-        for group in chain.groups.values() {
-            logged(crate::absent::send_news(&site, group, now, &mut round).await);
-        }
+        mail_absent(&site, &mut up_to_date, &mut round).await;
         // The secretary hears of a rejected address.
         for wallet in &round.rejected {
             self.edited_groups.note_groups_of(&chain, wallet);
@@ -124,16 +117,46 @@ impl Mailer {
     }
 }
 
-/// No change in a group announces a health warning, so the host's notices are checked in every round while there is one.
-async fn warn_host(site: &Arc<dyn Site>, round: &mut Round<'_>) -> Result<(), Problem> {
-    let Some(host) = site.host_to_warn() else {
+/// No change in a group announces a health warning, so each round compares the warnings with those already mailed.
+async fn warn_host(
+    site: &Arc<dyn Site>,
+    up_to_date: &mut UpToDate,
+    round: &mut Round<'_>,
+) -> Result<(), Problem> {
+    let warnings = site.host_warnings();
+    let Some(host) = site.host_wallet().filter(|_| !warnings.is_empty()) else {
         return Ok(());
     };
     let subscription = mail::of_wallet(site.db(), &host).await?;
-    if let Some(to) = subscription.filter(|to| to.since.is_some()) {
-        visit(site, &to, round).await?;
+    let Some(to) = subscription.filter(|to| to.since.is_some()) else {
+        return Ok(());
+    };
+    if up_to_date.has_warned(&to, &warnings) {
+        return Ok(());
+    }
+    let outcome = visit(site, &to, round).await?;
+    // A warning that ended during the visit may not have been mailed.
+    if matches!(outcome, Visit::Done { .. }) && site.host_warnings() == warnings {
+        up_to_date.insert_warnings(to, warnings);
     }
     Ok(())
+}
+
+async fn mail_absent(site: &Arc<dyn Site>, up_to_date: &mut UpToDate, round: &mut Round<'_>) {
+    // The model must be at least as new as the changes that `up_to_date` has followed.
+    let chain = Arc::clone(&site.chain().borrow());
+    let now = chain.now.at;
+    for address in up_to_date.groups_due(now) {
+        let outcome = match chain.group(&address) {
+            Some(group) => logged(absent::send_news(site, group, now, round).await),
+            None => Some(Visit::Done {
+                next_deadline: None,
+            }),
+        };
+        if let Some(Visit::Done { next_deadline }) = outcome {
+            up_to_date.insert_group(address, next_deadline);
+        }
+    }
 }
 
 async fn visit(

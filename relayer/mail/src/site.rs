@@ -22,8 +22,9 @@ pub trait Site: Send + Sync {
     fn chain(&self) -> &watch::Receiver<Arc<Model>>;
     fn invitations(&self) -> &InvitationCache;
     fn is_suspended(&self, group: &str) -> bool;
-    /// Returns the host's wallet while any health check has a problem.
-    fn host_to_warn(&self) -> Option<String>;
+    fn host_wallet(&self) -> Option<String>;
+    /// Returns the keys of the notices about the site's health.
+    fn host_warnings(&self) -> Vec<String>;
     /// Returns a number that changes whenever something happens to shared resources.
     fn commons_position(&self) -> Option<u64>;
     fn shares_resources(&self, wallet: &str) -> bool;

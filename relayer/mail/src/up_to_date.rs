@@ -1,6 +1,6 @@
-//! Remembers the subscribers who have had all their mail, so that a round can skip them until something changes.
+//! Remembers who has had all their mail, so that a round can skip them until something changes.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use folkmoot_rules::Seconds;
 use folkmoot_services::Error;
@@ -10,12 +10,21 @@ use folkmoot_services::subscriptions::mail::{self, Fingerprint, Subscription};
 
 use crate::site::Site;
 
+pub(crate) enum Visit {
+    Done { next_deadline: Option<u64> },
+    Retry,
+}
+
 #[derive(Default)]
 pub(crate) struct UpToDate {
     /// Each with the block time of its next deadline. A subscription that has been changed is no longer found here.
     subscriptions: HashMap<Subscription, Option<u64>>,
     /// The state of the confirmed subscriptions when they were last listed, and their number.
     listed: Option<(Fingerprint, usize)>,
+    /// The groups that may have news for their absent invitees, each from a block time.
+    waiting_groups: BTreeMap<String, u64>,
+    /// The host's subscription, and the keys of the warnings that it was last mailed.
+    warned: Option<(Subscription, Vec<String>)>,
     snapshot: Option<Snapshot>,
     commons_position: Option<u64>,
     day: u64,
@@ -33,13 +42,20 @@ impl UpToDate {
         match &self.snapshot {
             Some(earlier) => {
                 for group in snapshot.affected_since(earlier, edited) {
+                    self.waiting_groups.insert(group.address().to_owned(), 0);
                     let seats = &group.state.seats;
                     self.subscriptions.retain(|to, _| {
                         seats.last_of(&to.wallet).is_none() && !to.groups.includes(group.address())
                     });
                 }
             }
-            None => self.subscriptions.clear(),
+            None => {
+                self.subscriptions.clear();
+                self.waiting_groups = snapshot
+                    .addresses()
+                    .map(|address| (address.clone(), 0))
+                    .collect();
+            }
         }
         self.snapshot = Some(snapshot);
     }
@@ -80,5 +96,27 @@ impl UpToDate {
 
     pub(crate) fn insert(&mut self, to: Subscription, next_deadline: Option<u64>) {
         self.subscriptions.insert(to, next_deadline);
+    }
+
+    /// Returns the groups whose absent invitees may have mail due at the block time `now`.
+    pub(crate) fn groups_due(&self, now: u64) -> Vec<String> {
+        let due = self.waiting_groups.iter().filter(|(_, at)| **at <= now);
+        due.map(|(address, _)| address.clone()).collect()
+    }
+
+    pub(crate) fn insert_group(&mut self, address: String, next_deadline: Option<u64>) {
+        match next_deadline {
+            Some(at) => self.waiting_groups.insert(address, at),
+            None => self.waiting_groups.remove(&address),
+        };
+    }
+
+    pub(crate) fn has_warned(&self, host: &Subscription, warnings: &[String]) -> bool {
+        let warned = self.warned.as_ref();
+        warned.is_some_and(|(to, mailed)| to == host && mailed == warnings)
+    }
+
+    pub(crate) fn insert_warnings(&mut self, host: Subscription, warnings: Vec<String>) {
+        self.warned = Some((host, warnings));
     }
 }

@@ -9,10 +9,9 @@ use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_mail::{MeetingNotice, Outbox, View};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_services::database::Database;
-use folkmoot_services::health::Level;
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::meetings::MeetingRecord;
-use folkmoot_services::notices::{Notice, Reader};
+use folkmoot_services::notices::{Notice, Reader, host};
 use folkmoot_words::Words;
 use tokio::sync::watch;
 
@@ -58,13 +57,13 @@ impl folkmoot_mail::Site for Site {
         self.registers.restrictions.is_suspended(group)
     }
 
-    fn host_to_warn(&self) -> Option<String> {
-        let has_problem = self
-            .checks
-            .list()
-            .iter()
-            .any(|check| check.level != Level::Ok);
-        self.registers.restrictions.host().filter(|_| has_problem)
+    fn host_wallet(&self) -> Option<String> {
+        self.registers.restrictions.host()
+    }
+
+    fn host_warnings(&self) -> Vec<String> {
+        let problems = host::problems(&self.checks, self.outbox.now());
+        problems.into_iter().map(|(key, _)| key).collect()
     }
 
     fn commons_position(&self) -> Option<u64> {

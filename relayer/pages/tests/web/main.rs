@@ -41,6 +41,7 @@ mod founder_links;
 mod founding;
 mod funding;
 mod host;
+mod idle_mail;
 mod inbox;
 mod input;
 mod inventory;

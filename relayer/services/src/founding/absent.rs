@@ -41,12 +41,7 @@ impl News {
         let Some(record) = Record::of_new_group(db, group, now).await? else {
             return Ok(None);
         };
-        let founded_at = group.state.about.group.founded_at.unwrap_or_default();
-        let has_waited = now
-            >= group
-                .founding()
-                .waits_until
-                .unwrap_or(MEMBERS_WAIT.after(founded_at));
+        let has_waited = now >= end_of_wait(group);
         let latest = record
             .in_office(group)
             .into_iter()
@@ -93,4 +88,13 @@ impl News {
             .await?;
         Ok(transaction.commit().await?)
     }
+}
+
+/// Returns the Unix time at which a group stops waiting for a majority. Any other news follows a change in the group.
+pub fn end_of_wait(group: &Group) -> u64 {
+    let founded_at = group.state.about.group.founded_at.unwrap_or_default();
+    group
+        .founding()
+        .waits_until
+        .unwrap_or(MEMBERS_WAIT.after(founded_at))
 }

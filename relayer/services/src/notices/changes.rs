@@ -51,6 +51,10 @@ impl Snapshot {
         })
     }
 
+    pub fn addresses(&self) -> impl Iterator<Item = &String> {
+        self.chain.groups.keys()
+    }
+
     /// Returns the groups whose own members may have other notices than at `earlier`. `edited` has the addresses of the
     /// groups whose private data members have changed since then.
     pub fn affected_since(&self, earlier: &Self, edited: &BTreeSet<String>) -> Vec<&Group> {

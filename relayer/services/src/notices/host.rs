@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use super::notice::{Delivery, Kind, Notice};
 use crate::context::Context;
 use crate::error::Error;
-use crate::health::{Checks, Level};
+use crate::health::{Check, Checks, Level};
 
 /// A problem that lasts or comes back is mailed once in each of these periods.
 const REMINDER_PERIOD: Seconds = Seconds::days(7);
@@ -24,18 +24,8 @@ pub async fn warnings(cx: Context<'_>, checks: &Checks, path: &str) -> Result<Ve
         return Ok(Vec::new());
     }
     let words = cx.words;
-    // The block time stands still while the site is paused.
-    let period = cx.clock / REMINDER_PERIOD.0;
-    let mut counts: HashMap<&str, u32> = HashMap::new();
     let mut all = Vec::new();
-    for check in checks
-        .list()
-        .iter()
-        .filter(|check| check.level != Level::Ok)
-    {
-        let count = counts.entry(check.name).or_default();
-        *count += 1;
-        let key = format!("host/{}/{}/{count}/{period}", check.name, check.level as u8);
+    for (key, check) in problems(checks, cx.clock) {
         let title = say!(words, "host-warning", subject = check.title(words));
         let report = check.report(words);
         let mut notice = Notice::new(Kind::Task, key, title, path.to_owned());
@@ -47,4 +37,21 @@ pub async fn warnings(cx: Context<'_>, checks: &Checks, path: &str) -> Result<Ve
         all.push(notice);
     }
     Ok(all)
+}
+
+/// Returns the checks that have a problem, each with the key of its notice. `clock` is the wall clock in Unix seconds,
+/// because the block time stands still while the site is paused.
+pub fn problems(checks: &Checks, clock: u64) -> Vec<(String, Check)> {
+    let period = clock / REMINDER_PERIOD.0;
+    let mut counts: HashMap<&str, u32> = HashMap::new();
+    let mut all = Vec::new();
+    for check in checks.list() {
+        if check.level != Level::Ok {
+            let count = counts.entry(check.name).or_default();
+            *count += 1;
+            let key = format!("host/{}/{}/{count}/{period}", check.name, check.level as u8);
+            all.push((key, check));
+        }
+    }
+    all
 }

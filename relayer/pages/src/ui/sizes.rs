@@ -3,11 +3,16 @@
 use folkmoot_services::file_store::quota::Usage;
 use folkmoot_words::{Words, say};
 
-/// Formats a size in kB or MB. It rounds up, so that only 0 bytes appear as 0 kB. Internal.
+/// Formats a size in kB or MB, with a decimal below 100 MB. It rounds up, so that only 0 bytes appear as 0 kB. Internal.
 #[doc(hidden)]
 pub fn describe_size(words: &Words, bytes: u64) -> String {
+    let tenths = bytes.div_ceil(100_000);
     match bytes {
         ..1_000_000 => say!(words, "host-kilobytes", count = bytes.div_ceil(1_000)),
+        ..100_000_000 if !tenths.is_multiple_of(10) => {
+            let megabytes = format!("{}{}{}", tenths / 10, words.decimal_mark(), tenths % 10);
+            say!(words, "host-megabytes", count = megabytes)
+        }
         _ => say!(words, "host-megabytes", count = bytes.div_ceil(1_000_000)),
     }
 }

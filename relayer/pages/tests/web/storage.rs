@@ -89,7 +89,8 @@ async fn receipts_and_documents_share_a_quota_that_warns_and_that_the_host_raise
 
     share(&coop, &mut ada, "map", 100_001)
         .await
-        .shows(409, "kept for other members");
+        .shows(409, "kept for other members")
+        .shows(409, "0.9 MB");
     share(&coop, &mut bo, "menu", 200_000)
         .await
         .shows(200, "menu");
@@ -112,7 +113,8 @@ async fn receipts_and_documents_share_a_quota_that_warns_and_that_the_host_raise
     coop.eve.open("/").await.lacks(TASK);
     share(&coop, &mut ada, "map", 100_001)
         .await
-        .shows(200, "map");
+        .shows(200, "map")
+        .shows(200, "1.2 MB of 2 MB");
 
     request(&coop, &mut bo, "never signed").await.shows(200, "");
     assert_eq!(used(&coop).await, 1_100_013);

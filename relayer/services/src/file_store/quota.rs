@@ -125,6 +125,12 @@ fn require_within(code: &'static str, bytes: u64, limit: u64) -> Result<(), Erro
     if bytes <= limit {
         return Ok(());
     }
-    let detail = format!("{} MB > {} MB", bytes.div_ceil(MEGABYTE), limit / MEGABYTE);
+    let tenth = MEGABYTE / 10;
+    let describe = |tenths: u64| format!("{}.{} MB", tenths / 10, tenths % 10);
+    let detail = format!(
+        "{} > {}",
+        describe(bytes.div_ceil(tenth)),
+        describe(limit / tenth)
+    );
     Err(Error::conflict(code).because(detail))
 }

@@ -79,6 +79,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         summary: match problems {
+            0 if mail_setup.is_some() => {
+                format!("{} {}", req.t("host-all-well"), req.t("host-unreachable"))
+            }
             0 => req.t("host-all-well"),
             count => say!(req.words, "host-problems", count = count),
         },

@@ -41,6 +41,7 @@ struct MailForms<'a> {
     /// Names the groups that send no mail, with the button to decline them.
     offer: Option<(String, Form<'a>)>,
     is_confirmed: bool,
+    is_host: bool,
     subscribe: Form<'a>,
 }
 
@@ -180,6 +181,7 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
         current,
         offer: offer(page).await?,
         is_confirmed,
+        is_host: req.services().is_host().await?,
         subscribe: form,
     })
 }

@@ -24,6 +24,8 @@ async fn a_lasting_warning_is_checked_again_only_for_its_weekly_reminder() {
     let (coop, [mut ada, ..]) = Coop::with_members("members").await;
     let club = &coop.club;
     let mut host = become_host(club, "Hal").await;
+    host.open("/notifications").await.shows(200, "As the host");
+    ada.open("/notifications").await.lacks("As the host");
     club.subscribe("Hal", "hal@example.org").await;
     assert_eq!(count_mails(club, WARNING).await, 0);
 

@@ -46,6 +46,8 @@ problem-host-link = This link has expired or was already used. To make a new one
 
 host-health = Health
 host-warning = Your site needs you: { $subject }
+host-gets-warnings = As the host, you also get an email whenever your site has a problem, whichever options you choose here.
+host-unreachable = However, your site can't email you yet if that changes.
 host-no-mail = Get an email when your site needs you
 host-all-well = Nothing needs you.
 host-problems = { $count ->

@@ -521,6 +521,6 @@ by-mail = Email
 no-mail = This site doesn't send email.
 mail-goes-to = We send emails to { $address }.
 mail-unconfirmed = We sent a confirmation link to { $address }. Open it to start getting emails.
-mail-please-confirm = Someone asked us to send updates about their groups to this address. If that was you, please confirm. If not, ignore this email.
+mail-please-confirm = Someone asked us to send updates about their groups or their site to this address. If that was you, please confirm. If not, ignore this email.
 mail-confirmed = Confirmed. You'll now get updates by email.
 mail-stopped = You're unsubscribed, and we've deleted your email address.

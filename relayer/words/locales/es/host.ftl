@@ -46,6 +46,8 @@ problem-host-link = Este enlace ha caducado o ya se usó. Para crear otro, ejecu
 
 host-health = Estado
 host-warning = Tu sitio te necesita: { $subject }
+host-gets-warnings = Como administras el sitio, también recibes un correo cuando tenga un problema, elijas lo que elijas aquí.
+host-unreachable = Sin embargo, tu sitio aún no puede avisarte por correo si eso cambia.
 host-no-mail = Recibe un correo cuando tu sitio te necesite
 host-all-well = Nada requiere tu atención.
 host-problems = { $count ->

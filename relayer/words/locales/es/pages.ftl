@@ -521,6 +521,6 @@ by-mail = Correo electrónico
 no-mail = Este sitio no envía correo.
 mail-goes-to = El correo se envía a { $address }.
 mail-unconfirmed = Hemos enviado un enlace de confirmación a { $address }. Ábrelo para empezar a recibir correos.
-mail-please-confirm = Alguien ha pedido recibir en esta dirección las novedades de sus grupos. Si has sido tú, confírmalo. Si no, ignora este correo.
+mail-please-confirm = Alguien ha pedido recibir en esta dirección las novedades de sus grupos o de su sitio. Si has sido tú, confírmalo. Si no, ignora este correo.
 mail-confirmed = Confirmado. Recibirás los avisos por correo.
 mail-stopped = Te has dado de baja y hemos borrado tu dirección de correo.

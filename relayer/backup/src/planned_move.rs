@@ -70,7 +70,7 @@ pub(crate) fn check(
     } else if days > MAX_DAYS {
         format!("{name} is {days} days old, and a move can take at most {MAX_DAYS}. {AGAIN}")
     } else if matches!(keys, Keys::Locked { .. }) {
-        "a move needs the old server's passphrase: name a copy of it with --passphrase-file"
+        "a move needs the old server's passphrase: name a copy of it with --passphrase-file. If it is lost, restore without --move"
             .to_owned()
     } else {
         return Ok(());

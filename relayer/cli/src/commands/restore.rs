@@ -44,7 +44,8 @@ pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError>
         .passphrase_file
         .as_deref()
         .map(passphrase_of_file)
-        .transpose()?;
+        .transpose()
+        .map_err(|error| CliError::other("--passphrase-file can't be read", error))?;
     options.decryption = match args.backup_passphrase_file {
         Some(file) => Decryption::Passphrase(passphrase_of_file(&file)?),
         None => args

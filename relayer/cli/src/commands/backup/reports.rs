@@ -132,16 +132,23 @@ impl Report for RestoreReport {
                 .push("The site has moved with all its data. Members stay signed in.".to_owned()),
             false => lines.extend(self.losses(&from, &to)),
         }
-        lines.extend(describe_keys(keys));
         if self.restored.needs_postgres_setting {
             lines.push(warn(
                 "First set `postgres` in relay.toml, or the service's FOLKMOOT_POSTGRES, to the database that you restored into.",
             ));
         }
         lines.push(match self.restored.chain_rolled_back || self.is_move {
-            true => "Start the site with `folkmoot serve`.".to_owned(),
+            true => format!(
+                "Start the site's service, or run `folkmoot serve --home {}`.",
+                self.home
+            ),
             false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),
         });
+        // A forgotten flag comes last, where it is seen.
+        lines.extend(describe_keys(keys));
+        if manifest.is_last && !self.is_move {
+            lines.push(warn("This backup was made for a move. If the site hasn't run since then, don't start it: empty the home folder and restore again with --move."));
+        }
         lines.join("\n")
     }
 }
@@ -179,9 +186,6 @@ impl RestoreReport {
                 "If you have closed the chain to strangers since then, run `folkmoot site close-chain` before you start the site.",
             ));
         }
-        if manifest.is_last {
-            lines.push(warn("This backup was made for a move. If the site hasn't run since then, empty the home folder and restore again with --move."));
-        }
         lines
     }
 }
@@ -196,16 +200,15 @@ fn describe_keys(keys: &Keys) -> Option<String> {
         )),
         Keys::Unchecked => "No passphrase was given, so the keys were not tested.".to_owned(),
         Keys::Locked { folder } => format!(
-            "{}\n  \
-             If you have the passphrase, empty the home folder and restore again with --passphrase-file.\n  \
-             Otherwise `folkmoot serve` makes new keys and continues the same chain. This has these costs:\n  \
+            "The keystore's passphrase wasn't given, so the keys were moved to {}.\n  \
+             `folkmoot serve` makes new keys and continues the same chain. This has these costs:\n  \
              - Members' keys that were made in this folder must be imported again from their recovery words.\n  \
              - Groups' rules still name the old relayer account. Each group has to vote to name the new one.\n  \
-             - Members' keys for shared resources were encrypted for the old account, so their profiles can't be read.",
-            warn(&format!(
-                "No passphrase was given, so the keys were moved to {}.",
-                folder.display()
-            ))
+             - Members' keys for shared resources were encrypted for the old account, so their profiles can't be read.\n{}",
+            folder.display(),
+            warn(
+                "If you have the passphrase, don't start the site: empty the home folder and restore again with --passphrase-file."
+            )
         ),
     })
 }

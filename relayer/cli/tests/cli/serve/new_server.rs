@@ -54,7 +54,9 @@ fn a_planned_move_retires_the_old_copy_and_announces_no_loss() {
         &third.run(&complete_move).error(),
         &["has been restored before"],
     );
-    assert_has(&third.text(&restore), &["is lost"]);
+    let report = third.text(&restore);
+    assert_has(&report, &["is lost", "folkmoot serve --home"]);
+    assert_has(report.lines().last().unwrap(), &["--move"]);
     third.restart();
     assert_has(&third.get("/").1, &[LOSS]);
 }
@@ -110,7 +112,8 @@ fn a_restore_checks_the_passphrase_that_the_site_will_read() {
     std::fs::create_dir_all(without_passphrase.home()).unwrap();
     let config = without_passphrase.home().join("relay.toml");
     std::fs::write(&config, "").unwrap();
-    without_passphrase.text(&["restore", name(&file), "--config", name(&config)]);
+    let report = without_passphrase.text(&["restore", name(&file), "--config", name(&config)]);
+    assert_has(report.lines().last().unwrap(), &["--passphrase-file"]);
     without_passphrase.restart();
     without_passphrase.stop();
 

@@ -160,7 +160,7 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
                     "start the site with `folkmoot serve`"
                 }
                 _ => {
-                    "start a node or name another one with --node; `folkmoot localnet` runs one for tests"
+                    "name your site's folder with --home, or start a node or name another one with --node; `folkmoot localnet` runs one for tests"
                 }
             };
             checks.push(Check::broken("node", error.to_string(), fix));

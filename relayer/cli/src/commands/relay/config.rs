@@ -46,7 +46,7 @@ impl ConfigArgs {
         Config::read(self.config.as_deref(), &home).map_err(|error| match (error, stopped_site) {
             (ConfigError::Shape(_), Some(site)) => not_running(&site),
             (ConfigError::Shape(_), None) if is_bare => CliError::refused(format!(
-                "there is no configuration {}: make it with `folkmoot relay init`, or name another with --config",
+                "there is no site here, and no configuration {}. For a site, name its folder with --home. For a relayer, make it with `folkmoot relay init`, or name another with --config",
                 home.config().display()
             )),
             (error, _) => error.into(),

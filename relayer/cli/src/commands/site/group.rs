@@ -131,6 +131,11 @@ async fn find(admin: Admin<'_>, wanted: &str) -> Result<HostedGroup, CliError> {
         true => found.retain(|group| group.address == wanted),
         false => found.retain(|group| group.name == wanted),
     }
+    if found.is_empty() {
+        return Err(CliError::refused(format!(
+            "no group is named {wanted:?}: see `folkmoot site group list`"
+        )));
+    }
     let count = found.len();
     found.pop().filter(|_| count == 1).ok_or_else(|| {
         CliError::refused(format!(

@@ -38,6 +38,9 @@ pub fn database_failed(error: impl std::error::Error + Send + Sync + 'static) ->
 
 /// Explains a service's error in the words of the host's page.
 pub fn refused(error: folkmoot_services::Error) -> CliError {
+    if error.code == "refused" && !error.detail.is_empty() {
+        return CliError::refused(error.detail);
+    }
     let sentence = display::locale().term("problem", error.code);
     CliError::refused(format!("{sentence} {}", error.detail).trim_end().to_owned())
 }

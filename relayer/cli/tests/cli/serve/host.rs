@@ -155,7 +155,7 @@ fn a_suspended_group_is_refused_by_the_chain_and_its_data_can_be_handed_over() {
     assert_has(&read("handed.json"), &["Ann Quill", "bo@example.org"]);
     for (line, reason) in [
         ("site group export Choir handed.json", "already exists"),
-        ("site group suspend Nobody", "matches 0"),
+        ("site group suspend Nobody", "no group is named"),
         ("site group delete-data Choir", "add --yes"),
         (
             "site group delete-data Choir --yes",

@@ -73,8 +73,15 @@ step('a member who is signed out moves her passkey, and can do nothing else at t
   await nia.press('Continue');
   await nia.sees('Your new passkey is ready');
   await nia.press(/^Sign in$/, 'Sign in with a passkey');
+  assert.equal(nia.page.url(), `${renamed}/`);
   await nia.open(`${group}/seats`);
   await nia.sees(SECRETARY, 'Omar Absent');
+
+  // Her device would refuse to create a second passkey.
+  await nia.open('/new-address');
+  await nia.sees("you don't need another");
+  await nia.press('Continue');
+  await nia.sees('Your new passkey is ready');
 });
 
 step('an earlier invitation still works, and the host sees who has not moved', async () => {

@@ -16,7 +16,7 @@ use super::short_code;
 use crate::paths::{self, NEW_ADDRESS};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
-use crate::ui::{Control, Form, FormScreen, Link, Page};
+use crate::ui::{Buttons, Control, Form, FormScreen, Link, Notice, Page};
 
 #[derive(Template)]
 #[template(path = "screens/new_address.html")]
@@ -62,6 +62,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else if let Some((new, old)) = key("passkey").zip(site_url(req.query_param("old-address"))) {
         confirm(&mut page, &new, &old).await;
     } else {
+        warn_if_ended(&mut page);
         create(&mut page);
     }
     page.finish()
@@ -78,6 +79,18 @@ fn site_url(typed: &str) -> Option<Url> {
     matches!(url.scheme(), "http" | "https").then_some(url)
 }
 
+/// A member may follow the link in their mail after the host has ended the former address.
+fn warn_if_ended(page: &mut Page<'_>) {
+    let req = page.req;
+    let addresses = req.site.registers.addresses.get();
+    let ended = addresses.filter(|addresses| !addresses.is_moving());
+    if let Some(old) = ended.and_then(|addresses| addresses.ended.last()) {
+        let text = say!(req.words, "moved-too-late", host = host_of(old));
+        let link = req.link("moved-recover", "/recover");
+        page.notice(Notice::Warning(text, Buttons::new([link])));
+    }
+}
+
 fn create(page: &mut Page<'_>) {
     let req = page.req;
     let mut form = Form::new(req, "new-address").prefilled();
@@ -91,6 +104,12 @@ fn create(page: &mut Page<'_>) {
             false => Ok(old.origin().ascii_serialization()),
         }
     });
+    // A device refuses to create a second passkey beside the one that is signed in.
+    let has_passkey = matches!(req.wallet, Some(Wallet::Passkey(_))) && !req.has_card_session();
+    let existing = req.signed_in().filter(|_| has_passkey);
+    if let Some(key) = existing {
+        form.preset("wallet", key);
+    }
     let new = form.wallet();
     form.hide(&["wallet"]);
     if new.is_none() {
@@ -101,8 +120,11 @@ fn create(page: &mut Page<'_>) {
         page.attempt(Ok(Answer::redirect(paths::with(NEW_ADDRESS, &query))));
     }
     let setup = json!({ "wallets": [], "say": { "created": req.t("new-address-created") } });
-    let mut screen =
-        FormScreen::new(form).intro([req.t("new-address-lead"), req.t("new-address-card")]);
+    let hint = match existing {
+        Some(_) => "new-address-existing",
+        None => "new-address-card",
+    };
+    let mut screen = FormScreen::new(form).intro([req.t("new-address-lead"), req.t(hint)]);
     screen.wallets = Some(signing::wallet_buttons(req, "create", "new-address", setup));
     screen.show_on(page);
 }
@@ -198,6 +220,9 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
             groups.push((format!("{name} · {member}"), Step::Sign(form.into())));
         }
     }
+    if is_own_move && has_finished_step(&groups) {
+        page.return_to = Some("/".to_owned());
+    }
     let approve = Some(Link {
         label: say!(
             req.words,
@@ -211,8 +236,12 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
         code: short_code(new),
         approve,
         is_own_move,
-        next: (is_own_move && has_finished_step(&groups))
-            .then(|| req.nav_link("page-sign-in", "/wallet?moved=yes")),
+        next: (is_own_move && has_finished_step(&groups)).then(|| {
+            match req.signed_in() == Some(new.key()) {
+                true => req.nav_link("page-home", "/"),
+                false => req.nav_link("page-sign-in", "/wallet?moved=yes&back=%2F"),
+            }
+        }),
         groups,
     });
 }

@@ -36,6 +36,10 @@ fn a_new_address_survives_a_typing_mistake_and_the_services_old_setting() {
     site.restart();
     assert_eq!(site.started["url"], NEW);
     assert!(!site.get("/wallet").1.contains("moved from"));
+    assert_has(
+        &site.get("/new-address").1,
+        &["can no longer be moved", "/recover"],
+    );
 }
 
 #[test]

@@ -77,6 +77,15 @@ async fn has_moved(db: &Database, wallet: &str, origin: &str) -> Result<bool, sq
     Ok(select.fetch_optional(db.readers()).await?.is_some())
 }
 
+pub async fn has_anybody_moved(db: &Database, origin: &str) -> Result<bool, sqlx::Error> {
+    let select = sqlx::query("SELECT wallet FROM moved_keys WHERE origin = $1 LIMIT 1");
+    Ok(select
+        .bind(origin)
+        .fetch_optional(db.readers())
+        .await?
+        .is_some())
+}
+
 /// Records that the caller is signed in at the current address. It does nothing for a stranger, or outside a move.
 pub async fn record_visit(cx: Context<'_>) -> Result<(), Error> {
     let Some((addresses, wallet)) = current_move(cx).zip(cx.caller.wallet()) else {

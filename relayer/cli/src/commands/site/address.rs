@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_services::hosting::{NotMoved, forget_move};
+use folkmoot_services::hosting::{NotMoved, forget_move, has_anybody_moved};
 use folkmoot_site::{Settings, SiteHome};
 use folkmoot_words::say;
 use serde::Serialize;
@@ -25,6 +25,9 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 pub struct AddressArgs {
     /// The new address. Keep serving the former one, where members approve their new passkeys
     url: Option<String>,
+    /// Correct the last change: forget the current address, instead of keeping it as a former one
+    #[arg(long, requires = "url")]
+    mistyped: bool,
     /// Stop accepting passkeys at the former address
     #[arg(long, conflicts_with = "url")]
     end_former: bool,
@@ -56,10 +59,17 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
     };
     let mut site = LocalSite::open(&config).await?;
     let mut settings = Settings::read(&home)?;
+    let mistake = match args.mistyped {
+        true => Some(unused_address(&site, &settings).await?),
+        false => None,
+    };
     let needs_passkeys = match &args.url {
         Some(url) => settings.change_address(url)?,
         None => false,
     };
+    settings
+        .former_urls
+        .retain(|url| Some(url) != mistake.as_ref());
     let url = settings.public_url.clone().unwrap_or_default();
     let mut not_moved = Vec::new();
     if !settings.former_urls.is_empty() {
@@ -87,6 +97,22 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
         not_moved,
         host_link,
     })
+}
+
+/// Returns the current address, unless a member may have a passkey that works only there.
+async fn unused_address(site: &LocalSite, settings: &Settings) -> Result<String, CliError> {
+    let url = settings.public_url.clone().unwrap_or_default();
+    // Visits are recorded only during a move.
+    let may_be_used = settings.former_urls.is_empty()
+        || has_anybody_moved(&site.db, &url)
+            .await
+            .map_err(database_failed)?;
+    match may_be_used {
+        true => Err(CliError::refused(format!(
+            "members may have passkeys for {url}: leave out --mistyped, so that they can move them"
+        ))),
+        false => Ok(url),
+    }
 }
 
 fn check_everybody_moved(not_moved: &[NotMoved], is_forced: bool) -> Result<(), CliError> {

@@ -20,12 +20,11 @@ fn a_new_address_survives_a_typing_mistake_and_the_services_old_setting() {
         assert_has(&refusal, &[useless, "expected https:// and a host name"]);
     }
 
+    let correct = ["site", "address", NEW, "--mistyped"];
+    assert_has(&site.run(&correct).error(), &["may have passkeys", OLD]);
     site.json(&["site", "address", "vote.exmaple.coop"]);
-    let changed = site.json(&["site", "address", NEW]);
-    assert_eq!(
-        changed["former_urls"],
-        json!([OLD, "https://vote.exmaple.coop"])
-    );
+    let changed = site.json(&correct);
+    assert_eq!(changed["former_urls"], json!([OLD]));
     assert_has(changed["host_link"].as_str().unwrap(), &[NEW]);
     assert_has(&site.get("/wallet").1, &["moved from old.example.org"]);
     assert!(site.json(&["site", "address", NEW])["host_link"].is_null());

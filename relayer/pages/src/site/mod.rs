@@ -176,6 +176,10 @@ impl Site {
     /// The wallets that may create groups, or [`ANYBODY`].
     pub(crate) fn founders(&self) -> Vec<String> {
         let mut founders = self.listed_founders();
+        // The host's key may be newer than the site's setup. She could give herself a founder's link anyway.
+        if self.host.get().is_some() {
+            founders.extend(self.registers.restrictions.host());
+        }
         founders.retain(|key| !self.registers.restrictions.is_revoked(key));
         founders
     }

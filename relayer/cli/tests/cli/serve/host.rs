@@ -112,6 +112,7 @@ fn only_the_first_setup_and_the_command_name_the_host() {
     host.send("/host", "back-up-now", &[]);
     assert_has(&host.html, &["was made and checked", ">Checked<"]);
     assert_eq!(site.get(&link).0, 404);
+    assert_eq!(host.open("/found/group").status, 200);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What a group starts with besides its charter and seats: its first officers, its purpose and its other rules.
+//! A new group's settings besides its charter and seats: its first officers, its purpose and its other rules.
 //!
 //! The founder only reserves an office. An invitation's link can be forwarded or stolen, so the officer takes office once
 //! other members have confirmed that the right person has joined.
@@ -81,7 +81,7 @@ impl Officer {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
 pub enum Person {
-    /// Somebody who already has a seat, such as the founder.
+    /// A member who already has a seat, such as the founder.
     Seat(SeatId),
     /// The person who claims this index of the founding invitations. A replaced link keeps its index.
     Invited(u32),
@@ -146,7 +146,7 @@ impl Reservation {
     }
 }
 
-/// What a new group is still waiting for.
+/// The steps that a new group has yet to complete.
 #[derive(
     Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, Default, PartialEq, Eq,
 )]

@@ -6,7 +6,7 @@ use folkmoot_rules::SeatId;
 use super::{Account, Exit, Period, add, take};
 use crate::joint_books::split;
 
-/// What one account is worth at the end of a period, before its unpaid shares are deducted.
+/// The value of one account at the end of a period, before its unpaid shares are deducted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Part {

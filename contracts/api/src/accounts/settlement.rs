@@ -60,7 +60,7 @@ impl Period {
     }
 }
 
-/// What one group is owed and owes in a settlement.
+/// One group's claims and debts in a settlement.
 #[derive(Clone)]
 struct Position {
     group: String,

@@ -1,4 +1,4 @@
-//! What an office can decide, and how much of its limits a decision uses.
+//! Checks which matters an office can decide, and how much of its limits a decision uses.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_wire::{Decode, Encode};
@@ -78,7 +78,7 @@ pub struct OfficeView {
     pub chosen: u32,
     /// Whether those holders fill more than half of the places. Otherwise only the members can decide.
     pub can_act: bool,
-    /// What executed decisions have used in the current periods.
+    /// The amounts that executed decisions have used in the current periods.
     pub used: Usage,
     /// When the counts of people start again, in Unix seconds.
     pub people_until: u64,

@@ -14,7 +14,7 @@ use crate::proposals::motions::{records, schedule};
 use crate::proposals::proposal::Proposal;
 use crate::reviews::refer;
 
-/// What a rescission would cancel.
+/// The kind of proposal that a rescission would cancel.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Target {
     Decision,

@@ -1,4 +1,4 @@
-//! What the founder can and can't set.
+//! The limits on a founder's settings.
 
 use folkmoot_api::meetings::{MeetingRules, MeetingsView};
 use folkmoot_group::action::{Action, ActionKind};

@@ -1,4 +1,4 @@
-//! What a partner gets back: its account, its unpaid shares, and the cap on refunds.
+//! A partner's refund: its account, its unpaid shares, and the cap on refunds.
 
 use folkmoot_group::books::PendingEntry;
 

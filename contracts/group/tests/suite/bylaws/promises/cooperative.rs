@@ -41,7 +41,7 @@ const MONEY_MESSAGES: [&str; 7] = [
     "ConfirmEntry",
 ];
 
-/// What the attackers are up against. Changing the members or the rules always takes two thirds.
+/// The rules that the attackers face. Changing the members or the rules always takes two thirds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Defence {
     /// The attackers are a minority.

@@ -126,7 +126,7 @@ pub(super) fn check_decisions(arena: &Arena) {
     }
 }
 
-/// What only honest decisions may change in a working group, whose money moves all the time.
+/// The state that only honest decisions may change in a working group, whose money moves all the time.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Takings {
     /// The totals paid from the books and in coins.

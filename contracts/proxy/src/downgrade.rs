@@ -19,7 +19,7 @@ pub fn key_to_omit(key: &[u8], value: &[u8]) -> Option<Vec<u8>> {
     }
     let sent: Sent = from_json(value).ok()?;
     let is_at_risk = match sent.parse().ok()?.body {
-        Body::Turnout { .. } => true,
+        Body::Turnout { .. } | Body::ProposeUnder(_) => true,
         Body::Message(message) => match *message {
             ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
                 spec.actions.iter().any(may_be_new)

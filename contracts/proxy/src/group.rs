@@ -1,10 +1,9 @@
 //! Calls and queries to the local group. Queries ignore unknown fields, because the group can be upgraded and the proxy
 //! can't.
 
-use cosmwasm_std::{HexBinary, StdResult, SubMsg, to_json_binary};
-use folkmoot_api::GroupClient;
+use cosmwasm_std::{HexBinary, StdResult, SubMsg, WasmMsg, to_json_binary};
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, ProposalId, QueryMsg};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalId, QueryMsg};
 use folkmoot_rules::{Outcome, ReviewMode, Seconds, Status, UpstreamBallot};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -48,14 +47,18 @@ pub(crate) enum Call {
     },
 }
 
-pub(crate) fn call(cx: &mut Context, msg: &ExecuteMsg, awaited: &Awaited) -> StdResult<()> {
-    let wasm = GroupClient::new(cx.config.own().group.as_str()).execute(msg, vec![])?;
+pub(crate) fn call(cx: &mut Context, msg: &GroupMsg, awaited: &Awaited) -> StdResult<()> {
+    let wasm = WasmMsg::Execute {
+        contract_addr: cx.config.own().group.clone(),
+        msg: folkmoot_wire::to_json(msg).into(),
+        funds: Vec::new(),
+    };
     let mut call = match awaited {
         Awaited::Nothing => SubMsg::reply_on_error(wasm, 0),
         _ => SubMsg::reply_always(wasm, 0),
     };
     // A farewell is sent only once, and settles with all partners. If it ran out of gas, the seat would stay.
-    if !matches!(msg, ExecuteMsg::Unlink { .. }) {
+    if !matches!(msg.base(), Some(ExecuteMsg::Unlink { .. })) {
         call = call.with_gas_limit(GROUP_GAS);
     }
     cx.response
@@ -66,7 +69,7 @@ pub(crate) fn call(cx: &mut Context, msg: &ExecuteMsg, awaited: &Awaited) -> Std
 
 /// Sends a message whose failure only causes an event.
 pub(crate) fn notify(cx: &mut Context, msg: &ExecuteMsg) -> StdResult<()> {
-    call(cx, msg, &Awaited::Nothing)
+    call(cx, &GroupMsg::Base(msg.clone()), &Awaited::Nothing)
 }
 
 pub(crate) fn query<T: DeserializeOwned>(cx: &Context, query: &QueryMsg) -> StdResult<T> {

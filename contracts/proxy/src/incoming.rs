@@ -57,6 +57,13 @@ fn dispatch(
     statement: Statement<Option<Body>>,
     ours: Option<Sent>,
 ) -> Result<(), ProxyError> {
+    let request = |ours| Request {
+        hash,
+        number: statement.number,
+        time: statement.time,
+        reply_to: statement.reply_to,
+        ours,
+    };
     let answer = match statement.body {
         Some(Body::Result(answer)) => {
             return ours.map_or(Ok(()), |sent| results::handle(cx, sent, answer));
@@ -73,15 +80,9 @@ fn dispatch(
             has_ballots,
         }) if cx.config.side == LinkSide::Above => turnout::receive(cx, mirror, has_ballots)?,
         Some(Body::Declined(_) | Body::Turnout { .. }) => Answer::refused(Refusal::NotAllowed),
-        Some(Body::Message(msg)) => {
-            let request = Request {
-                hash,
-                number: statement.number,
-                time: statement.time,
-                reply_to: statement.reply_to,
-                ours,
-            };
-            return requests::handle(cx, &request, *msg);
+        Some(Body::Message(msg)) => return requests::handle(cx, &request(ours), *msg),
+        Some(Body::ProposeUnder(under)) => {
+            return requests::propose_under(cx, &request(ours), *under);
         }
     };
     outbox::answer(cx, hash, answer)

@@ -91,9 +91,6 @@ impl Sent {
 
     /// Returns the group's message, or `None` for any other body.
     pub fn message(&self) -> Result<Option<ExecuteMsg>, ProxyError> {
-        Ok(match self.parse()?.body {
-            Body::Message(msg) => Some(*msg),
-            _ => None,
-        })
+        Ok(self.parse()?.body.into_message())
     }
 }

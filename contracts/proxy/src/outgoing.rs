@@ -3,7 +3,8 @@
 use cosmwasm_std::{HexBinary, StdResult, to_json_binary};
 use folkmoot_api::msg::LinkSide::{Above, Below, House, Reviewed};
 use folkmoot_api::msg::{
-    ExecuteMsg, HandshakeAnswer, HouseSays, NoticeAnswer, ProposalId, SignalAnswer, Verdict,
+    ExecuteMsg, HandshakeAnswer, HouseSays, NoticeAnswer, ProposalId, ProposeUnder, SignalAnswer,
+    Verdict,
 };
 use serde::Serialize;
 
@@ -11,9 +12,10 @@ use crate::error::ProxyError;
 use crate::limits::{FIRST_HANDLE, RESTORE_OFFSET};
 use crate::msg::{Stage, Subject};
 use crate::state::{Context, MIRRORS, NOTICE_ROUND, QUESTIONS, SENT, SHARES, round};
+use crate::statement::Body;
 use crate::{group, link, outbox, shares, turnout};
 
-/// Handles a message from the group. The arms are the complete list of what each side can send.
+/// Handles a message from the group. With [`propose_under`], the arms are the complete list of what each side can send.
 pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyError> {
     if cx.state.stage == Stage::Ended && starts_something(&msg) {
         return Err(ProxyError::Ended);
@@ -76,6 +78,16 @@ pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyE
         _ => return Err(ProxyError::NotCarried),
     };
     store(cx, reply_to, msg, subject)
+}
+
+pub(crate) fn propose_under(cx: &mut Context, under: Box<ProposeUnder>) -> Result<(), ProxyError> {
+    if cx.state.stage == Stage::Ended {
+        return Err(ProxyError::Ended);
+    }
+    if cx.config.side != Below {
+        return Err(ProxyError::NotCarried);
+    }
+    outbox::send(cx, None, Body::ProposeUnder(under)).map(drop)
 }
 
 fn store(

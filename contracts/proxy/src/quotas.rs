@@ -55,7 +55,7 @@ fn is_exempt(
             } => true,
             _ => false,
         },
-        Some(Body::Declined(_) | Body::Turnout { .. }) | None => false,
+        Some(Body::Declined(_) | Body::Turnout { .. } | Body::ProposeUnder(_)) | None => false,
     };
     let Some(sent) = ours.filter(|_| is_final_reply) else {
         return Ok(false);

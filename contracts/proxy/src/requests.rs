@@ -7,7 +7,8 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::books::Entry;
 use folkmoot_api::msg::LinkSide::{Above, Below, House, Reviewed};
 use folkmoot_api::msg::{
-    ExecuteMsg, Height, HouseSays, MirrorSpec, NoticeSpec, ProposalId, SignalSpec, Verdict,
+    ExecuteMsg, GroupMsg, Height, HouseSays, MirrorSpec, NoticeSpec, ProposalId, ProposeUnder,
+    SignalSpec, Verdict,
 };
 use folkmoot_rules::{ReviewMode, UpstreamBallot};
 
@@ -65,10 +66,35 @@ pub(crate) fn handle(
     if let ExecuteMsg::Link(offer) = &msg {
         return link::offered(cx, request.hash, offer);
     }
-    match translate(cx, request, &mut msg) {
+    let call = translate(cx, request, &mut msg);
+    forward(cx, request, &GroupMsg::Base(msg), call)
+}
+
+/// Makes the same checks as for a plain proposal.
+pub(crate) fn propose_under(
+    cx: &mut Context,
+    request: &Request,
+    under: ProposeUnder,
+) -> Result<(), ProxyError> {
+    let call = if under.group.is_some() || under.meeting.is_some() {
+        Err(Refusal::NotAllowed.into())
+    } else {
+        let proposal = under.proposal.clone();
+        translate(cx, request, &mut ExecuteMsg::Propose { proposal })
+    };
+    forward(cx, request, &under.into(), call)
+}
+
+fn forward(
+    cx: &mut Context,
+    request: &Request,
+    msg: &GroupMsg,
+    call: Result<Call, Stop>,
+) -> Result<(), ProxyError> {
+    match call {
         Ok(call) => {
             let hash = request.hash.clone();
-            Ok(group::call(cx, &msg, &Awaited::Request { hash, call })?)
+            Ok(group::call(cx, msg, &Awaited::Request { hash, call })?)
         }
         Err(Stop::Answered(answer)) => outbox::answer(cx, request.hash, answer),
         Err(Stop::Failed(error)) => Err(error),

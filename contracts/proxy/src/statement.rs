@@ -3,7 +3,7 @@
 use cosmwasm_std::{Binary, Coin, HexBinary, Uint256};
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::joint_books::JointBooks;
-use folkmoot_api::msg::{ExecuteMsg, ProposalId, Verdict};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposeUnder, Verdict};
 use folkmoot_rules::{Outcome, Seconds, Status};
 use schemars::JsonSchema;
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -46,6 +46,21 @@ pub enum Body {
         mirror: ProposalId,
         has_ballots: bool,
     },
+    /// Like the message `propose`, under one of the joint group's special rules. It names no meeting and no group.
+    ProposeUnder(#[serde(deserialize_with = "crate::compact::deserialize")] Box<ProposeUnder>),
+}
+
+impl Body {
+    /// Returns the group's message. A proposal under a special rule is tracked like any other, so it reads as `propose`.
+    pub fn into_message(self) -> Option<ExecuteMsg> {
+        match self {
+            Self::Message(msg) => Some(*msg),
+            Self::ProposeUnder(under) => Some(ExecuteMsg::Propose {
+                proposal: under.proposal,
+            }),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]

@@ -25,7 +25,7 @@ pub fn has_unknown_parts(text: &str) -> bool {
             _,
         ) => return true,
         // A message is parsed strictly, and may spell out defaults that this release would omit.
-        (Body::Message(_), Some(fields)) => drop(fields.remove("body")),
+        (Body::Message(_) | Body::ProposeUnder(_), Some(fields)) => drop(fields.remove("body")),
         _ => {}
     }
     !is_within(&sent, &serde_json::to_value(known).unwrap_or_default())
@@ -102,6 +102,6 @@ fn outlasts_refusal(body: &Body) -> bool {
             ExecuteMsg::PromiseShare(_) | ExecuteMsg::OpenMirror(_) | ExecuteMsg::TakeNotice(_)
         ),
         Body::Profile(_) | Body::Turnout { .. } => false,
-        Body::Result(_) | Body::Cleared {} | Body::Declined(_) => true,
+        Body::Result(_) | Body::Cleared {} | Body::Declined(_) | Body::ProposeUnder(_) => true,
     }
 }

@@ -28,6 +28,8 @@ pub enum SpecialRuleError {
     OtherRules,
     #[error("an office's decision can't wait for a members' meeting")]
     NoMeeting,
+    #[error("a proposal to a parent group can't name a meeting")]
+    UpstreamMotion,
     #[error(
         "the members have filled {chosen} of the office's {places} places, and it needs more than half"
     )]

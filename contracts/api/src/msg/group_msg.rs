@@ -66,6 +66,10 @@ pub struct ProposeUnder {
     /// Makes the proposal a motion for this meeting, as in `propose_motion`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub meeting: Option<MeetingSpec>,
+    /// Opens the proposal in this parent group and under its rule, as in `propose_upstream`. The sender must then be a
+    /// representative, and can't name a meeting.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
 }
 
 impl ProposeUnder {
@@ -76,6 +80,7 @@ impl ProposeUnder {
             proposal,
             rule: rule.into(),
             meeting: None,
+            group: None,
         }
     }
 }
@@ -95,6 +100,7 @@ impl GroupMsg {
         match self {
             Self::SetUp(_) => Permission::Founder,
             Self::ConfirmOfficers(_) | Self::OfferSeat(_) => Permission::OwnSeat,
+            Self::ProposeUnder(ProposeUnder { group: Some(_), .. }) => Permission::Representative,
             Self::ProposeUnder(_) => Permission::Proposer,
             Self::CarryOrders { .. } => Permission::Anybody,
             Self::PerformOrder { .. } | Self::RetryOrder { .. } => Permission::Itself,
@@ -111,14 +117,34 @@ impl GroupMsg {
         }
     }
 
-    /// Returns the proposal that `propose`, `propose_motion` or `propose_under` opens.
+    /// Returns the proposal that `propose`, `propose_motion` or `propose_under` opens in the receiving group.
     #[must_use]
     pub const fn proposal(&self) -> Option<&ProposalSpec> {
         match self {
-            Self::ProposeUnder(ProposeUnder { proposal, .. })
+            Self::ProposeUnder(ProposeUnder {
+                proposal,
+                group: None,
+                ..
+            })
             | Self::Base(
                 ExecuteMsg::Propose { proposal } | ExecuteMsg::ProposeMotion { proposal, .. },
             ) => Some(proposal),
+            _ => None,
+        }
+    }
+
+    /// Returns a parent group's address, and the proposal that a representative opens there.
+    #[must_use]
+    pub const fn upstream_proposal(&self) -> Option<(&str, &ProposalSpec)> {
+        match self {
+            Self::ProposeUnder(ProposeUnder {
+                proposal,
+                group: Some(group),
+                ..
+            })
+            | Self::Base(ExecuteMsg::ProposeUpstream { group, proposal }) => {
+                Some((group.as_str(), proposal))
+            }
             _ => None,
         }
     }
@@ -141,7 +167,10 @@ impl GroupMsg {
             Self::ConfirmOfficers(_) => ("confirm the founding officers", Subject::None),
             Self::OfferSeat(_) => ("offer this seat to a group", Subject::None),
             Self::ProposeUnder(under) => (
-                "open a proposal under a special rule",
+                match under.group {
+                    Some(_) => "open a proposal in a group above, under a special rule",
+                    None => "open a proposal under a special rule",
+                },
                 Subject::New(&under.proposal.title),
             ),
             Self::SetUp(_)
@@ -171,8 +200,8 @@ impl GroupMsg {
             return msg.payments();
         }
         let mut payments = Vec::new();
-        if let Some(proposal) = self.proposal() {
-            proposed_payments(&proposal.actions, &mut payments);
+        if let Self::ProposeUnder(under) = self {
+            proposed_payments(&under.proposal.actions, &mut payments);
         }
         payments
     }

@@ -1,13 +1,14 @@
 //! Acts in a parent group through this group's seat there.
 
-use cosmwasm_std::{Deps, DepsMut, ReplyOn, SubMsg};
+use cosmwasm_std::{Deps, DepsMut, ReplyOn, Response, SubMsg, WasmMsg};
 use folkmoot_rules::Status;
 
 use crate::checks::check_title;
 use crate::client::GroupClient;
-use crate::error::{ContractError, LinkError};
+use crate::error::{ContractError, LinkError, SpecialRuleError};
 use crate::joint::{decided, uplinks};
-use crate::msg::{Awaited, ExecuteMsg, ProposalId, ProposalSpec};
+use crate::json::binary;
+use crate::msg::{Awaited, ExecuteMsg, GroupMsg, ProposalId, ProposalSpec, ProposeUnder};
 use crate::querier;
 
 /// Message from a representative: opens a proposal in a parent group.
@@ -21,6 +22,20 @@ pub(crate) fn propose(
 ) -> Result<SubMsg, ContractError> {
     check_title(&proposal.title)?;
     told(deps, group, &ExecuteMsg::Propose { proposal })
+}
+
+/// Like [`propose`], under one of the parent group's special rules.
+pub(crate) fn propose_under(deps: Deps, mut msg: ProposeUnder) -> Result<Response, ContractError> {
+    check_title(&msg.proposal.title)?;
+    if msg.meeting.is_some() {
+        return Err(SpecialRuleError::UpstreamMotion.into());
+    }
+    let group = msg.group.take().unwrap_or_default();
+    Ok(Response::new().add_message(WasmMsg::Execute {
+        contract_addr: linked_above(deps, &group)?,
+        msg: binary(&GroupMsg::ProposeUnder(msg)),
+        funds: Vec::new(),
+    }))
 }
 
 /// Action: works like [`propose`], and also records that the group decided on the proposal.

@@ -7,6 +7,8 @@ mod check;
 mod members;
 mod offices;
 mod record;
+#[doc(hidden)]
+pub mod rounds;
 
 use folkmoot_rules::Seconds;
 

@@ -1,6 +1,7 @@
 //! Opens mirrors: proposals that a group decides under its upstream policy because another group asked.
 
 use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::special_rules::rounds::of_office;
 use folkmoot_api::special_rules::{AppliedRule, SpecialRules};
 use folkmoot_rules::{Seconds, Tally};
 
@@ -13,7 +14,6 @@ use crate::msg::{Height, ProposalId, SignalAnswer, Verdict};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin};
 use crate::proposals::proposer::holders;
-use crate::proposals::special::selection::of_office;
 use crate::proposals::{book, formalities};
 use crate::roles::roster::Roster;
 use crate::seats::registry;
@@ -122,7 +122,8 @@ fn apply_special_rules(
     let mut round = usual.clone();
     if let Some(rule) = joint_group.and_then(|group| rules.joint_vote(group))
         && let Some(office) = &rule.office
-        && limits::view(storage, mirror.opened_at, rule)?.can_act
+        && let view = limits::view(storage, mirror.opened_at, rule)?
+        && view.can_act
         && let Ok(electors) = holders(
             &ElectorateKind::Role(office.clone()),
             &Roster::load(storage, Some(office))?,
@@ -136,7 +137,8 @@ fn apply_special_rules(
         mirror.voters = electors.voters;
         mirror.electorate = electors.all;
         mirror.groups = electors.groups;
-        mirror.special = Some(Box::new(of_office(rule, round)));
+        let applied = of_office(rule, round, view.places, mirror.voters.len());
+        mirror.special = Some(Box::new(applied));
         return Ok(());
     }
     rules.cap_quorum(&mut round, &mirror.electorate);

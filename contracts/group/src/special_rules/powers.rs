@@ -33,7 +33,8 @@ pub(crate) const fn removed(action: &Action) -> Option<SeatId> {
     }
 }
 
-/// Checks that an office can decide these actions now. `id` is the proposal, unless it has yet to open.
+/// Checks that an office can decide these actions now, and returns its number of places. `id` is the proposal,
+/// unless it has yet to open.
 #[inline(never)]
 pub(crate) fn check(
     storage: &dyn Storage,
@@ -41,7 +42,7 @@ pub(crate) fn check(
     id: Option<ProposalId>,
     rule: &SpecialRule,
     actions: &[Action],
-) -> Result<(), ContractError> {
+) -> Result<u32, ContractError> {
     let now = env.block.time.seconds();
     let office = limits::view(storage, now, rule)?;
     office.check(rule, actions)?;
@@ -73,7 +74,7 @@ pub(crate) fn check(
             return Err(SpecialRuleError::FirstGroup.into());
         }
     }
-    Ok(())
+    Ok(office.places)
 }
 
 #[inline(never)]

@@ -1,20 +1,20 @@
 //! Replaces the voters and the vote of a proposal's procedure, as the special rules require.
 
 use cosmwasm_std::{Env, Storage};
-use folkmoot_api::changes::{quorum_of, with_quorum};
+use folkmoot_api::special_rules::rounds::{allow_lead_time, of_office, overturning, probation};
 use folkmoot_api::special_rules::{
-    APPEAL_WAIT, AppliedRule, MAX_RECALL_PERIOD, SpecialRule, SpecialRules, Topic, Usage,
-    can_choose_rule, simple_majority,
+    APPEAL_WAIT, AppliedRule, SpecialRule, SpecialRules, Usage, can_choose_rule,
 };
-use folkmoot_rules::{Fallback, Seconds};
+use folkmoot_rules::Seconds;
 
 use super::appeals;
 use crate::action::Action;
-use crate::charter::{ElectorateKind, Proposers, Round};
+use crate::charter::{ElectorateKind, Proposers};
 use crate::error::{ContractError, SpecialRuleError};
 use crate::msg::{Height, ProposalId, ProposalSpec, SeatId, Standing};
 use crate::permission::Caller;
 use crate::proposals::book;
+use crate::proposals::decision::moment;
 use crate::proposals::found::Found;
 use crate::roles::roster::Roster;
 use crate::seats::registry;
@@ -89,14 +89,16 @@ impl Request<'_> {
         rule: &SpecialRule,
     ) -> Result<AppliedRule, ContractError> {
         let actions = &self.spec.actions;
-        powers::check(self.storage, self.env, self.id, rule, actions)?;
+        let places = powers::check(self.storage, self.env, self.id, rule, actions)?;
         let office = rule.office.clone().unwrap_or_default();
+        let roster = Roster::load(self.storage, Some(&office))?;
         if let Some(seat) = self.seat()
-            && Roster::load(self.storage, Some(&office))?.is_held_by(seat, self.now())
+            && roster.is_held_by(seat, self.now())
         {
             found.procedure.proposers = Proposers::Standing(Standing::Observer);
         }
-        let mut applied = of_office(rule, rule.round.clone());
+        let holders = roster.at_block_start(moment(self.env)).len();
+        let mut applied = of_office(rule, rule.round.clone(), places, holders);
         applied.chosen = Some(rule.name.clone());
         applied.waits = Usage::of(actions).waits();
         if applied.waits {
@@ -163,15 +165,11 @@ impl Request<'_> {
             }
             return Ok(());
         }
-        let recall = rules.members_rule(&Topic::Recall);
-        applied.round = simple_majority(recall.map_or(&found.round, |rule| &rule.round));
+        let is_appeal = appeals::is_appealable(self.storage, self.env, &decision)?;
+        applied.round = overturning(rules, &found.round, is_appeal);
+        applied.appeal_of = is_appeal.then_some(id);
         found.procedure.proposers = Proposers::CoreSeats;
         found.is_immediate = true;
-        if appeals::is_appealable(self.storage, self.env, &decision)? {
-            applied.appeal_of = Some(id);
-            // There is only one appeal, which a friend of the office could otherwise use up overnight.
-            applied.round.period = applied.round.period.max(APPEAL_WAIT);
-        }
         // A member who has already been suspended can still appeal against an expulsion.
         if let Some(seat) = self.seat()
             && history::of_seat(self.storage, seat)?.removal == Some(id)
@@ -191,33 +189,5 @@ impl Request<'_> {
             }
         }
         Ok(!self.spec.actions.is_empty())
-    }
-}
-
-/// Describes an office's vote.
-#[inline(never)]
-pub(crate) fn of_office(rule: &SpecialRule, round: Round) -> AppliedRule {
-    let mut applied = AppliedRule::new(round);
-    applied.rules.push(rule.name.clone());
-    applied.office.clone_from(&rule.office);
-    applied
-}
-
-/// Returns the vote that recalls a founding officer. The founder wrote the usual one, so its quorum and period are limited.
-fn probation(usual: &Round) -> Round {
-    let mut round = simple_majority(usual);
-    let at_most_half = quorum_of(&round.rule).filter(|quorum| quorum.reached_by(1, 2));
-    round.rule = with_quorum(round.rule, at_most_half);
-    round.period = round.period.min(MAX_RECALL_PERIOD);
-    round
-}
-
-/// Only the charter's periods are checked against the time that member groups need.
-fn allow_lead_time(round: &mut Round, least: Seconds) {
-    round.period = round.period.max(least);
-    if let Some(resolving) = &mut round.resolving
-        && let Fallback::Rule { period, .. } = &mut resolving.fallback
-    {
-        *period = least.max(*period);
     }
 }

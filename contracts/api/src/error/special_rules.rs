@@ -30,6 +30,8 @@ pub enum SpecialRuleError {
     NoMeeting,
     #[error("a proposal to a parent group can't name a meeting")]
     UpstreamMotion,
+    #[error("choosing consent would take away the right to a secret ballot")]
+    PreventsSecrecy,
     #[error(
         "the members have filled {chosen} of the office's {places} places, and it needs more than half"
     )]

@@ -33,6 +33,8 @@ pub(crate) struct Found {
     pub wait: Seconds,
     /// Whether the proposal skips all later stages, because it rescinds an office's decision.
     pub is_immediate: bool,
+    /// Whether the members decide by consent only because of the rule that the proposer chose.
+    pub is_consent_chosen: bool,
 }
 
 impl Found {
@@ -54,6 +56,7 @@ impl Found {
             applied: None,
             wait: Seconds::ZERO,
             is_immediate: false,
+            is_consent_chosen: false,
         })
     }
 

@@ -161,7 +161,20 @@ fn schedule_vote(
     let plan = |meeting| schedule::plan(storage, proposal, &found.round, actions, meeting);
     let motion = meeting.map(plan).transpose()?;
     let opens_at = meeting.map(|meeting| meeting.opens_at);
+    // Consent can't be secret. The formalities of the usual vote show whether choosing it would take that right away.
+    let options = proposal.ballot_options;
+    if found.is_consent_chosen {
+        proposal.ballot_options = BallotOptions::Vote;
+    }
     formalities::apply(storage, proposal, actions, group.sunset, opens_at)?;
+    proposal.ballot_options = options;
+    if found.is_consent_chosen
+        && proposal
+            .formalities()
+            .is_some_and(|usual| usual.tellers.is_some())
+    {
+        return Err(SpecialRuleError::PreventsSecrecy.into());
+    }
     proposal.deadline = group.ends_before(proposal.deadline);
     Ok(motion)
 }

@@ -5,7 +5,7 @@ use folkmoot_api::special_rules::rounds::{allow_lead_time, of_office, overturnin
 use folkmoot_api::special_rules::{
     APPEAL_WAIT, AppliedRule, SpecialRule, SpecialRules, Usage, can_choose_rule,
 };
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{Rule, Seconds};
 
 use super::appeals;
 use crate::action::Action;
@@ -132,6 +132,10 @@ impl Request<'_> {
             }
         }
         let mut applied = rules.for_members(&found.round, actions, &holders, chosen);
+        if chosen.is_some() && matches!(applied.round.rule, Rule::Consent(_)) {
+            let usual = rules.for_members(&found.round, actions, &holders, None);
+            found.is_consent_chosen = matches!(usual.round.rule, Rule::Threshold(_));
+        }
         if let [Action::Rescind { proposal }] = actions {
             self.for_rescission(found, rules, &mut applied, *proposal)?;
         } else if chosen.is_none() && self.only_recalls_founders()? {

@@ -13,7 +13,7 @@
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
 //! | `roles::reservations` | `&` offices reserved at founding |
-//! | `special_rules` | `<` the rules, `>` the use of their limits, `?` recalls and elections by role, `[` recalls and removals by seat |
+//! | `special_rules` | `<` the rules, `>` the use of their limits, `?` recalls and elections by role, `[` recalls and removals by seat, `]` admissions |
 //! | `seats::offers` | `}` seats that delegates offer to their groups, `\|` the keys that signed the offers |
 //! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |
 //! | [`cells::group`](crate::cells::group) | `i` the group itself |

@@ -50,6 +50,8 @@ pub enum SpecialRuleError {
     Outdated,
     #[error("the members have overturned this decision")]
     Overturned,
+    #[error("the members overturned this admission in the past year")]
+    AdmissionOverturned,
     #[error("an appeal can't be withdrawn")]
     AppealStands,
 }

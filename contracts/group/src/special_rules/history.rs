@@ -1,18 +1,20 @@
 //! Remembers the members' recalls and elections, which an office must not undo or outrun.
 
-use cosmwasm_std::Storage;
+use cosmwasm_std::{StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
 
 use crate::action::Action;
 use crate::charter::charters::{charter_in_force, charter_version};
 use crate::error::ContractError;
-use crate::msg::{ProposalId, SeatId};
+use crate::msg::{ProposalId, SeatId, Standing};
 use crate::proposals::book;
 use crate::roles::roster::Roster;
 use crate::table::Table;
 
 const ROLES: Table<&str, RoleHistory> = Table::new("?");
 const SEATS: Table<u32, SeatHistory> = Table::new("[");
+/// An office's latest proposal to admit each of the [`applicants`].
+const ADMISSIONS: Table<&str, ProposalId> = Table::new("]");
 
 #[derive(Encode, Decode, Default)]
 pub(crate) struct RoleHistory {
@@ -163,4 +165,35 @@ pub(crate) fn set_removal(
     history.removal = Some(id);
     SEATS.save(storage, seat.0, &history);
     Ok(())
+}
+
+/// Identifies the people whom an action admits: by their keys, their list of invitations, or the seat that gets a vote.
+#[inline(never)]
+pub(crate) fn applicants(action: &Action) -> Vec<String> {
+    let mut found = Vec::new();
+    match action {
+        Action::AdmitSeat { seat } => {
+            for key in seat.holder.keys() {
+                found.push(key.to_ascii_lowercase());
+            }
+        }
+        Action::Invite(batch) => found.push(batch.list.to_hex()),
+        Action::ChangeSeat {
+            seat,
+            standing: Some(Standing::Core),
+            ..
+        } => found.push(seat.to_string()),
+        _ => {}
+    }
+    found
+}
+
+pub(crate) fn admission(storage: &dyn Storage, applicant: &str) -> StdResult<Option<ProposalId>> {
+    ADMISSIONS.may_load(storage, applicant)
+}
+
+pub(crate) fn set_admission(storage: &mut dyn Storage, action: &Action, id: ProposalId) {
+    for applicant in &applicants(action) {
+        ADMISSIONS.save(storage, applicant, &id);
+    }
 }

@@ -50,6 +50,11 @@ pub(crate) fn check(
         if let Some(seat) = removed(action) {
             check_removal(storage, env, id, seat)?;
         }
+        for applicant in &history::applicants(action) {
+            if was_overturned(storage, env, id, history::admission(storage, applicant)?)? {
+                return Err(SpecialRuleError::AdmissionOverturned.into());
+            }
+        }
         let adds_group = match action {
             Action::Appoint { seat, role, .. } => {
                 let is_recalled = history::of_seat(storage, *seat)?.is_recalled;
@@ -85,7 +90,6 @@ fn protect(is_protected: bool, seat: SeatId, why: &'static str) -> Result<(), Co
     }
 }
 
-/// One appeal must be enough, so an office can't decide the same removal twice, or repeat it after losing.
 fn check_removal(
     storage: &dyn Storage,
     env: &Env,
@@ -99,8 +103,21 @@ fn check_removal(
         || Roster::load(storage, None)?.is_held_by(seat, now);
     protect(serves, seat, "has a role or is a teller")?;
     let latest = history::of_seat(storage, seat)?.removal;
+    let has_won = was_overturned(storage, env, id, latest)?;
+    protect(has_won, seat, "won an appeal in the past year")
+}
+
+/// Whether the members overturned an office's latest decision about a person in the past year. Fails if that decision is
+/// unfinished, because one appeal must be enough.
+#[inline(never)]
+fn was_overturned(
+    storage: &dyn Storage,
+    env: &Env,
+    id: Option<ProposalId>,
+    latest: Option<ProposalId>,
+) -> Result<bool, ContractError> {
     let Some(other) = latest.filter(|_| latest != id) else {
-        return Ok(());
+        return Ok(false);
     };
     let proposal = book::load(storage, other)?;
     let status = assess(storage, env, &proposal)?.status;
@@ -111,8 +128,7 @@ fn check_removal(
         return Err(SpecialRuleError::Pending { proposal: other }.into());
     }
     let has_won = status == Status::Rescinded || appeals::is_overturned(storage, env, &proposal)?;
-    let is_recent = now < YEAR.after(proposal.opened_at());
-    protect(has_won && is_recent, seat, "won an appeal in the past year")
+    Ok(has_won && env.block.time.seconds() < YEAR.after(proposal.opened_at()))
 }
 
 /// An office neither extends its holders' terms, nor replaces those who hold over.

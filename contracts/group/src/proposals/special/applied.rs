@@ -45,6 +45,8 @@ pub(crate) fn note_subjects(
             history::note(storage, env.block.time.seconds(), action, step)?;
         } else if let Some(seat) = powers::removed(action) {
             history::set_removal(storage, seat, id)?;
+        } else {
+            history::set_admission(storage, action, id);
         }
     }
     Ok(())

@@ -53,7 +53,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[^abdklnopqsuvxy{|}~";
+pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

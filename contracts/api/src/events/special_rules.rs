@@ -18,4 +18,6 @@ pub enum SpecialRuleEvent<'a> {
         appeal: ProposalId,
         role: &'a str,
     },
+    /// An office's expulsion no longer waits for a recall or an election, because that was withdrawn.
+    WaitShortened { proposal: ProposalId },
 }

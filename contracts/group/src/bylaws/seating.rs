@@ -88,7 +88,7 @@ pub(crate) fn perform(
     for seat in &seating.seated {
         history::set_recalled(deps.storage, *seat, false)?;
         if !office.roster.is_held_by(*seat, env.block.time.seconds()) {
-            history::note_role(deps.storage, &election.role, Step::Executing)?;
+            history::note_role(deps.storage, env, &election.role, Step::Executing)?;
         }
         response = filling::appoint(deps, env, response, opened, *seat, role, false)?;
     }

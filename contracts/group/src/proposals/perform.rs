@@ -213,7 +213,7 @@ pub fn perform_actions(
     for (place, mut action) in (0..).zip(actions) {
         newcomers.meet(deps.storage, &mut action)?;
         if proposal.office().is_none() {
-            history::note(deps.storage, now, &action, Step::Executing)?;
+            history::note(deps.storage, env, &action, Step::Executing)?;
         }
         let adopts_rules = record::check_change(deps.storage, &action)?;
         response = perform(&mut deps, env, response, (id, place), action)?;

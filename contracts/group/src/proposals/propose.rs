@@ -415,5 +415,6 @@ pub fn withdraw(
     proposal.end(Ended::Withdrawn, Height(env.block.height));
     book::save(deps.storage, id, &proposal);
     let response = Response::new().add_event(Event::ProposalWithdrawn { proposal: id });
+    let response = appeals::shorten_waits(deps.storage, env, response)?;
     schedule::end_amendments(deps.storage, env, response, id)
 }

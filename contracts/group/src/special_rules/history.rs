@@ -1,6 +1,6 @@
 //! Remembers the members' recalls and elections, which an office must not undo or outrun.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::{Env, StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
 
 use crate::action::Action;
@@ -8,6 +8,7 @@ use crate::charter::charters::{charter_in_force, charter_version};
 use crate::error::ContractError;
 use crate::msg::{ProposalId, SeatId, Standing};
 use crate::proposals::book;
+use crate::proposals::decision::assess;
 use crate::roles::roster::Roster;
 use crate::table::Table;
 
@@ -15,13 +16,17 @@ const ROLES: Table<&str, RoleHistory> = Table::new("?");
 const SEATS: Table<u32, SeatHistory> = Table::new("[");
 /// An office's latest proposal to admit each of the [`applicants`].
 const ADMISSIONS: Table<&str, ProposalId> = Table::new("]");
+/// Bounds the work, so that a flood of proposals can't make a recall run out of gas.
+const MAX_TRACKED: usize = 12;
 
 #[derive(Encode, Decode, Default)]
 pub(crate) struct RoleHistory {
     /// The latest proposal at the time when the members last changed the holders.
     pub changed_after: ProposalId,
-    /// The latest deadline of a members' vote on the holders, in Unix seconds.
-    pub contested_until: u64,
+    /// The latest deadline of a members' vote that didn't fit in `tracked`, in Unix seconds.
+    untracked_until: u64,
+    /// The members' votes on the holders, and the holders' expulsions, which wait for those votes.
+    pub tracked: Vec<ProposalId>,
 }
 
 #[derive(Encode, Decode, Default)]
@@ -35,6 +40,28 @@ pub(crate) struct SeatHistory {
 #[inline(never)]
 pub(crate) fn of_role(storage: &dyn Storage, role: &str) -> Result<RoleHistory, ContractError> {
     Ok(ROLES.may_load(storage, role)?.unwrap_or_default())
+}
+
+/// Loads a role's history without its finished proposals. Also returns the latest deadline of a members' vote on the holders.
+#[inline(never)]
+pub(crate) fn contests(
+    storage: &dyn Storage,
+    env: &Env,
+    role: &str,
+) -> Result<(RoleHistory, u64), ContractError> {
+    let mut history = of_role(storage, role)?;
+    let mut until = history.untracked_until;
+    for &id in &std::mem::take(&mut history.tracked) {
+        let proposal = book::load(storage, id)?;
+        let vote = assess(storage, env, &proposal)?;
+        if !vote.status.is_final() {
+            history.tracked.push(id);
+            if proposal.office().is_none() {
+                until = until.max(vote.ends);
+            }
+        }
+    }
+    Ok((history, until))
 }
 
 #[inline(never)]
@@ -76,10 +103,10 @@ pub(crate) const fn unseated(action: &Action) -> Option<SeatId> {
     }
 }
 
-/// How far a members' proposal has come.
+/// How far a proposal has come.
 #[derive(Clone, Copy)]
 pub(crate) enum Step {
-    Scheduled { deadline: u64 },
+    Scheduled { id: ProposalId, deadline: u64 },
     Executing,
 }
 
@@ -87,7 +114,7 @@ pub(crate) enum Step {
 #[inline(never)]
 pub(crate) fn note(
     storage: &mut dyn Storage,
-    now: u64,
+    env: &Env,
     action: &Action,
     step: Step,
 ) -> Result<(), ContractError> {
@@ -109,11 +136,11 @@ pub(crate) fn note(
         return Ok(());
     }
     if let Some(role) = named {
-        note_role(storage, role, step)?;
+        note_role(storage, env, role, step)?;
     }
     if let Some(seat) = unseated(action) {
-        for role in &roles_of(storage, now, seat)? {
-            note_role(storage, role, step)?;
+        for role in &roles_of(storage, env.block.time.seconds(), seat)? {
+            note_role(storage, env, role, step)?;
         }
     }
     match (seat, step) {
@@ -128,13 +155,20 @@ pub(crate) fn note(
 #[inline(never)]
 pub(crate) fn note_role(
     storage: &mut dyn Storage,
+    env: &Env,
     role: &str,
     step: Step,
 ) -> Result<(), ContractError> {
     let mut history = of_role(storage, role)?;
     match step {
-        Step::Scheduled { deadline } => {
-            history.contested_until = history.contested_until.max(deadline);
+        Step::Scheduled { id, .. } if history.tracked.contains(&id) => {}
+        Step::Scheduled { id, deadline } => {
+            (history, _) = contests(storage, env, role)?;
+            if history.tracked.len() < MAX_TRACKED {
+                history.tracked.push(id);
+            } else {
+                history.untracked_until = history.untracked_until.max(deadline);
+            }
         }
         Step::Executing => history.changed_after = book::last(storage)?,
     }

@@ -19,7 +19,7 @@ use crate::permission::Caller;
 use crate::proposals::book;
 use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
-use crate::proposals::special::applied;
+use crate::proposals::special::{appeals, applied};
 use crate::roles::filling::persons_seat;
 
 /// Validates the meeting of a proposal that is about to open, and sets its deadline as if voting opened now. The
@@ -147,7 +147,7 @@ pub fn reschedule(
         motion.amendments.push(id);
         response = change_all(deps.storage, env, response, &motion.amendments, delay)?;
     }
-    Ok(response)
+    appeals::shorten_waits(deps.storage, env, response)
 }
 
 /// Moves the motion's meeting, and returns the delay in seconds.

@@ -1,6 +1,7 @@
 //! An appeal is a rescission that is proposed while an office's decision about membership waits. It holds the decision.
 
 use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::special_rules::APPEAL_WAIT;
 use folkmoot_rules::{Outcome, Seconds, Status};
 
 use crate::charter::LaterStage;
@@ -10,6 +11,7 @@ use crate::msg::ProposalId;
 use crate::proposals::book;
 use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
+use crate::special_rules::{history, record};
 
 /// Whether rescinding this decision now would be an appeal. Fails if it already has one.
 pub(super) fn is_appealable(
@@ -56,6 +58,54 @@ pub(crate) fn hold(
         appeal: id,
         role: decision.office().unwrap_or_default(),
     }))
+}
+
+/// After a withdrawal, shortens the wait of each expulsion to the recalls, elections and appeal that remain.
+#[inline(never)]
+pub(crate) fn shorten_waits(
+    storage: &mut dyn Storage,
+    env: &Env,
+    mut response: Response,
+) -> Result<Response, ContractError> {
+    for rule in &record::load(storage)?.rules {
+        let Some(office) = &rule.office else {
+            continue;
+        };
+        let (history, until) = history::contests(storage, env, office)?;
+        for &proposal in &history.tracked {
+            if shorten_wait(storage, env, proposal, until)? {
+                response = response.add_event(SpecialRuleEvent::WaitShortened { proposal });
+            }
+        }
+    }
+    Ok(response)
+}
+
+/// Returns whether the wait has changed. It never ends in the past, which would use up the time for executing the decision.
+fn shorten_wait(
+    storage: &mut dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    mut until: u64,
+) -> Result<bool, ContractError> {
+    let now = env.block.time.seconds();
+    let mut decision = book::load(storage, id)?;
+    let begun = assess(storage, env, &decision)?.begun;
+    if let Some([earlier @ .., LaterStage::Delay { duration }]) = decision.path.as_deref_mut()
+        && let Some(applied) = decision.special.as_ref().filter(|applied| applied.waits)
+    {
+        if let Some(appeal) = applied.appeal {
+            until = until.max(book::load(storage, appeal)?.deadline);
+        }
+        let start = begun.get(earlier.len()).unwrap_or(&now);
+        let needed = Seconds(until.max(now).saturating_sub(*start)).max(APPEAL_WAIT);
+        if needed < *duration {
+            *duration = needed;
+            book::save_record(storage, id, &decision);
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Whether an appeal against a decision has passed. That counts even if nobody executes the appeal.

@@ -40,10 +40,13 @@ pub(crate) fn note_subjects(
 ) -> Result<(), ContractError> {
     let deadline = proposal.deadline;
     for action in actions {
-        if proposal.office().is_none() {
-            let step = Step::Scheduled { deadline };
-            history::note(storage, env.block.time.seconds(), action, step)?;
-        } else if let Some(seat) = powers::removed(action) {
+        let Some(office) = proposal.office() else {
+            history::note(storage, env, action, Step::Scheduled { id, deadline })?;
+            continue;
+        };
+        if let Some(seat) = powers::removed(action) {
+            // The office's own vote delays nothing.
+            history::note_role(storage, env, office, Step::Scheduled { id, deadline: 0 })?;
             history::set_removal(storage, seat, id)?;
         } else {
             history::set_admission(storage, action, id);

@@ -109,7 +109,7 @@ impl Request<'_> {
             .iter()
             .any(|action| history::unseated(action).is_some())
         {
-            let until = history::of_role(self.storage, &office)?.contested_until;
+            let (_, until) = history::contests(self.storage, self.env, &office)?;
             found.wait = Seconds(until.saturating_sub(self.now())).max(APPEAL_WAIT);
         }
         found.procedure.electorate = ElectorateKind::Role(office);

@@ -29,6 +29,7 @@ mod restores;
 mod seeds;
 mod silence;
 mod sites;
+mod special_rules;
 mod venture;
 
 use group_suite::world;

@@ -97,3 +97,22 @@ fn an_appeal_that_nobody_executes_still_protects_the_member() {
     coop.world.advance(Seconds::days(200));
     coop.board_cannot(remove(1), "won an appeal");
 }
+
+#[test]
+fn only_the_members_repeat_an_overturned_admission_within_a_year() {
+    let coop = Coop::with_board();
+    coop.decides(coop.suspension(6));
+    let restoring = coop.seat_change(6, None, Some(Standing::Core));
+    for action in [coop.admission("Friend"), membership::invite(1), restoring] {
+        let decision = coop.board_passes(vec![action.clone()]);
+        coop.board_cannot(action.clone(), "already about this");
+        let appeal = coop.proposes(vec![rescind(&decision)]);
+        assert_eq!(coop.splits(&appeal, 5, 0), Status::Passed);
+        takes_effect(&appeal);
+        coop.board_cannot(action.clone(), "overturned this admission");
+        coop.proposes(vec![action]);
+    }
+    coop.board_decides(coop.admission("Stranger"));
+    coop.world.advance(YEAR);
+    coop.board_decides(coop.admission("Friend"));
+}

@@ -35,6 +35,25 @@ fn asked(coop: &Coop, joint: &Group, actions: Vec<Action>) -> Proposal {
     coop.group.mirror_of(&proposal)
 }
 
+fn adopts(coop: &Coop, joint: &Group, rule: SpecialRule) {
+    let changes = vec![RuleChange::replace_special_rules(
+        SpecialRules::default(),
+        SpecialRules::new(vec![rule]),
+    )];
+    let mirror = asked(
+        coop,
+        joint,
+        vec![Action::ChangeRules {
+            version: 1,
+            changes,
+        }],
+    );
+    mirror.is_voted(&coop.people[6..], []);
+    mirror.roll_up().ok();
+    coop.member(1).votes(&joint.newest(), Choice::Yes);
+    takes_effect(&joint.newest());
+}
+
 #[test]
 fn the_board_votes_by_its_own_rule_in_the_named_federation_only() {
     let (coop, joint) = represented();
@@ -90,24 +109,39 @@ fn a_short_special_rule_leaves_member_groups_their_time() {
         vec![Topic::Statement],
         Round::new(Rule::majority(), Seconds(60)),
     );
-    let changes = vec![RuleChange::replace_special_rules(
-        SpecialRules::default(),
-        SpecialRules::new(vec![quick]),
-    )];
-    let mirror = asked(
-        &coop,
-        &joint,
-        vec![Action::ChangeRules {
-            version: 1,
-            changes,
-        }],
-    );
-    mirror.is_voted(&coop.people[6..], []);
-    mirror.roll_up().ok();
-    coop.member(1).votes(&joint.newest(), Choice::Yes);
-    takes_effect(&joint.newest());
+    adopts(&coop, &joint, quick);
 
     asked(&coop, &joint, vec![]);
     let view = joint.newest().view();
     assert_eq!(view.deadline, PERIOD.after(view.opened_at));
+}
+
+#[test]
+fn a_vacancy_does_not_let_one_director_cast_the_groups_vote() {
+    let (coop, joint) = represented();
+    coop.member(7).resigns(&coop.group, BOARD).ok();
+    let mirror = asked(&coop, &joint, vec![]);
+    mirror.is_voted([coop.member(8)], []);
+    coop.world.advance_to(mirror.deadline());
+    assert_eq!(mirror.status(), Status::NoQuorum);
+}
+
+#[test]
+fn only_a_representative_proposes_under_a_joint_groups_stricter_rule() {
+    let (coop, joint) = represented();
+    adopts(
+        &coop,
+        &joint,
+        members_rule("major", vec![], Rule::three_quarters()),
+    );
+    coop.decides(Action::appoint(2));
+    let send = |seat, rule: &str| {
+        let mut msg = ProposeUnder::new(spec("Sell the van", vec![]), rule);
+        msg.group = Some(joint.address.to_string());
+        coop.member(seat).sends(&coop.group, &GroupMsg::from(msg))
+    };
+    send(3, "major").refused("represent");
+    send(2, BOARD).refused("has no rule");
+    send(2, "major").ok();
+    assert_eq!(joint.newest().view().rule, Rule::three_quarters());
 }

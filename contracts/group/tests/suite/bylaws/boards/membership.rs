@@ -1,10 +1,11 @@
 //! A board can't choose its own voters.
 
+use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_group::invitation::BatchSpec;
 
 use super::*;
 
-fn invite(count: u32) -> Action {
+pub(super) fn invite(count: u32) -> Action {
     Action::Invite(BatchSpec {
         count,
         inviter: SeatId(8),
@@ -99,4 +100,74 @@ fn the_board_cannot_change_the_voters_of_a_recall() {
     takes_effect(&recall);
     coop.world.advance(Seconds::days(1));
     fails(&expulsion, "changed the office");
+}
+
+/// Proposes a recall for a meeting in some days.
+fn recall_motion(coop: &Coop, days: u64) -> Proposal {
+    let opens_at = coop.world.now() + days * 86_400;
+    let meeting = MeetingSpec::new(1, SeatId(1), opens_at, opens_at + 3_600);
+    let proposal = spec("Recall", vec![release(7, BOARD)]);
+    let motion = ExecuteMsg::ProposeMotion { proposal, meeting };
+    coop.member(1).sends(&coop.group, &motion).ok();
+    coop.group.newest()
+}
+
+fn withdraw(coop: &Coop, motion: &Proposal) {
+    let proposal = motion.id;
+    coop.member(1)
+        .sends(&coop.group, &ExecuteMsg::Withdraw { proposal })
+        .ok();
+}
+
+#[test]
+fn a_withdrawn_recall_delays_no_expulsion() {
+    let coop = Coop::with_board();
+    let recall = recall_motion(&coop, 110);
+    let earlier = coop.board_passes(vec![remove(2)]);
+    withdraw(&coop, &recall);
+    let later = coop.board_passes(vec![remove(3)]);
+    earlier.execution().refused("until");
+    coop.world.advance(WEEK);
+    takes_effect(&earlier);
+    takes_effect(&later);
+}
+
+#[test]
+fn an_expulsion_waits_until_the_last_recall_is_called_off() {
+    let coop = Coop::with_board();
+    let [first, second] = [110, 90].map(|days| recall_motion(&coop, days));
+    let expulsion = coop.board_passes(vec![remove(2)]);
+    withdraw(&coop, &first);
+    let until = second.deadline();
+    assert_eq!(expulsion.status(), Status::Delayed { until });
+
+    coop.world.advance(Seconds::days(80));
+    let cancel = ExecuteMsg::CancelMotions {
+        motions: vec![second.id],
+    };
+    coop.member(1).sends(&coop.group, &cancel).ok();
+    takes_effect(&expulsion);
+}
+
+#[test]
+fn withdrawing_a_recall_does_not_cut_an_appeal_short() {
+    let coop = Coop::with_board();
+    let recall = recall_motion(&coop, 110);
+    let expulsion = coop.board_passes(vec![remove(2)]);
+    coop.world.advance(MONTH);
+    let until = coop.proposes(vec![rescind(&expulsion)]).deadline();
+    withdraw(&coop, &recall);
+    assert_eq!(expulsion.status(), Status::Delayed { until });
+}
+
+#[test]
+fn a_flood_of_sham_recalls_hides_no_real_one() {
+    let coop = Coop::with_board();
+    let shams = [110; 12].map(|days| recall_motion(&coop, days));
+    let real = recall_motion(&coop, 100);
+    for sham in &shams {
+        withdraw(&coop, sham);
+    }
+    let expulsion = coop.board_passes(vec![remove(2)]);
+    assert!(matches!(expulsion.status(), Status::Delayed { until } if until >= real.deadline()));
 }

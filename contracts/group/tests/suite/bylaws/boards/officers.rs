@@ -144,3 +144,24 @@ fn an_ordinary_election_replaces_a_director_whom_the_board_appointed() {
     coop.board_decides(appoint(6, BOARD));
     assert!(elects_first_member(&coop, &[6], 5));
 }
+
+#[test]
+fn a_vacancy_does_not_let_one_director_decide_alone() {
+    let coop = Coop::with_board();
+    coop.member(7).resigns(&coop.group, BOARD).ok();
+    coop.tries_under(8, BOARD, vec![coop.bill(1)]).ok();
+    let alone = coop.group.newest();
+    alone.is_voted([coop.member(8)], []);
+    coop.world.advance_to(alone.deadline());
+    assert_eq!(alone.status(), Status::NoQuorum);
+}
+
+#[test]
+fn the_remaining_directors_fill_a_vacancy_whatever_the_quorum() {
+    let coop = Coop::with_board();
+    let rule = with_quorum(Rule::majority(), Some(Ratio::THREE_QUARTERS));
+    coop.decides(coop.editing(|rules| rules.rules[0].round.rule = rule));
+    coop.member(7).resigns(&coop.group, BOARD).ok();
+    coop.board_decides(appoint(1, BOARD));
+    assert_eq!(coop.holders(BOARD), [1, 8, 9]);
+}

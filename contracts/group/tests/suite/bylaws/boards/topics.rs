@@ -163,3 +163,26 @@ fn a_few_members_get_no_surprise_vote() {
     assert!(!motion.closes_with_meeting);
     assert_eq!(coop.splits(&proposal, 1, 0), Status::Passed);
 }
+
+#[test]
+fn choosing_consent_cannot_prevent_a_demand_for_secrecy() {
+    let rules = SpecialRules::new(vec![
+        SpecialRule::for_members("consent", vec![], consent_round()),
+        members_rule("major", vec![], Rule::two_thirds()),
+    ]);
+    let coop = Coop::new(20, |bylaws| bylaws.secret_on_demand = Some(Ratio::HALF))
+        .under(rules)
+        .with_tellers();
+    coop.tries_under(1, "consent", vec![])
+        .refused("right to a secret ballot");
+    coop.tries_under(1, "major", vec![]).ok();
+    assert!(
+        coop.formalities(&coop.group.newest())
+            .secret_on_demand
+            .is_some()
+    );
+
+    // A payment has no notice here, so nobody could demand secrecy.
+    coop.tries_under(1, "consent", vec![coop.bill(1)]).ok();
+    coop.member(2).blocks(&coop.group.newest(), "Too much");
+}

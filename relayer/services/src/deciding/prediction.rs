@@ -1,12 +1,9 @@
 //! Predicts the voters and the rule that the contract will give a new proposal.
 
 use folkmoot_api::action::{Action, ActionKind, Bill};
-use folkmoot_api::changes::{quorum_of, with_quorum};
 use folkmoot_api::charter::{ElectorateKind, Filling, Procedure, Proposers, Round, Stage};
 use folkmoot_api::founding::PROBATION;
-use folkmoot_api::special_rules::{
-    APPEAL_WAIT, AppliedRule, MAX_RECALL_PERIOD, SpecialRule, Topic, Usage, simple_majority,
-};
+use folkmoot_api::special_rules::{AppliedRule, SpecialRule, SpecialRules, Usage, rounds};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::procedure::effective_procedure;
 use folkmoot_rules::{ProposalId, Status};
@@ -40,13 +37,15 @@ pub fn predict(group: &Group, actions: &[Action], rule: Option<&str>, now: u64) 
             .iter()
             .all(|action| is_on_probation(group, action, now));
     let applied = match chosen {
-        Some(rule) if rule.office.is_some() => of_office(rule, actions),
-        _ if procedure.electorate.is_office() => AppliedRule::new(round.clone()),
+        Some(rule) if rule.office.is_some() => of_office(group, rule, actions, now),
+        _ if procedure.electorate.is_office() => {
+            SpecialRules::default().for_members(round, actions, &[], chosen)
+        }
         _ => {
             let holders = Office::Any.holders(group, now);
             let mut applied = rules.for_members(round, actions, &holders, chosen);
             if recalls_founding_officer {
-                applied = AppliedRule::new(probation(&applied.round));
+                applied = AppliedRule::new(rounds::probation(&applied.round));
             }
             fit_to_voters(group, &procedure, &mut applied.round);
             applied
@@ -73,10 +72,12 @@ pub fn with_rule(mut procedure: Procedure, applied: &AppliedRule) -> Procedure {
     procedure
 }
 
-fn of_office(rule: &SpecialRule, actions: &[Action]) -> AppliedRule {
-    let mut applied = AppliedRule::new(rule.round.clone());
-    applied.rules.push(rule.name.clone());
-    applied.office.clone_from(&rule.office);
+fn of_office(group: &Group, rule: &SpecialRule, actions: &[Action], now: u64) -> AppliedRule {
+    let office = rule.office.as_deref().unwrap_or_default();
+    let role = group.state.about.charter.charter.role(office);
+    let places = role.map_or(0, |role| role.places);
+    let holders = group.holders_of(office, now).len();
+    let mut applied = rounds::of_office(rule, rule.round.clone(), places, holders);
     applied.waits = Usage::of(actions).waits();
     applied
 }
@@ -86,13 +87,10 @@ fn overturning(group: &Group, decision: ProposalId) -> Option<Vote> {
     group.office_decision(decision)?;
     let charter = &group.state.about.charter.charter;
     let (_, usual) = charter.procedure_for(Some(ActionKind::Seats), &Bill::default())?;
-    let recall = group.special_rules().members_rule(&Topic::Recall);
-    let round = recall.map(|rule| &rule.round).or(usual.round())?;
-    let mut applied = AppliedRule::new(simple_majority(round));
-    if appeals::open_until(group.proposal(decision)?).is_some() {
-        applied.appeal_of = Some(decision);
-        applied.round.period = applied.round.period.max(APPEAL_WAIT);
-    }
+    let is_appeal = appeals::open_until(group.proposal(decision)?).is_some();
+    let round = rounds::overturning(group.special_rules(), usual.round()?, is_appeal);
+    let mut applied = AppliedRule::new(round);
+    applied.appeal_of = is_appeal.then_some(decision);
     fit_to_voters(group, usual, &mut applied.round);
     let mut procedure = with_rule(usual.clone(), &applied);
     procedure.stages.truncate(1);
@@ -112,17 +110,12 @@ fn fit_to_voters(group: &Group, usual: &Procedure, round: &mut Round) {
         _ => &view.electorate,
     };
     group.special_rules().cap_quorum(round, voters);
-    if let Some(usual) = usual.round().filter(|_| view.group_electorate.seats > 0) {
-        round.period = round.period.max(usual.period);
+    if let Some(usual) = usual.round()
+        && view.group_electorate.seats > 0
+        && *round != *usual
+    {
+        rounds::allow_lead_time(round, usual.period);
     }
-}
-
-fn probation(usual: &Round) -> Round {
-    let mut round = simple_majority(usual);
-    let at_most_half = quorum_of(&round.rule).filter(|quorum| quorum.reached_by(1, 2));
-    round.rule = with_quorum(round.rule, at_most_half);
-    round.period = round.period.min(MAX_RECALL_PERIOD);
-    round
 }
 
 /// Whether an action recalls a new holder of an elected role whom no decision chose, so that the founder named them.

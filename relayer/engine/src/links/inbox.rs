@@ -337,18 +337,15 @@ impl Link {
             .take(usize::try_from(left).unwrap_or(BATCH))
         {
             let parsed = Statement::parse(&signed.statement).map_err(|error| error.to_string());
-            let refusal = match parsed {
+            let refusal = match parsed.map(|statement| statement.body.and_then(Body::into_message))
+            {
                 Err(error) => Some(one_line(&error)),
-                Ok(Statement {
-                    body: Some(Body::Message(message)),
-                    ..
-                }) if self.waits_for_resumption(&message) => Some(SUSPENDED.to_owned()),
+                Ok(Some(message)) if self.waits_for_resumption(&message) => {
+                    Some(SUSPENDED.to_owned())
+                }
                 // An unfounded group would refuse the message, and a refusal is final.
-                Ok(Statement {
-                    body: Some(Body::Message(_)),
-                    ..
-                }) => (!self.is_founded().await?).then(|| NOT_FOUNDED.to_owned()),
-                Ok(_) => None,
+                Ok(Some(_)) => (!self.is_founded().await?).then(|| NOT_FOUNDED.to_owned()),
+                Ok(None) => None,
             };
             match refusal {
                 Some(reason) if count == 0 => return Err(Stop::Refused(reason)),

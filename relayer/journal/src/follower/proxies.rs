@@ -9,7 +9,7 @@ use folkmoot_api::action::Action;
 use folkmoot_chain::{BlockView, ChainError, Client};
 use folkmoot_protocol::links::proxy::events::ANSWERED;
 use folkmoot_protocol::links::proxy::msg::{LinkView, Position, ProxyQuery, Sent};
-use folkmoot_protocol::links::proxy::statement::{Body, Profile};
+use folkmoot_protocol::links::proxy::statement::Profile;
 use folkmoot_protocol::links::proxy::terms::opposite;
 use folkmoot_rules::ProposalId;
 use tracing::warn;
@@ -228,13 +228,10 @@ impl Contract {
 
 fn request(sent: Sent) -> Option<ProxyRequest> {
     let statement = sent.parse().ok()?;
-    let Body::Message(message) = statement.body else {
-        return None;
-    };
     Some(ProxyRequest {
         number: sent.number,
         at: statement.time,
-        message: *message,
+        message: statement.body.into_message()?,
         answer: sent.answer,
     })
 }

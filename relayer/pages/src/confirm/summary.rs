@@ -2,8 +2,11 @@
 
 use folkmoot_api::msg::{ExecuteMsg, Hindrance, Order};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Group;
+use folkmoot_rules::ProposalId;
 use folkmoot_services::deciding::choices::rule_of;
 use folkmoot_services::preflight::{Warning, warning_sentence};
+use folkmoot_services::remote::proposal_of_handle;
 use folkmoot_words::{Words, say};
 
 use crate::describe::effects::Effects;
@@ -151,11 +154,20 @@ fn describe_order<'v>(
     order: &Order,
     fields: &[(String, String)],
 ) -> Result<(Facts, Option<Preview<'v>>), Refusal> {
-    if let Some(spec) = order.act.proposal() {
-        let group = req.group_at(&request.group)?;
+    let upstream = order.act.upstream_proposal();
+    let own = order
+        .act
+        .proposal()
+        .map(|spec| (request.group.as_str(), spec));
+    if let Some((address, spec)) = upstream.or(own) {
+        let group = req.group_at(address)?;
         let mut preview = Preview::under(req, group, spec, rule_of(&order.act));
         if let SigningKind::Order { choices, .. } = &request.kind {
             preview.offer_deciders(choices.obstacle.clone(), deciders::buttons(req, request));
+        }
+        if upstream.is_some() {
+            let facts = req.facts([("proposed-in", req.group_link(address))]);
+            return Ok((facts, Some(preview)));
         }
         let opens = order.act.meeting().map(|meeting| {
             let opens = req.words.full_moment(meeting.opens_at);
@@ -166,23 +178,22 @@ fn describe_order<'v>(
     Ok(match order.act.base() {
         Some(ExecuteMsg::Amend { proposal, spec }) => {
             let group = req.group_at(&request.group)?;
-            let rule = group
-                .proposal(*proposal)
-                .and_then(|old| old.applied_rule()?.chosen.as_deref());
-            let preview = Preview::under(req, group, spec, rule);
+            let preview = Preview::under(req, group, spec, chosen_rule(group, *proposal));
             (Facts::default(), Some(preview))
         }
-        Some(
-            ExecuteMsg::ProposeUpstream { group, proposal }
-            | ExecuteMsg::AmendUpstream {
-                group,
-                spec: proposal,
-                ..
-            },
-        ) => (
-            req.facts([("proposed-in", req.group_link(group))]),
-            Some(Preview::new(req, req.group_at(group)?, proposal)),
-        ),
+        Some(ExecuteMsg::AmendUpstream {
+            group,
+            proposal,
+            spec,
+        }) => {
+            let joint = req.group_at(group)?;
+            let number = proposal_of_handle(&req.chain, group, *proposal).unwrap_or(*proposal);
+            let preview = Preview::under(req, joint, spec, chosen_rule(joint, number));
+            (
+                req.facts([("proposed-in", req.group_link(group))]),
+                Some(preview),
+            )
+        }
         _ => {
             // Anybody can prepare a request, and can cheaply make a key with a chosen ending.
             let shortens = request.author == req.browser_id();
@@ -190,6 +201,10 @@ fn describe_order<'v>(
             (Facts(fields.iter().map(fact).collect()), None)
         }
     })
+}
+
+fn chosen_rule(group: &Group, proposal: ProposalId) -> Option<&str> {
+    group.proposal(proposal)?.applied_rule()?.chosen.as_deref()
 }
 
 /// Returns a form field's label and value. A passkey's key may be shortened, but an address is always shown in full.

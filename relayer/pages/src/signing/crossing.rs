@@ -29,9 +29,7 @@ impl Crossing {
         let SigningKind::Order { order, .. } = &request.kind else {
             return None;
         };
-        let ExecuteMsg::ProposeUpstream { group, proposal } = order.act.base()? else {
-            return None;
-        };
+        let (group, proposal) = order.act.upstream_proposal()?;
         let sent = model.proxy(group)?.requests.iter().rfind(|sent| {
             matches!(&sent.message, ExecuteMsg::Propose { proposal: other } if other.title == proposal.title)
         });

@@ -43,7 +43,8 @@ pub(crate) fn buttons<'v>(req: &'v RequestContext, request: &SigningRequest) -> 
         return Vec::new();
     };
     let rules = choices.all();
-    let group = req.model.group(&request.group);
+    let joint = order.act.upstream_proposal().map(|(joint, _)| joint);
+    let group = req.model.group(joint.unwrap_or(&request.group));
     let Some(group) = group.filter(|_| rules.len() > 1 && is_changeable(req, request)) else {
         return Vec::new();
     };

@@ -5,6 +5,7 @@ use folkmoot_api::special_rules::{SpecialRule, can_choose_rule};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::Problem;
+use folkmoot_rules::Rule;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +26,7 @@ pub struct Choices {
 }
 
 impl Choices {
-    /// Returns no choices unless `act` opens a proposal in the member's own group, and names no rule yet.
+    /// Returns no choices unless `act` opens a proposal and names no rule yet. The member signs it in `group`.
     pub async fn find(
         cx: Context<'_>,
         relayer: &Relayer<'_>,
@@ -34,13 +35,29 @@ impl Choices {
         act: &GroupMsg,
     ) -> Result<Self, Problem> {
         let mut choices = Self::default();
-        let Some(spec) = act.proposal().filter(|_| rule_of(act).is_none()) else {
+        let Some((deciding, spec)) =
+            new_proposal(cx, group, act).filter(|_| rule_of(act).is_none())
+        else {
             return Ok(choices);
         };
         if !can_choose_rule(&spec.actions) || !spec.parties.is_empty() {
             return Ok(choices);
         }
-        choices.stricter = stricter_rules(cx, group, spec);
+        let is_upstream = act.upstream_proposal().is_some();
+        for rule in stricter_rules(cx, deciding, spec) {
+            // Consent can't replace a vote that may be secret, and a member group's contract may be too old to name a rule.
+            if is_upstream || matches!(rule.round.rule, Rule::Consent(_)) {
+                let attempt = under(act.clone(), Some(&rule.name));
+                let check = preflight::check(cx, relayer, group, wallet, attempt, Mode::DryRun);
+                if check.await.is_err() {
+                    continue;
+                }
+            }
+            choices.stricter.push(rule.name.clone());
+        }
+        if is_upstream {
+            return Ok(choices);
+        }
         // An agreement on shared resources has only a link, so an office's limits couldn't apply to its costs.
         let has_outside_terms = spec.actions.is_empty() && matches!(spec.text, Text::Linked { .. });
         if act.meeting().is_some() || has_outside_terms || is_vote_on_account(cx.words, spec) {
@@ -75,8 +92,24 @@ impl Choices {
     }
 }
 
+/// Returns the proposal that a message to `home` opens, with the group that decides on it.
+fn new_proposal<'a>(
+    cx: Context<'a>,
+    home: &'a Group,
+    act: &'a GroupMsg,
+) -> Option<(&'a Group, &'a ProposalSpec)> {
+    match act.upstream_proposal() {
+        Some((joint, spec)) => Some((cx.model.group(joint)?, spec)),
+        None => Some((home, act.proposal()?)),
+    }
+}
+
 /// Returns the members' rules that have no topic of their own, and would change this vote.
-fn stricter_rules(cx: Context<'_>, group: &Group, spec: &ProposalSpec) -> Vec<String> {
+fn stricter_rules<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    spec: &ProposalSpec,
+) -> Vec<&'g SpecialRule> {
     let round = |rule: Option<&str>| {
         prediction::predict(group, &spec.actions, rule, cx.now()).map(|vote| vote.applied.round)
     };
@@ -84,7 +117,7 @@ fn stricter_rules(cx: Context<'_>, group: &Group, spec: &ProposalSpec) -> Vec<St
         rule.office.is_none() && rule.topics.is_empty() && round(Some(&rule.name)) != round(None)
     };
     let rules = group.special_rules().rules.iter().filter(is_stricter);
-    rules.map(|rule| rule.name.clone()).collect()
+    rules.collect()
 }
 
 /// Asks the contract, which also knows whom an office may not appoint or remove.
@@ -116,22 +149,27 @@ pub fn rule_of(act: &GroupMsg) -> Option<&str> {
 
 /// Puts a new proposal under a special rule, or under none. Any other message is returned as it is.
 pub fn under(act: GroupMsg, rule: Option<&str>) -> GroupMsg {
-    let (proposal, meeting) = match act {
-        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => (proposal, None),
-        GroupMsg::Base(ExecuteMsg::ProposeMotion { proposal, meeting }) => {
-            (proposal, Some(meeting))
+    let (proposal, meeting, joint) = match act {
+        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => (proposal, None, None),
+        GroupMsg::Base(ExecuteMsg::ProposeUpstream { group, proposal }) => {
+            (proposal, None, Some(group))
         }
-        GroupMsg::ProposeUnder(under) => (under.proposal, under.meeting),
+        GroupMsg::Base(ExecuteMsg::ProposeMotion { proposal, meeting }) => {
+            (proposal, Some(meeting), None)
+        }
+        GroupMsg::ProposeUnder(under) => (under.proposal, under.meeting, under.group),
         other => return other,
     };
-    match (rule, meeting) {
-        (Some(rule), meeting) => {
+    match (rule, meeting, joint) {
+        (Some(rule), meeting, joint) => {
             let mut message = ProposeUnder::new(proposal, rule);
             message.meeting = meeting;
+            message.group = joint;
             message.into()
         }
-        (None, Some(meeting)) => ExecuteMsg::ProposeMotion { proposal, meeting }.into(),
-        (None, None) => ExecuteMsg::Propose { proposal }.into(),
+        (None, _, Some(group)) => ExecuteMsg::ProposeUpstream { group, proposal }.into(),
+        (None, Some(meeting), None) => ExecuteMsg::ProposeMotion { proposal, meeting }.into(),
+        (None, None, None) => ExecuteMsg::Propose { proposal }.into(),
     }
 }
 
@@ -146,15 +184,18 @@ pub async fn prepare(
     mode: Mode,
 ) -> Result<PreparedAct, Problem> {
     let mut prepared = preflight::prepare(cx, relayer, group, wallet, act.clone(), mode).await?;
-    if prepared.group != group.address() {
-        return Ok(prepared);
-    }
-    let choices = Choices::find(cx, relayer, group, wallet, &act).await?;
+    let (home, act) = match prepared.act.upstream_proposal() {
+        Some(_) => (cx.group(&prepared.group)?, &prepared.act),
+        None if prepared.group == group.address() => (group, &act),
+        None => return Ok(prepared),
+    };
+    let deciding = new_proposal(cx, home, act).map_or(home, |(deciding, _)| deciding);
+    let choices = Choices::find(cx, relayer, home, wallet, act).await?;
     let rules = choices.all();
     if rules.len() > 1 {
         let decider = |rule: Option<&str>| Decider {
             rule: rule.map(str::to_owned),
-            office: rule.and_then(|name| group.special_rules().rule(name)?.office.clone()),
+            office: rule.and_then(|name| deciding.special_rules().rule(name)?.office.clone()),
             act: under(prepared.act.clone(), rule),
         };
         prepared.deciders = rules.into_iter().map(decider).collect();

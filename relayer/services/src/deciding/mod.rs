@@ -1,5 +1,6 @@
 //! Who decides a proposal: the members, the members under a stricter rule, or an office such as the board.
 
+pub(crate) mod admissions;
 pub mod appeals;
 pub mod choices;
 pub mod offices;

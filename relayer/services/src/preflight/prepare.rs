@@ -1,6 +1,7 @@
 //! Turns an action into an order that is sealed, checked and ready to be signed.
 
 use folkmoot_api::ballot_box::Request;
+use folkmoot_api::error::SpecialRuleError;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
@@ -13,6 +14,7 @@ use super::routes::PreparedAct;
 use super::simulation::{Verdict, Warning, simulate};
 use super::wording::{needs_upgrade, warning_sentence, with_names};
 use crate::context::Context;
+use crate::deciding::admissions::repeats_overturned_invitation;
 use crate::error::Error;
 use crate::membership::proposer;
 use crate::remote::require_content;
@@ -69,6 +71,10 @@ pub async fn check_sealed(
     wallet: &Wallet,
     act: GroupMsg,
 ) -> Result<Checked, Problem> {
+    if repeats_overturned_invitation(cx, group, &act).await? {
+        let reason = SpecialRuleError::AdmissionOverturned.to_string();
+        return Err(Error::conflict(WOULD_BE_REFUSED).because(reason).into());
+    }
     let mut request = GroupOrderRequest::new(wallet.key(), act);
     // A random number makes each order distinct, so a member can do the same thing twice.
     request.number = Some(u64::from(rand::random::<u32>()));
@@ -123,6 +129,11 @@ pub async fn prepare(
             membership.proposal_message(proposal).into()
         }
         _ if membership.is_direct() => act,
+        GroupMsg::ProposeUnder(mut under) if under.group.is_none() => {
+            // The contract checks that the caller is a representative, and that their group is a member.
+            under.group = Some(group.address().to_owned());
+            under.into()
+        }
         _ => return Err(Error::members_only().into()),
     };
     let mut prepared = PreparedAct {

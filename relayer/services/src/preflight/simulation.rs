@@ -181,7 +181,9 @@ async fn waited_for_electorate(client: &Client, error: &ChainError) -> Result<bo
 pub fn proposal_in<'a>(own: &'a str, act: &'a GroupMsg) -> Option<(&'a str, &'a ProposalSpec)> {
     match act.base() {
         Some(act) => base_proposal_in(own, act),
-        None => Some((own, act.proposal()?)),
+        None => act
+            .upstream_proposal()
+            .or_else(|| Some((own, act.proposal()?))),
     }
 }
 

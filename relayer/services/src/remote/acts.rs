@@ -55,7 +55,7 @@ fn home_address(remote: &Remote, address: &str) -> Option<String> {
     Some(there.clone())
 }
 
-fn rewrite_proposal(chain: &Model, joint: &str, spec: &mut ProposalSpec) {
+pub(crate) fn rewrite_proposal(chain: &Model, joint: &str, spec: &mut ProposalSpec) {
     rewrite_actions(chain, &mut spec.actions);
     if let Some(joint) = remote(chain, joint)
         && let Some(actions) = replace_in(&spec.actions, &|word: &str| home_address(joint, word))
@@ -64,7 +64,7 @@ fn rewrite_proposal(chain: &Model, joint: &str, spec: &mut ProposalSpec) {
     }
 }
 
-pub(crate) fn rewrite_actions(chain: &Model, actions: &mut [Action]) {
+fn rewrite_actions(chain: &Model, actions: &mut [Action]) {
     for action in actions {
         match action {
             Action::ProposeUpstream { group, proposal } => rewrite_proposal(chain, group, proposal),

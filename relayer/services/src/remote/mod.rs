@@ -34,7 +34,7 @@ mod turnout;
 mod unread;
 
 pub use acts::proposal_of_handle;
-pub(crate) use acts::{address_to_partner, rewrite_actions};
+pub(crate) use acts::{address_to_partner, rewrite_proposal};
 pub use copies::Copies;
 pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;

@@ -24,10 +24,10 @@ pub(crate) fn require_readable_act(
     let (group, spec) = match act.base() {
         Some(ExecuteMsg::Amend { spec, .. }) => (Some(home), Some(spec)),
         Some(ExecuteMsg::AmendUpstream { group, spec, .. }) => (cx.chain.group(group), Some(spec)),
-        Some(ExecuteMsg::ProposeUpstream { group, proposal }) => {
-            (cx.chain.group(group), Some(proposal))
-        }
-        _ => (Some(home), act.proposal()),
+        _ => match act.upstream_proposal() {
+            Some((joint, spec)) => (cx.chain.group(joint), Some(spec)),
+            None => (Some(home), act.proposal()),
+        },
     };
     group.zip(spec).map_or(Ok(()), |(group, spec)| {
         require_readable(cx, group, &spec.actions)

@@ -12,7 +12,7 @@ use super::walk;
 use crate::context::Context;
 use crate::error::Error;
 use crate::register::{Privacy, PrivateText, TextKind, unsigned};
-use crate::remote::{address_to_partner, rewrite_actions};
+use crate::remote::{address_to_partner, rewrite_proposal};
 
 /// Stores the message's private texts. Each belongs to the group that decides on it, which may be a joint group.
 pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Result<(), Error> {
@@ -25,8 +25,9 @@ pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut GroupMsg)
         GroupMsg::Base(act) => conceal_base(cx, group, act),
         GroupMsg::ProposeUnder(under) => {
             let mut sealer = Sealer::new(cx, group);
-            sealer.proposal(group.address(), &mut under.proposal);
-            rewrite_actions(cx.chain, &mut under.proposal.actions);
+            let deciding = under.group.as_deref().unwrap_or(group.address());
+            sealer.proposal(deciding, &mut under.proposal);
+            rewrite_proposal(cx.chain, deciding, &mut under.proposal);
             sealer
         }
         // The others have no private text, or can't be in an order. A test fails until a new message has been considered here.

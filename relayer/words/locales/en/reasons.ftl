@@ -397,6 +397,9 @@ why-special-first-group = only the members can admit the first member group
 why-special-pending = proposal { $proposal } is already about this
 why-special-outdated = the members have changed the office or the rules since this was proposed
 why-special-overturned = the members have overturned this decision
+why-special-upstream-motion = a proposal to a parent group can't name a meeting
+why-special-prevents-secrecy = choosing consent would take away the right to a secret ballot
+why-special-admission-overturned = the members overturned this admission in the past year
 why-special-appeal-stands = an appeal can't be withdrawn
 why-roles-core-limit = the charter limits the core seats to { $limit }, this would be number { $count }
 

@@ -397,6 +397,9 @@ why-special-first-group = solo los miembros pueden admitir al primer grupo miemb
 why-special-pending = la propuesta { $proposal } ya trata de esto
 why-special-outdated = los miembros han cambiado el cargo o las reglas desde que se propuso esto
 why-special-overturned = los miembros han revocado esta decisión
+why-special-upstream-motion = una propuesta a un grupo superior no puede indicar una reunión
+why-special-prevents-secrecy = elegir el consentimiento quitaría el derecho a una votación secreta
+why-special-admission-overturned = los miembros revocaron esta admisión en el último año
 why-special-appeal-stands = una apelación no se puede retirar
 why-roles-core-limit = las reglas limitan a { $limit } los puestos con voto, y este sería el número { $count }
 

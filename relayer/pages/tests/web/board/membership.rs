@@ -183,3 +183,30 @@ async fn the_list_of_arrears_leads_to_suspending_votes_and_giving_them_back() {
     shop.site.wait(1).await;
     assert_eq!(shop.get("members").await["items"][KIM]["standing"], "core");
 }
+
+#[tokio::test]
+async fn an_overturned_invitation_goes_to_the_members_even_on_a_new_list() {
+    let mut shop = Shop::open().await;
+    shop.page(MAYA, "invitations")
+        .await
+        .send("invite", &[("members", "Ivy Lane;ivy@example.org")])
+        .await;
+    shop.sign(MAYA).await;
+    shop.vote("yes").await;
+    shop.review(WES, &format!("{APPEAL}1"), &[]).await;
+    shop.sign(WES).await;
+    shop.vote("yes").await;
+    shop.site.wait(14 * DAY).await;
+
+    shop.page(MAYA, "invitations")
+        .await
+        .send("invite", &[("members", "I. Lane;Ivy@example.org")])
+        .await
+        .shows(200, MEMBERS_DECIDE)
+        .shows(200, "overturned this admission");
+    shop.page(MAYA, "invitations")
+        .await
+        .send("invite", &[("members", "Jo Reed;jo@example.org")])
+        .await
+        .shows(200, BOARD_DECIDES);
+}

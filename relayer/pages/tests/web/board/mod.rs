@@ -5,6 +5,7 @@ mod choosing;
 mod journal;
 mod membership;
 mod officers;
+mod representatives;
 mod terms;
 
 use folkmoot_api::charter::Round;

@@ -28,7 +28,7 @@ use super::side::Side;
 use super::transfers::{TransferKind, Transfers};
 use crate::context::Context;
 use crate::membership::group_in_seat;
-use crate::remote::runs_old_release;
+use crate::remote::may_run_old_release;
 use crate::secret::id_of;
 
 /// The member who owes dues.
@@ -469,5 +469,5 @@ fn part_to_enter(cx: Context<'_>, share: &GroupPayment<'_>, received: &Side<'_>)
         .seats
         .held_by_groups()
         .filter_map(|seat| group_in_seat(cx.chain, seat));
-    (is_possible && !partners.any(|partner| runs_old_release(cx, partner))).then_some(part)
+    (is_possible && !partners.any(|partner| may_run_old_release(cx, partner))).then_some(part)
 }

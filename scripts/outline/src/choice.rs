@@ -6,12 +6,12 @@ use std::ops::Range;
 use crate::instruction::Instruction;
 use crate::sequence::{Function, extract};
 
-const MAX_INSTRUCTIONS: usize = 28;
+const MAX_INSTRUCTIONS: usize = 40;
 /// CosmWasm's limit on the parameters of all functions together.
 const MAX_TOTAL_PARAMETERS: usize = 10_000;
 const CALL_BYTES: usize = 3;
-/// A function's entries in the module's sections, and a margin below which it isn't worth having.
-const FUNCTION_BYTES: usize = 8;
+/// A function's entries in the module's sections.
+const FUNCTION_BYTES: usize = 3;
 /// Each run is tried with no constants as parameters, with the addresses, with all but the smallest numbers, and with all.
 const CONSTANT_BYTES: [usize; 4] = [usize::MAX, 4, 3, 2];
 

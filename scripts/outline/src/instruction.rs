@@ -3,14 +3,10 @@
 use anyhow::{Result, bail};
 use wasmparser::{FunctionBody, Operator, ValType};
 
+use crate::frequency::is_hot;
+
 const I32: u8 = 0x7f;
 const I64: u8 = 0x7e;
-
-/// Small functions that have many callers, and the loops of medium ones, tend to run most often. A call there would
-/// cost noticeable gas.
-const MANY_CALLS: usize = 6;
-const SMALL_FUNCTION_BYTES: usize = 250;
-const MEDIUM_FUNCTION_BYTES: usize = 1_500;
 
 /// The types that a function or an instruction takes and leaves.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
@@ -35,21 +31,20 @@ pub(crate) fn type_code(value: ValType) -> Result<u8> {
     })
 }
 
-/// Returns a function's instructions. `functions` has the signature of every function, by index. `calls` is the number of
-/// places that call this one.
+/// Returns a function's instructions. `functions` has the signature of every function, by index. `paths` is the number of
+/// call paths to this one.
 pub(crate) fn read<'a>(
     wasm: &'a [u8],
     body: &FunctionBody<'a>,
     own: &Signature,
     functions: &[Signature],
-    calls: usize,
+    paths: u64,
 ) -> Result<Vec<Instruction<'a>>> {
     let mut locals = own.inputs.clone();
     for declared in body.get_locals_reader()? {
         let (count, kind) = declared?;
         locals.resize(locals.len() + count as usize, type_code(kind)?);
     }
-    let size = body.as_bytes().len();
     let mut reader = body.get_operators_reader()?;
     let mut block_is_loop = Vec::new();
     let mut instructions: Vec<Instruction<'a>> = Vec::new();
@@ -62,10 +57,8 @@ pub(crate) fn read<'a>(
             Operator::End => drop(block_is_loop.pop()),
             _ => {}
         }
-        let is_hot = (size < SMALL_FUNCTION_BYTES && calls >= MANY_CALLS)
-            || (size < MEDIUM_FUNCTION_BYTES && block_is_loop.contains(&true));
         let effect = match operator {
-            _ if is_hot => None,
+            _ if is_hot(paths, block_is_loop.contains(&true)) => None,
             Operator::Call { function_index } => Some(functions[function_index as usize].clone()),
             Operator::LocalGet { local_index } => Some(Signature {
                 inputs: Vec::new(),

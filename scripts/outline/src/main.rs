@@ -4,6 +4,7 @@
 //! result depends only on the input. The contract's tests compare the committed wasm with the native code, call by call.
 
 mod choice;
+mod frequency;
 mod instruction;
 mod module;
 mod sequence;

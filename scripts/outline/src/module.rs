@@ -4,9 +4,10 @@ use std::collections::HashMap;
 use std::ops::Range;
 
 use anyhow::Result;
-use wasmparser::{BinaryReader, Operator, Parser, Payload, TypeRef, ValType};
+use wasmparser::{BinaryReader, Parser, Payload, TypeRef, ValType};
 
 use crate::choice::Shared;
+use crate::frequency;
 use crate::instruction::{self, Instruction, Signature, type_code};
 
 const HEADER: &[u8] = b"\0asm\x01\0\0\0";
@@ -31,7 +32,7 @@ impl<'a> Module<'a> {
     pub(crate) fn read(wasm: &'a [u8]) -> Result<Self> {
         let mut module = Self::default();
         let mut imported = 0;
-        let calls = count_calls(wasm)?;
+        let mut paths = HashMap::new();
         for payload in Parser::new(0).parse_all(wasm) {
             let payload = payload?;
             if let Some((id, range)) = payload.as_section() {
@@ -62,17 +63,18 @@ impl<'a> Module<'a> {
                         module.functions.push(module.types[index? as usize].clone());
                     }
                 }
+                Payload::CodeSectionStart { .. } => paths = frequency::count_paths(wasm, imported)?,
                 Payload::CodeSectionEntry(body) => {
                     let index = imported + module.bodies.len();
                     let own = &module.functions[index];
-                    let own_calls = calls.get(&index).copied().unwrap_or(0);
+                    let own_paths = paths.get(&index).copied().unwrap_or(0);
                     let start = module.code.len();
                     module.code.extend(instruction::read(
                         wasm,
                         &body,
                         own,
                         &module.functions,
-                        own_calls,
+                        own_paths,
                     )?);
                     let locals_end = body.get_operators_reader()?.original_position();
                     let locals = &wasm[body.range().start as usize..locals_end as usize];
@@ -133,22 +135,6 @@ impl<'a> Module<'a> {
         }
         section
     }
-}
-
-/// Returns the number of places that call each function, by its index.
-fn count_calls(wasm: &[u8]) -> Result<HashMap<usize, usize>> {
-    let mut calls = HashMap::new();
-    for payload in Parser::new(0).parse_all(wasm) {
-        let Payload::CodeSectionEntry(body) = payload? else {
-            continue;
-        };
-        for operator in body.get_operators_reader()? {
-            if let Operator::Call { function_index } = operator? {
-                *calls.entry(function_index as usize).or_default() += 1;
-            }
-        }
-    }
-    Ok(calls)
 }
 
 fn type_codes(types: &[ValType]) -> Result<Vec<u8>> {

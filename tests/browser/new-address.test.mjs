@@ -76,6 +76,8 @@ step('a member who is signed out moves her passkey, and can do nothing else at t
   assert.equal(nia.page.url(), `${renamed}/`);
   await nia.open(`${group}/seats`);
   await nia.sees(SECRETARY, 'Omar Absent');
+  await nia.open('/notifications');
+  await nia.sees('We send emails to', ROWS[0].email);
 
   // Her device would refuse to create a second passkey.
   await nia.open('/new-address');

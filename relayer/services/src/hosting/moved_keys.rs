@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::{Holder, Wallet};
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use serde::Serialize;
@@ -20,6 +20,7 @@ use crate::error::Error;
 use crate::group_names::host_of;
 use crate::notices::Notice;
 use crate::paths;
+use crate::subscriptions::{held_seats, mail};
 
 /// The members of one group who would be locked out if the former address ended now.
 #[derive(Debug, Serialize)]
@@ -99,7 +100,46 @@ pub async fn record_visit(cx: Context<'_>) -> Result<(), Error> {
         let insert = insert.bind(wallet).bind(addresses.current.as_str());
         insert.execute(cx.db.writer()).await?;
     }
+    take_over_mail(cx, wallet, &addresses.current).await
+}
+
+/// Moves a subscription from a passkey that the member can no longer sign in with, so that they can still change it.
+async fn take_over_mail(cx: Context<'_>, wallet: &str, origin: &str) -> Result<(), Error> {
+    let replaced = replaced_passkeys(cx.chain, wallet);
+    if replaced.is_empty() || mail::of_wallet(cx.db, wallet).await?.is_some() {
+        return Ok(());
+    }
+    for key in replaced {
+        let Some(subscription) = mail::of_wallet(cx.db, key).await? else {
+            continue;
+        };
+        // A founder can give a stranger's key a seat, but can't subscribe it to that group.
+        let is_own = held_seats(cx.chain, key)
+            .any(|(group, _)| subscription.groups.includes(group.address()));
+        if is_own && !has_moved(cx.db, key, origin).await? {
+            return subscription.move_to(cx.db, wallet).await;
+        }
+    }
     Ok(())
+}
+
+/// Returns the other passkeys for all of whose seats `wallet` can sign alone.
+fn replaced_passkeys<'m>(chain: &'m Model, wallet: &str) -> Vec<&'m str> {
+    let mut keys = Vec::new();
+    for (_, seat) in held_seats(chain, wallet) {
+        if let Holder::Keys { wallets, .. } = &seat.holder {
+            let passkeys = wallets
+                .iter()
+                .filter(|other| matches!(other, Wallet::Passkey(_)));
+            keys.extend(passkeys.map(Wallet::key));
+        }
+    }
+    let signs_alone = |seat: &SeatView| {
+        matches!(seat.holder, Holder::Keys { signatures: 1, .. })
+            && seat.holder.keys().contains(&wallet)
+    };
+    keys.retain(|key| *key != wallet && held_seats(chain, key).all(|(_, seat)| signs_alone(seat)));
+    keys
 }
 
 /// Deletes the record of who has moved, once no former address is left.

@@ -149,6 +149,30 @@ impl Subscription {
         Ok(updated.rows_affected() > 0)
     }
 
+    /// Passes the subscription to another key of the same member, with the record of what was mailed. It does nothing if
+    /// that key has a subscription.
+    pub(crate) async fn move_to(&self, db: &Database, wallet: &str) -> Result<(), Error> {
+        let mut transaction = db.begin_write().await?;
+        let update = sqlx::query(
+            "UPDATE subscriptions SET wallet = $1 WHERE wallet = $2 \
+             AND NOT EXISTS (SELECT 1 FROM subscriptions WHERE wallet = $1)",
+        );
+        let update = update.bind(wallet).bind(&self.wallet);
+        if update
+            .execute(transaction.connection())
+            .await?
+            .rows_affected()
+            > 0
+        {
+            let update = sqlx::query(
+                "UPDATE mailed SET wallet = $1 WHERE wallet = $2 AND what NOT IN (SELECT what FROM mailed WHERE wallet = $1)",
+            );
+            let update = update.bind(wallet).bind(&self.wallet);
+            update.execute(transaction.connection()).await?;
+        }
+        Ok(transaction.commit().await?)
+    }
+
     /// Deletes the subscription, including its address.
     pub async fn delete(&self, db: &Database) -> Result<(), Error> {
         sqlx::query("DELETE FROM subscriptions WHERE token = $1")

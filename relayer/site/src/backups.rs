@@ -106,11 +106,11 @@ impl SiteBackups {
 
     async fn make_on_request(self) -> Result<String, BackupError> {
         let turn = self.turn.lock().await;
-        let name = backup_on_request(&self.layout, SystemClock.now()).await?;
+        let made = backup_on_request(&self.layout, SystemClock.now()).await;
         drop(turn);
-        // Whatever stopped the daily backup may have been fixed.
+        // Whatever stopped the daily backup may have been fixed, and whatever stopped this one may affect it too.
         self.make_daily_if_due().await;
-        Ok(name)
+        made
     }
 }
 

@@ -85,7 +85,10 @@ async fn receipts_and_documents_share_a_quota_that_warns_and_that_the_host_raise
     bo.open(&coop.at("documents"))
         .await
         .shows(200, "running out of room");
-    host.open("/host").await.shows(200, HOST_WARNING);
+    host.open("/host")
+        .await
+        .shows(200, HOST_WARNING)
+        .shows(200, "(80%)");
 
     share(&coop, &mut ada, "map", 100_001)
         .await

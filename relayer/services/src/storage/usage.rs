@@ -46,14 +46,22 @@ pub async fn check(
     let mut names = Vec::new();
     for (address, usage) in Usage::by_group(db.readers()).await? {
         if usage.is_nearly_full() && !is_suspended(&address) {
-            names.extend(chain.group(&address).map(|group| group.name().to_owned()));
+            names.extend(
+                chain
+                    .group(&address)
+                    .map(|group| (group.name().to_owned(), usage)),
+            );
         }
     }
     if names.is_empty() {
         return Ok(Check::ok(CHECK, |words| say!(words, "storage-health-ok")));
     }
     let found = move |words: &Words| {
-        let groups = words.list(names.iter().map(|name| words.foreign(name)));
+        let groups = words.list(
+            names
+                .iter()
+                .map(|(name, usage)| format!("{} ({}%)", words.foreign(name), usage.percent())),
+        );
         say!(words, "storage-health-full", groups = groups)
     };
     Ok(Check::warning(CHECK, found, |words| {

@@ -85,14 +85,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let cx = req.services();
     let has_stakes = take_back_limit(cx, group).is_ok() && offers_stakes(cx, group).await?;
     let has_dues = folkmoot_services::books::has_dues(cx, group).await?;
-    let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
-    sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
-    sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
-    if sums.is_empty() {
-        sums.push(folkmoot_journal::Treasury::transferred(Coin::new(
-            0_u128, own,
-        )));
-    }
+    let sums = shown_sums(req, group);
     let others = sums.iter().skip(MAX_CARDS);
     let upcoming = treasury::upcoming(req, group)
         .into_iter()
@@ -137,6 +130,19 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// Returns at least one balance. Those with money come first, and the group's own currency leads among them.
+fn shown_sums(req: &RequestContext, group: &Group) -> Vec<TreasurySum> {
+    let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
+    sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
+    sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
+    if sums.is_empty() {
+        sums.push(folkmoot_journal::Treasury::transferred(Coin::new(
+            0_u128, own,
+        )));
+    }
+    sums
 }
 
 async fn missing_balance(req: &RequestContext, group: &Group) -> Result<Option<Text>, Refusal> {

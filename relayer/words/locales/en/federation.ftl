@@ -4,7 +4,7 @@ federation-wizard-people = List each member co-op with the email address of its 
 federation-shared-addresses = These rows have the same email address as another row: { $rows }. If you or an officer are also a co-op's delegate, keep both rows. Each row needs its own passkey.
 federation-second-passkey = Your passkey already has a membership in this federation, and each membership needs its own. If this invitation is for you too, sign out, open the link again, and join with a new passkey as a separate account. If it is for somebody else, they can open it on their own device.
 invitation-heading-delegate = { $inviter } invites you to join { $group } as the delegate of { $coop }
-mail-invitation-delegate = { $inviter } invites you to join { $group } on Folkmoot as the delegate of { $coop }. You will cast its vote, and be told of any dues that it owes. Open this link on the phone or computer that you want to use:
+mail-invitation-delegate = { $inviter } invites you to join { $group } on Folkmoot as the delegate of { $coop }. You will cast its vote, and be notified of any dues that it owes. Open this link on the phone or computer that you want to use:
 join-as-delegate = You will vote for { $name } as its delegate, and appear under its name.
 federation-wizard-dues = Each co-op pays this, and officers pay nothing. The treasurer can give a co-op its own rate later.
 

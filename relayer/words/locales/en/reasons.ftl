@@ -754,6 +754,7 @@ why-this-relayers-code-id-no = this relayer's code_id is { $id }, and there is n
 
 ## HTTP errors
 
+why-site-moved = use the site's new address, { $url }
 why-relayers-database-does-not-answer = the relayer's database is not responding; try again soon, as resending a ballot returns the same receipt
 why-site-paused = the site's clock may be wrong, so the site is paused until its host corrects or confirms the clock
 why-site-catching-up = the site is catching up after it was down; try again soon

@@ -754,6 +754,7 @@ why-this-relayers-code-id-no = el code_id de este retransmisor es { $id }, y ese
 
 ## HTTP errors
 
+why-site-moved = usa la nueva dirección del sitio, { $url }
 why-relayers-database-does-not-answer = la base de datos del retransmisor no responde; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
 why-site-paused = puede que el reloj del sitio esté mal, así que el sitio está en pausa hasta que quien lo administra lo corrija o lo confirme
 why-site-catching-up = el sitio se está poniendo al día tras haber estado fuera de servicio; vuelve a intentarlo en un momento

@@ -164,6 +164,8 @@ fn parse_fraction(typed: &str) -> Option<(u64, u64)> {
     let whole = number(whole)?;
     match part.trim().split_once([' ', '-']) {
         Some((percent, part)) => Some((number(percent)? * whole + number(part)?, 100 * whole)),
+        // `1/2%` could mean 50% or 0.5%.
+        None if typed.contains('%') => None,
         None => Some((number(part)?, whole)),
     }
 }

@@ -146,9 +146,7 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         silent: Vec::new(),
         refused_share_at: None,
         special_rules: None,
-        reads_special_rules: group
-            .remote()
-            .is_none_or(|remote| remote.reads_special_rules),
+        reads_special_rules: reads_special_rules(group),
         filled_roles: Vec::new(),
     };
     Summary {
@@ -239,9 +237,7 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         },
         special_rules: (is_joint && *special_rules != SpecialRules::default())
             .then(|| special_rules.clone()),
-        reads_special_rules: group
-            .remote()
-            .is_none_or(|remote| remote.reads_special_rules),
+        reads_special_rules: reads_special_rules(group),
         filled_roles: match is_joint {
             true => filled_roles(group, scope.chain.now.at),
             false => Vec::new(),
@@ -393,4 +389,9 @@ fn joint_payments(scope: &Scope<'_>, group: &Group) -> BooksHistory {
         movements: movements.collect(),
         ..BooksHistory::default()
     }
+}
+
+fn reads_special_rules(group: &Group) -> bool {
+    let remote = group.remote();
+    remote.is_none_or(|remote| remote.reads_special_rules)
 }

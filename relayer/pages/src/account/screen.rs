@@ -57,7 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return signing::sign_out(req).await;
     }
     let mut page = Page::named(req, "account");
-    signing::warn_if_unsynced(&mut page, signing::BackupButton::Shown);
+    signing::warn_if_unsynced(&mut page, signing::BackupButton::Shown).await;
     let signed_in = signing::require_sign_in(&mut page).await;
     let devices = match signed_in {
         Some(wallet) => devices(req, wallet).await?,

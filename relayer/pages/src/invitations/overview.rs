@@ -54,7 +54,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     super::founded::add_next_steps(&mut page, group);
     super::order::warn(&mut page, group).await?;
-    crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
+    crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown).await;
     let has_people = group.state.seats.held().any(|seat| seat.link.is_none());
     let newcomer = req
         .wallet

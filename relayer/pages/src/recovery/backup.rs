@@ -58,7 +58,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ));
     }
     if matches!(req.wallet, Some(Wallet::Passkey(_))) {
-        signing::warn_if_unsynced(&mut page, signing::BackupButton::Hidden);
+        signing::warn_if_unsynced(&mut page, signing::BackupButton::Hidden).await;
     }
     page.warn_if_frozen(group);
     page.check(&form);

@@ -1,6 +1,7 @@
 //! Help for members whose wallet is in an app, or whose passkey has no backup.
 
 use folkmoot_api::wallet::{Holder, Wallet};
+use folkmoot_services::hosting::has_spare_key;
 use folkmoot_words::say;
 
 use super::session::UNSYNCED;
@@ -43,28 +44,31 @@ pub(crate) enum BackupButton {
 }
 
 /// Warns of a passkey without a backup, until each of its seats has a spare wallet.
-pub(crate) fn warn_if_unsynced(page: &mut Page<'_>, button: BackupButton) {
+pub(crate) async fn warn_if_unsynced(page: &mut Page<'_>, button: BackupButton) {
     let req = page.req;
     let is_unsynced = !req.cookie(UNSYNCED).is_empty();
     let Some(wallet) = req.wallet.as_ref().filter(|_| is_unsynced) else {
         return;
     };
-    let seats = req.model.seats_of(wallet.key());
-    let seats: Vec<_> = seats.filter(|(_, seat)| seat.left_at.is_none()).collect();
+    let mut seats = Vec::from_iter(req.model.seats_of(wallet.key()));
+    seats.retain(|(_, seat)| seat.left_at.is_none());
     if seats.is_empty() {
         return page.warning(say!(req.words, "unsynced-before-joining"));
     }
-    let links: Vec<Text> = seats
-        .iter()
-        .filter(
-            |(_, seat)| matches!(&seat.holder, Holder::Keys { wallets, .. } if wallets.len() == 1),
-        )
-        .map(|(group, _)| {
+    let mut links = Vec::new();
+    for (group, seat) in seats {
+        let Holder::Keys { wallets, .. } = &seat.holder else {
+            continue;
+        };
+        let has_spare = Box::pin(has_spare_key(req.services(), wallets, wallet.key())).await;
+        // If the database fails, a needless warning is safer than none.
+        if !has_spare.unwrap_or(false) {
             let name = req.words.quoted(group.name());
             let label = say!(req.words, "unsynced-add", group = name);
-            Text::link(label, paths::below(group.address(), "do/add-wallet"))
-        })
-        .collect();
+            let path = paths::below(group.address(), "do/add-wallet");
+            links.push(Text::link(label, path));
+        }
+    }
     if !links.is_empty() {
         let buttons = match button {
             BackupButton::Shown => Buttons::new(links),

@@ -87,6 +87,25 @@ pub async fn has_anybody_moved(db: &Database, origin: &str) -> Result<bool, sqlx
         .is_some())
 }
 
+/// Whether a seat's `wallets`, oldest first, include a usable one besides the key `own`. During a move, an older passkey
+/// counts only once it has signed in at the current address.
+pub async fn has_spare_key(cx: Context<'_>, wallets: &[Wallet], own: &str) -> Result<bool, Error> {
+    let is_newest = wallets.last().is_some_and(|newest| newest.key() == own);
+    let Some(addresses) = current_move(cx).filter(|_| is_newest) else {
+        return Ok(wallets.len() > 1);
+    };
+    for other in wallets {
+        if other.key() == own {
+            continue;
+        }
+        let is_passkey = matches!(other, Wallet::Passkey(_));
+        if !is_passkey || has_moved(cx.db, other.key(), &addresses.current).await? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Records that the caller is signed in at the current address. It does nothing for a stranger, or outside a move.
 pub async fn record_visit(cx: Context<'_>) -> Result<(), Error> {
     let Some((addresses, wallet)) = current_move(cx).zip(cx.caller.wallet()) else {

@@ -59,7 +59,7 @@ fn title(part: &str) -> Vec<ListedOffice> {
 
 /// Splits `Vice chair and director`, but not `Health and safety officer`.
 fn pair(part: &str) -> Option<Vec<ListedOffice>> {
-    let mut joins = [" and ", " & ", " y ", " - ", " – "].into_iter();
+    let mut joins = [" and ", " & ", " y "].into_iter();
     let (first, second) = joins.find_map(|join| part.split_once(join))?;
     let has_usual = all_usual(first).is_some() || all_usual(second).is_some();
     has_usual.then(|| [title(first), title(second)].concat())

@@ -29,6 +29,7 @@ fn a_cell_can_name_several_offices() {
             vec![Other("Vice chair".into()), Usual("board")],
         ),
         ("Health and safety", vec![Other("Health and safety".into())]),
+        ("Chair - Finance", vec![Other("Chair - Finance".into())]),
         ("Honorary Treasurer", vec![Usual("treasurer")]),
         ("N/A", vec![]),
         ("Member", vec![]),

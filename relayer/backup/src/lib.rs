@@ -38,6 +38,7 @@ pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};
 pub use error::BackupError;
 pub use keys::Keys;
+/// Internal.
 #[doc(hidden)]
 pub use keys::passphrase_source;
 pub use layout::Layout;

@@ -1,4 +1,4 @@
-//! The steps in choosing a proposal's vote that need no storage. The contract applies them, and a site predicts with them.
+//! Internal. The steps in choosing a vote that need no storage. The contract applies them, and a site predicts with them.
 
 use folkmoot_rules::{Fallback, Ratio, Rule, Seconds};
 

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SHOP, SHOP_MEMBERS, moveIn, requestPayment } from './lib/board.mjs';
-import { createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
+import { confirmEntry, createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { linkFor, mail, setUp } from './lib/cooperative.mjs';
 import { duesReference, importStatement, setDues } from './lib/dues.mjs';
 import { BAKERY, bakeryTakesOver, foundFederation, opensCoops } from './lib/federation.mjs';
@@ -17,6 +17,7 @@ import { Visitor } from './lib/visitor.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {Awaited<ReturnType<typeof hosted>>} Host */
+/** @typedef {{ name: string, members: Visitor[] }} Club */
 
 const LAPTOP = { width: 1180, height: 790 };
 const PHONE = { width: 390, height: 844 };
@@ -97,7 +98,7 @@ async function visitDemo() {
   await follow(page.getByRole('banner'), /Food Co-op/);
   await follow(page, /^About$/);
   await follow(page, 'Read the rules');
-  await save(page, 'change-a-rule');
+  await saveDownTo(page, 'change-a-rule', 'main :text-is("Add a rule")');
   await page.close();
 }
 
@@ -111,6 +112,9 @@ async function foundCooperative(host, [founder, ...others]) {
   await Promise.all(others.map(async (member) => member.joins(await linkFor(member))));
   await founder.follows('Continue');
   await founder.waitsFor(`${others.length} of ${others.length + 1}`, '#invitees');
+  // The scene runs on localhost, but the guide describes a site with a public address, which has no such warning.
+  const localWarnings = founder.page.locator('.warning', { hasText: 'open only on the computer' });
+  await localWarnings.evaluateAll((warnings) => warnings.forEach((warning) => warning.remove()));
   await saveDownTo(founder.page, 'invitations', '#invitees');
 }
 
@@ -210,24 +214,60 @@ async function reviewPayment(host, [gia, hal, val]) {
 }
 
 /**
+ * @param {string} venture
+ * @param {Club} inviter
+ * @param {Club} partner
+ * @param {object} [options]
+ * @param {Record<string, string>} [options.terms] Further fields of the invitation, by label.
+ * @param {(link: string) => Promise<void>} [options.atInvitation] Runs before the partner answers.
+ */
+async function formVenture(venture, inviter, partner, { terms, atInvitation } = {}) {
+  const [sender] = inviter.members;
+  const [recipient] = partner.members;
+  await sender.follows(inviter.name, /^About$/, 'Start a joint venture');
+  await sender.types({ 'Name of the venture': venture, 'Name of partner 1': partner.name, 'Email their link': recipient.email, ...terms });
+  await sender.follows('Send invitation');
+  const invitation = linkIn(await mail.mailTo(recipient.email, /to work together/), '/partner/');
+  await atInvitation?.(invitation);
+  await recipient.opens(invitation);
+  await recipient.follows(`Ask ${partner.name} to vote`);
+  await recipient.signs();
+  await sender.takesUp('Ask your group to vote');
+  await sender.follows(`Ask ${inviter.name} to vote`);
+  await sender.signs();
+  await vote(`Join ${venture}`, 'yes', [...inviter.members, ...partner.members]);
+  await sender.follows(/^Home/);
+  await sender.waitsFor('Your joint venture has started');
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} people
+ */
+async function payInShares(host, [hana, ivo, sofia, kim]) {
+  const hikers = { name: 'Hikers', members: [hana, ivo] };
+  const swimmers = { name: 'Swimmers', members: [sofia, kim] };
+  await Promise.all([hikers, swimmers].map(({ name, members }) => foundWithMoney(name, members, founderLink(host, name))));
+  await formVenture('Summer Fair', hikers, swimmers, { terms: { 'We put in': '400', 'They put in': '200' }, atInvitation: openAsStranger });
+  await hana.takesUp("Pay in your group's share");
+  await hana.follows('Record our share');
+  await hana.signs();
+  await confirmEntry(sofia);
+  await sofia.takesUp("Pay in your group's share");
+  await sofia.follows('Mark as paid');
+  await sofia.signs();
+  await hana.takesUp('Confirm an entry in the books');
+  await save(hana.page, 'venture-books');
+}
+
+/**
  * @param {Host} host
  * @param {Visitor[]} people
  */
 async function bookVan(host, [ada, joe]) {
   const [owner, borrower, venture, van] = ['Outdoor Enthusiasts', 'Swim Buddies', 'Lakeside Partners', 'Club van'];
   await Promise.all([found(owner, [ada], founderLink(host, owner)), found(borrower, [joe], founderLink(host, borrower))]);
-  await ada.follows(owner, /^About$/, 'Start a joint venture');
-  await ada.types({ 'Name of the venture': venture, 'Name of partner 1': borrower, 'Email their link': joe.email });
-  await ada.follows('Send invitation');
-  await joe.opens(linkIn(await mail.mailTo(joe.email, /to work together/), '/partner/'));
-  await joe.follows(`Ask ${borrower} to vote`);
-  await joe.signs();
-  await ada.takesUp('Ask your group to vote');
-  await ada.follows(`Ask ${owner} to vote`);
-  await ada.signs();
-  await vote(`Join ${venture}`, 'yes', [ada, joe]);
-  await ada.follows(/^Home/);
-  await ada.waitsFor('Your joint venture has started');
+  await formVenture(venture, { name: owner, members: [ada] }, { name: borrower, members: [joe] });
 
   await ada.follows(venture, /^About$/, 'Share resources', `Ask ${owner} to vote`);
   await ada.signs();
@@ -266,6 +306,10 @@ async function runCircle(host, members) {
   await ann.types({ Title: title, Description: 'The shop would close for one Saturday.' });
   await ann.follows('Review and sign');
   await ann.signs();
+  const eva = others.at(-1);
+  await eva.follows(/^Home/);
+  await eva.waitsFor(title, '#needs');
+  await save(eva.page, 'consent-to-do', { ...LAPTOP, height: 420 });
   for (const member of [ann, ...others]) {
     await member.takesUp(title);
     await member.ticks(/^\s*consent/i);
@@ -283,12 +327,12 @@ async function runCircle(host, members) {
   await setDues(ann, COOP, '30');
   await duesReference(ben);
   await save(ben.page, 'dues');
+}
 
-  await ann.follows(COOP, /^About$/, 'Start a joint venture');
-  await ann.types({ 'Name of the venture': 'Summer Fair', 'Name of partner 1': 'Swimmers', 'Email their link': 'sam@example.org' });
-  await ann.follows('Send invitation');
+/** @param {string} invitation */
+async function openAsStranger(invitation) {
   const stranger = await browser.newPage({ locale: 'en' });
-  await stranger.goto(linkIn(await mail.mailTo('sam@example.org', /to work together/), '/partner/'));
+  await stranger.goto(invitation);
   await stranger.getByText('Our group is on another site').click();
   await saveDownTo(stranger, 'other-site', 'main details');
   await stranger.close();
@@ -345,6 +389,7 @@ const scenes = {
   cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),
   oversight: () => onNewSite(['Gia Romano', 'Hal Berg', 'Val Tanaka'], reviewPayment),
   sharing: () => onNewSite(['Ada Quinn', 'Joe Marsh'], bookVan),
+  venture: () => onNewSite(['Hana Novak', 'Ivo Lund', 'Sofia Marsh', 'Kim Tanaka'], payInShares),
   // It has the same founder as the cooperative, whose mail it must not precede.
   founding: () => onNewSite(['Maya Okafor'], bringCooperative),
   // The demo keeps running until this process exits, so it comes last.

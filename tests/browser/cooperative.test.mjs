@@ -33,7 +33,7 @@ const waitOverAWeek = () => host.skip(8);
 
 async function openMember(person, { name }) {
   await person.open(`${group}/seats`);
-  await person.open(await person.page.locator('main a').filter({ hasText: name }).getAttribute('href'));
+  await person.open(await person.page.locator('#seats a').filter({ hasText: name }).getAttribute('href'));
 }
 
 /** Opens the recovery page on a phone that the site has never seen. */
@@ -343,8 +343,10 @@ test('after a change of host name, members are back with a passkey that they add
 
   await nia.open('/new-address');
   await nia.press('Continue');
-  await nia.sees('This is the address that you are on', 'Create a passkey first');
+  await nia.sees('This is the address that you are on');
   await nia.open(`${renamed}/new-address`);
+  await nia.press('Continue');
+  await nia.sees('Create a passkey first');
   await nia.push('Create a passkey');
   await nia.sees('Your passkey has been created');
   await nia.press('Continue');

@@ -25,7 +25,7 @@ fn a_node_that_is_not_there_is_named() {
     assert!(said.stdout.contains("broken  node: "), "{}", said.stdout);
     assert!(
         said.stdout
-            .contains("→ start a node or name another one with --node")
+            .contains("with --home, or start a node or name another one with --node")
     );
     assert!(said.stderr.contains("at least one check failed"));
 }

@@ -111,8 +111,7 @@ impl History {
             .await;
         self.vote_to_leave(leaver).await;
         self.fair.leave(leaver);
-        // The holder pays the claim from its own books, so that amount stays in its part.
-        self.fair.pay_in(holder, claim);
+        self.fair.advance(holder, claim);
         self.clubs.wait(31).await;
         self.record_entry(self.clubs.treasurer(holder), amount)
             .await;
@@ -247,9 +246,7 @@ impl History {
             .await;
         self.clubs.decide().await;
         self.correct_after_closing(overlooked).await;
-        for club in self.fair.partners() {
-            self.fair.leave(club);
-        }
+        self.fair.close();
         self.check_same_debts().await;
         self.check_after_all_tasks("closed").await;
     }

@@ -49,8 +49,10 @@ impl Choices {
             if is_upstream || matches!(rule.round.rule, Rule::Consent(_)) {
                 let attempt = under(act.clone(), Some(&rule.name));
                 let check = preflight::check(cx, relayer, group, wallet, attempt, Mode::DryRun);
-                if check.await.is_err() {
-                    continue;
+                match check.await {
+                    Ok(_) => {}
+                    Err(outage) if outage.status >= 500 => return Err(outage),
+                    Err(_) => continue,
                 }
             }
             choices.stricter.push(rule.name.clone());

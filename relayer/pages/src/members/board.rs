@@ -22,7 +22,7 @@ struct Screen<'a> {
     empty: EmptyState,
 }
 
-/// What an office decides under one rule.
+/// An office's powers under one rule.
 struct Powers {
     office: String,
     holders: String,

@@ -114,11 +114,14 @@ impl<'a> Repeats<'a> {
             .filter(|side| side.is_stated);
         let missing =
             total(received.map(|side| side.unbooked().saturating_neg().min(side.owed()).max(0)));
+        if missing == 0 {
+            return None;
+        }
         let words = self.cx.words;
         let amount = words.money(&refund.coin(missing));
         let mut sentences = vec![say!(words, "transfer-refund-after-bounce", amount = amount)];
         sentences.extend(can_deduct.then(|| say!(words, "transfer-deduct-bounce")));
-        (missing > 0).then(|| sentences.join(" "))
+        Some(sentences.join(" "))
     }
 
     /// An account holder's own refund has no transfer that would show it to be a repeat.

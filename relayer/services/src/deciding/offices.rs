@@ -1,4 +1,4 @@
-//! What an office can still decide under each of its rules.
+//! An office's remaining powers under each of its rules.
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;

@@ -1,4 +1,4 @@
-//! What the site remembers about the founding of a complete group.
+//! The site's record of how a complete group was founded.
 
 use folkmoot_api::founding::{Officer, Person, RESERVATION};
 use folkmoot_journal::Group;

@@ -1,6 +1,7 @@
 //! The form fields for the chair and the secretary of a meeting.
 
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::polls::candidates_matching;
 use folkmoot_services::discussion::{Author, attendee};
 use folkmoot_services::meetings::{Meeting, MeetingRecord, Office, SignerChoices, signer_choices};
@@ -15,6 +16,7 @@ use crate::ui::{Control, Form, Layout};
 pub(super) struct SignerFields<'a> {
     group: &'a Group,
     record: &'a MeetingRecord,
+    starts_at: u64,
     /// `None` if only the group's own members meet.
     joint: Option<SignerChoices>,
 }
@@ -33,11 +35,12 @@ impl<'a> SignerFields<'a> {
         Ok(Self {
             group,
             record,
+            starts_at: meeting.at,
             joint,
         })
     }
 
-    /// Adds the field for an office. It starts with the current signer, or else with the holder of the group's role.
+    /// Adds the field for an office. It starts with the current signer, or else with the group's officer.
     pub(super) fn add(&self, form: &mut Form<'_>, office: Office) -> Option<Author> {
         let req = form.req;
         let field = office.as_str();
@@ -49,7 +52,7 @@ impl<'a> SignerFields<'a> {
         let current = signers
             .find(|(held, _)| *held == office)
             .map(|(_, signer)| signer.clone());
-        let holder = self.group.holders_of(field, req.now()).first().copied();
+        let holder = self.officer(field, req.now());
         let initial = current.or_else(|| holder.map(Author::direct));
         if let Some(choices) = self.joint.as_ref().filter(|choices| !choices.is_complete) {
             return self.add_typed(form, office, choices, initial.as_ref());
@@ -68,6 +71,33 @@ impl<'a> SignerFields<'a> {
         let chosen = form.choice(field, options);
         form.lay_out(Layout::People);
         chosen
+    }
+
+    /// Returns the member who held a role when the meeting began, or else its current holder.
+    fn officer(&self, role: &str, now: u64) -> Option<SeatId> {
+        let roles = self.group.state.about.roles.iter();
+        let current = self.group.holders_of(role, now);
+        let incumbent = roles
+            .filter(|view| view.role.name == role)
+            .flat_map(|view| &view.holders)
+            .find(|holder| holder.since <= self.starts_at && current.contains(&holder.seat));
+        incumbent
+            .map(|holder| holder.seat)
+            .or_else(|| self.outgoing_officer(role, now))
+            .or_else(|| current.first().copied())
+    }
+
+    /// Returns the last member to leave a role, if they left it after the meeting began.
+    fn outgoing_officer(&self, role: &str, now: u64) -> Option<SeatId> {
+        let (seat, ended_at) = self.group.last_ended_term(role, now)?;
+        // An officer whose term ended earlier may have stayed until an election.
+        let was_replaced = self.group.elections().any(|election| {
+            election.closes_at() > self.starts_at
+                && election
+                    .seating()
+                    .is_some_and(|seating| seating.released.contains(&seat))
+        });
+        (ended_at > self.starts_at || was_replaced).then_some(seat)
     }
 
     /// Adds a text field with suggestions, for a joint meeting with too many people to list.

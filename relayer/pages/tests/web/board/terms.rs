@@ -2,9 +2,10 @@
 
 use folkmoot_rules::Seconds;
 
-use super::{LUIS, MAYA, PRIYA, Shop, WES, recipients};
+use super::{LIST, LUIS, MAYA, PRIYA, Shop, WES, recipients};
 use crate::DAY;
 use crate::first_officers::{role, site};
+use crate::meetings::call;
 use crate::venture::at;
 
 #[tokio::test]
@@ -97,4 +98,37 @@ async fn an_existing_group_adds_a_treasurer_who_keeps_the_books_after_her_term()
     shop.page(MAYA, "books")
         .await
         .shows(200, "form-record-income");
+}
+
+#[tokio::test]
+async fn minutes_suggest_the_chair_who_was_in_office_when_the_meeting_began() {
+    let site = site().await;
+    let list = LIST.replace("Board;2026-05-31", "Chair;2026-02-15");
+    let (group, members) = site.found_complete(&[], &list).await;
+    let mut shop = Shop {
+        site,
+        group,
+        members,
+    };
+    let start = shop.site.club.world.now().await + 5 * DAY;
+    let meeting = call(&mut shop.members[MAYA], &shop.group, start).await;
+
+    shop.review(WES, "propose/election?role=chair", &[]).await;
+    let election = shop.sign(WES).await;
+    let path = at(&shop.group, &election);
+    shop.site
+        .act(&mut shop.members[WES], &path, "stand", &[])
+        .await;
+    shop.site.wait(7 * DAY).await;
+    for member in &mut shop.members {
+        shop.site
+            .act(member, &path, "ballot", &[("candidate-5", "1")])
+            .await;
+    }
+    shop.site.wait(7 * DAY).await;
+    shop.site.wait(1).await;
+    assert_eq!(shop.holders("chair").await, [5]);
+    shop.page(MAYA, &format!("meetings/{meeting}"))
+        .await
+        .shows(200, "name=\"chair\" value=\"1\" required checked");
 }

@@ -63,7 +63,10 @@ fn from_opening_to_payment(net: Net) {
     ] {
         assert!(words.contains(part), "{part}:\n{words}");
     }
-    net.json(0, &["vote", &address, "1", "yes", "--reason", "hungry"]);
+    let result = net.json(0, &["vote", &address, "1", "yes", "--reason", "hungry"]);
+    std::fs::write(net.folder.path().join("vote.json"), result.to_string()).unwrap();
+    let verdict = net.run(0, &["verify", "vote.json"]).stdout;
+    assert!(verdict.contains("this vote has no receipt"), "{verdict}");
     let error = net.error(0, &["execute", &address, "1"]);
     assert!(
         error.contains("proposal 1 is undecided; voting is open until"),

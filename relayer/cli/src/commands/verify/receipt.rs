@@ -81,6 +81,11 @@ pub fn read_receipt(path: &Path) -> Option<Result<SignedReceipt, String>> {
     if file.pointer("/receipt/receipt").is_some() {
         file = file.get_mut("receipt")?.take();
     }
+    let is_vote_result = file.get("choice").is_some() && file.pointer("/proposal/tally").is_some();
+    if is_vote_result && file.get("receipt").is_none() {
+        let reason = "this vote has no receipt: only a vote that is sent through a site gets one. See the ballots with `folkmoot group show GROUP --proposal NUMBER`";
+        return Some(Err(reason.to_owned()));
+    }
     file.get("receipt")?.as_str()?;
     if file.get("proof").is_none() {
         let reason = "this receipt has no proof: save it again once it is counted. Only a site that runs its own chain signs receipts";

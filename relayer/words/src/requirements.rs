@@ -1,8 +1,8 @@
 //! Explains which of a rule's requirements a tally meets, and how many more votes it needs.
 
 use folkmoot_rules::{
-    Base, Consent, Count, Electorate, Measure, Outcome, Ratio, Rule, Silence, Tally, Threshold,
-    UNITS_PER_WEIGHT, early_outcome, outcome,
+    BallotOptions, Base, Consent, Count, Electorate, Measure, Outcome, Ratio, Rule, Silence, Tally,
+    Threshold, UNITS_PER_WEIGHT, early_outcome, outcome,
 };
 
 use crate::say;
@@ -192,7 +192,12 @@ impl Words {
         electorate: &Electorate,
         tally: &Tally,
     ) -> Option<String> {
-        self.missing_yes_from("more-seats", rule, electorate, tally)
+        self.missing_yes_from(
+            ["more-seats", "more-seats-consent"],
+            rule,
+            electorate,
+            tally,
+        )
     }
 
     /// Like [`Words::missing_yes`], where every voter is a group. Internal to the web app.
@@ -203,12 +208,17 @@ impl Words {
         electorate: &Electorate,
         tally: &Tally,
     ) -> Option<String> {
-        self.missing_yes_from("more-groups", rule, electorate, tally)
+        self.missing_yes_from(
+            ["more-groups", "more-groups-consent"],
+            rule,
+            electorate,
+            tally,
+        )
     }
 
     fn missing_yes_from(
         &self,
-        voters_key: &str,
+        [yes_key, consent_key]: [&str; 2],
         rule: &Rule,
         electorate: &Electorate,
         tally: &Tally,
@@ -233,8 +243,12 @@ impl Words {
             passes(more.saturating_mul(UNITS_PER_WEIGHT).min(units), seats)
         });
         let heads = least(seats, |more| passes(units, more));
+        let (voters_key, weight_key) = match rule.ballot_options() {
+            BallotOptions::Circle => (consent_key, "more-weight-consent"),
+            BallotOptions::Vote | BallotOptions::Consensus => (yes_key, "more-weight"),
+        };
         let more_seats = |count: u128| say!(self, voters_key, count = count);
-        let more_weight = say!(self, "more-weight", count = weight);
+        let more_weight = say!(self, weight_key, count = weight);
         let counted = match rule {
             Rule::Threshold(threshold) => threshold.count,
             // The quorum counts weight, and consent counts seats.

@@ -80,7 +80,13 @@ fn the_number_of_missing_votes_follows_the_rule() {
         &'static [(Choice, u64)],
         Option<&'static str>,
     );
-    let table: [Row; 10] = [
+    let table: [Row; 11] = [
+        (
+            Rule::sociocratic_circles(),
+            FOUR,
+            &[],
+            Some("needs consent from"),
+        ),
         (Rule::consensus(), FOUR, &[(Yes, 1)], Some("1 more member")),
         (Rule::consensus(), FOUR, &[(Choice::Block, 1)], None),
         (Rule::majority(), FOUR, &[], Some("2 more members")),

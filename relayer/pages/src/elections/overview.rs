@@ -18,6 +18,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     call: Option<Text>,
     obstacle: Option<Obstacle<'a>>,
+    elects_openly: bool,
     steps: [Step; 4],
     elections: Vec<ProposalCard>,
     pager: Pager,
@@ -74,6 +75,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         req,
         call: setup::can_elect(group).then(|| req.propose_link(group, "election", &[])),
         obstacle: Obstacle::of(req, group),
+        elects_openly: setup::can_elect(group) && !setup::elects_in_secret(group),
         steps: setup::steps(req, group),
         elections: shown
             .into_iter()

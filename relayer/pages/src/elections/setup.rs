@@ -33,7 +33,7 @@ pub(crate) fn has_bylaws(group: &Group) -> bool {
     group.bylaws().is_some_and(|state| state.bylaws.is_some())
 }
 
-pub(super) fn elects_in_secret(group: &Group) -> bool {
+pub(crate) fn elects_in_secret(group: &Group) -> bool {
     let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
     bylaws.is_some_and(|bylaws| bylaws.secret_elections)
 }

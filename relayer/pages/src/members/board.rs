@@ -76,7 +76,10 @@ impl Powers {
         holders.sort_unstable();
         Self {
             office: words.preset_label(&office.office),
-            holders: status::names(req, group, &holders),
+            holders: match holders.is_empty() {
+                true => req.t("board-vacant"),
+                false => status::names(req, group, &holders),
+            },
             inability: offices::inability(words, office),
             topics: rule
                 .topics

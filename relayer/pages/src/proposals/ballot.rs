@@ -9,6 +9,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::deciding::offices::{is_outdated, office_of};
 use folkmoot_services::delegations::{delegated_votes, may_be_delegate};
+use folkmoot_services::federation::own_delegate;
 use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
 use folkmoot_words::{Words, say};
@@ -210,6 +211,21 @@ fn confirmation(
     Some(format!("{own_vote} {for_others}"))
 }
 
+fn on_behalf(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+    let words = &req.words;
+    if proposal.mirrors().is_some() {
+        return Some(say!(
+            words,
+            "on-behalf",
+            group = words.foreign(group.name())
+        ));
+    }
+    // In an office's decision, a delegate votes as an officer.
+    let delegate = own_delegate(req.services(), group).filter(|_| office_of(proposal).is_none())?;
+    let coop = req.member_name(group, delegate.seat);
+    Some(say!(words, "on-behalf-of-coop", group = coop))
+}
+
 async fn delegate_note(
     req: &RequestContext,
     group: &Group,
@@ -255,8 +271,7 @@ impl Ballot {
             action,
             form_id: format!("vote{}", view.version),
             deadline: view.deadline,
-            on_behalf: (proposal.mirrors())
-                .map(|_| say!(words, "on-behalf", group = words.foreign(group.name()))),
+            on_behalf: on_behalf(req, group, proposal),
             as_delegate: delegate_note(req, group, proposal, seat).await,
             choices: choices.map(|one| (one.to_string(), label(*one))).collect(),
             chosen: form.raw("choice").to_owned(),

@@ -485,5 +485,8 @@ pub(crate) fn about(req: &RequestContext, group: &str, kind: &str) -> Option<Str
         return Some(req.t("purpose-next"));
     }
     let key = req.key_for(group, &format!("about-{kind}"));
+    if kind == "election" && !elections::setup::elects_in_secret(req.model.group(group)?) {
+        return Some(format!("{} {}", req.t(&key), req.t("elections-are-open")));
+    }
     req.words.knows(&key).then(|| req.t(&key))
 }

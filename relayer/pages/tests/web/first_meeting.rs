@@ -58,8 +58,12 @@ async fn a_new_association_elects_its_treasurer_and_signs_minutes_without_an_ear
     ada.open(&coop.at("elections"))
         .await
         .shows(200, "Call an election")
+        .shows(200, "elects by open ballot")
         .lacks("pill warn");
     save_page(ada, "first-elections");
+    ada.open(&coop.at(form))
+        .await
+        .shows(200, "elects by open ballot");
     let start = coop.club.world.now().await + 15 * DAY;
     let meeting = call(ada, &coop.group, start).await;
     let fields = [

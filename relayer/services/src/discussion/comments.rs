@@ -71,7 +71,15 @@ fn readers(cx: Context<'_>, group: &Group) -> String {
         true => "readers-joint-sites",
         false => "readers-joint",
     };
-    say!(words, key, group = name, partners = partners)
+    let in_partners = say!(words, key, group = name, partners = partners);
+    // A copy of a federation on another site needn't list its people.
+    let has_people =
+        group.is_federation() || group.state.seats.held().any(|seat| !seat.holder.is_group());
+    if !has_people {
+        return in_partners;
+    }
+    let people = say!(words, "readers-people", group = name);
+    format!("{in_partners} {people}")
 }
 
 /// Returns one page of the comments on a proposal, oldest first. Deleted comments and attachments are left out.

@@ -32,11 +32,12 @@ fn request(plan: &Plan, own: usize) -> &'static str {
 }
 
 /// Returns `None` for oversight that both groups agreed to, if its reviews aren't running.
-fn outcome(cx: Context<'_>, plan: &Plan, stage: PlanStage) -> Option<&'static str> {
+fn outcome(cx: Context<'_>, plan: &Plan, own: usize, stage: PlanStage) -> Option<&'static str> {
     match (stage, Sides::of(plan, cx.chain)) {
         (PlanStage::Started, Some(sides)) => {
             (sides.state() == Some(ReviewState::Running)).then_some("oversight-started")
         }
+        (PlanStage::Started, None) if plan.is_admission() && own != INVITER => Some("plan-joined"),
         (PlanStage::Started, None) if plan.is_admission() => Some("plan-admitted"),
         (PlanStage::Started, None) => Some("plan-started"),
         _ => Some("plan-called-off"),
@@ -65,7 +66,7 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
     };
     let others = Vec::from_iter((0..plan.partners.len()).filter(|number| *number != own));
     if !progress.is_open() {
-        let news = outcome(cx, plan, progress.stage).zip(progress.ended_at);
+        let news = outcome(cx, plan, own, progress.stage).zip(progress.ended_at);
         return Vec::from_iter(news.map(|(what, at)| {
             let mut notice = update(what, String::new(), &others, Some(at));
             notice

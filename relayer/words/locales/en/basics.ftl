@@ -98,13 +98,25 @@ more-seats = { $count ->
         [one] Yes from 1 more member
        *[other] Yes from { $count } more members
     }
+more-seats-consent = { $count ->
+        [one] consent from 1 more member
+       *[other] consent from { $count } more members
+    }
 more-groups = { $count ->
         [one] Yes from 1 more group
        *[other] Yes from { $count } more groups
     }
+more-groups-consent = { $count ->
+        [one] consent from 1 more group
+       *[other] consent from { $count } more groups
+    }
 more-weight = { $count ->
         [one] 1 more Yes vote
        *[other] { $count } more Yes votes
+    }
+more-weight-consent = { $count ->
+        [one] 1 more vote in favour
+       *[other] { $count } more votes in favour
     }
 
 ## Seats and ballots

@@ -19,6 +19,7 @@ board-above-total = The { $office } can approve only { $limit } more in this per
 board-above-admissions = This is above the yearly limit on admissions by the { $office }, which has { $limit } left.
 board-above-removals = This is above the yearly limit on suspensions and expulsions by the { $office }, which has { $limit } left.
 board-cannot-act = The { $office } can't decide anything until the members have filled more than half of the places. They have filled { $chosen } of { $places }.
+board-vacant = Nobody holds this office.
 board-refused = It can't go to the officers: { $reason }.
 
 ## An office's decisions

@@ -81,7 +81,7 @@ forming-not-carried-out = { $group } has already voted for this. Open its decisi
 forming-vote-again = Hold another vote instead
 forming-ask-to-vote = Ask { $group } to vote
 field-our-representative = Our representative
-hint-our-representative = Makes proposals in the venture. Your members still vote on each one.
+hint-our-representative = Makes proposals on your group's behalf. Your group still votes on each one.
 submit-agree = Put it to a vote
 
 # Progress
@@ -121,6 +121,7 @@ need-plan-answered = A partner has answered
 need-plan-voting = A partner has put it to a vote
 need-plan-started = Your joint venture has started
 need-plan-admitted = A new partner has joined
+need-plan-joined = Your group has joined
 need-plan-called-off = The plan to work together was called off
 
 # Problems

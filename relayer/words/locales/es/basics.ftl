@@ -98,11 +98,23 @@ more-seats = { $count ->
         [one] el sí de 1 miembro más
        *[other] el sí de { $count } miembros más
     }
+more-seats-consent = { $count ->
+        [one] el consentimiento de 1 miembro más
+       *[other] el consentimiento de { $count } miembros más
+    }
 more-groups = { $count ->
         [one] el sí de 1 grupo más
        *[other] el sí de { $count } grupos más
     }
+more-groups-consent = { $count ->
+        [one] el consentimiento de 1 grupo más
+       *[other] el consentimiento de { $count } grupos más
+    }
 more-weight = { $count ->
+        [one] 1 voto más a favor
+       *[other] { $count } votos más a favor
+    }
+more-weight-consent = { $count ->
         [one] 1 voto más a favor
        *[other] { $count } votos más a favor
     }

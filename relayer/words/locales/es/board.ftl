@@ -19,6 +19,7 @@ board-above-total = El cargo «{ $office }» solo puede aprobar { $limit } más 
 board-above-admissions = Supera el límite anual de admisiones del cargo «{ $office }». Disponibles: { $limit }.
 board-above-removals = Supera el límite anual de suspensiones y expulsiones del cargo «{ $office }». Disponibles: { $limit }.
 board-cannot-act = El cargo «{ $office }» no puede decidir nada hasta que los miembros cubran más de la mitad de las plazas. Han cubierto { $chosen } de { $places }.
+board-vacant = Nadie ocupa este cargo.
 board-refused = No pueden decidirlo los cargos: { $reason }.
 
 ## An office's decisions

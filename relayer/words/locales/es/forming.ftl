@@ -81,7 +81,7 @@ forming-not-carried-out = { $group } ya ha votado a favor. Abre su decisión, m�
 forming-vote-again = Hacer otra votación en su lugar
 forming-ask-to-vote = Pedir a { $group } que vote
 field-our-representative = Nuestro representante
-hint-our-representative = Hace propuestas en el proyecto. Tus miembros siguen votando cada una.
+hint-our-representative = Hace propuestas en nombre de tu grupo. Tu grupo sigue votando cada una.
 submit-agree = Someterlo a votación
 
 # Progress
@@ -121,6 +121,7 @@ need-plan-answered = Un socio ha respondido
 need-plan-voting = Un socio lo ha sometido a votación
 need-plan-started = Tu proyecto conjunto ha empezado
 need-plan-admitted = Se ha unido un socio nuevo
+need-plan-joined = Tu grupo se ha unido
 need-plan-called-off = Se ha cancelado el plan de colaborar
 
 # Problems

@@ -198,7 +198,15 @@ impl Words {
         if let Some(office) = &rule.office {
             lines.push(self.voters(&ElectorateKind::Role(office.clone())));
             lines.extend(self.office_limits(rule));
-            lines.push(say!(self, "power-members-keep"));
+            let is_joint_vote = |topic: &Topic| matches!(topic, Topic::JointVote(_));
+            if rule.topics.iter().any(is_joint_vote) {
+                lines.push(say!(self, "power-joint-vote-returns"));
+                if !rule.topics.iter().all(is_joint_vote) {
+                    lines.push(say!(self, "power-members-keep-others"));
+                }
+            } else {
+                lines.push(say!(self, "power-members-keep"));
+            }
         }
         lines.extend(self.round(&rule.round, None));
         let title = say!(

@@ -40,6 +40,19 @@ async fn offer_to_hikers(site: &Venture, valley: &Valley, hana: &mut Browser) ->
     plan
 }
 
+/// Checks that the first proposal says whose vote a delegate casts, and who reads a co-op member's comment.
+async fn assert_names_voter_and_readers(valley: &mut Valley, member: &mut Browser) {
+    let page = valley.at("proposals/1");
+    member
+        .open(&page)
+        .await
+        .shows(200, "Everybody else in Valley Federation can read it");
+    valley.delegates[1]
+        .open(&page)
+        .await
+        .shows(200, "You vote as the delegate of Mill");
+}
+
 #[tokio::test]
 async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
     let (site, mut valley, mut hikers, _) = Valley::founded().await;
@@ -83,6 +96,7 @@ async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
         .shows(200, &reference);
 
     valley.propose(&site, "propose/statement", &FAIR).await;
+    Box::pin(assert_names_voter_and_readers(&mut valley, &mut hikers[1])).await;
     Box::pin(site.decide(&valley.address, &mut valley.delegates[..1], "yes")).await;
     assert!(!has_passed(&site, &valley.address).await);
     Box::pin(site.decide(&site.hikers, &mut hikers, "yes")).await;

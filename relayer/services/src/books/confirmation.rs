@@ -343,7 +343,7 @@ impl Evidence {
     /// Returns the sentence about the holder's own records, and whether the payment exceeds them.
     fn figure(&self, cx: Context<'_>, reported: &Reported<'_>) -> (String, bool) {
         let denom = reported.amount.denom.as_str();
-        let recorded = holder_evidence::recorded(cx, reported.payer, denom);
+        let recorded = holder_evidence::recorded(cx, reported.holder, reported.payer, denom);
         let paid = self
             .paid
             .values()

@@ -5,10 +5,10 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_journal::{Group, Proxy, home_number};
+use folkmoot_journal::{Group, Movement, Proxy, home_number};
 use folkmoot_rules::{ProposalId, Signal};
 
-use super::custody::is_same;
+use super::custody::{bank_for, is_same};
 use super::movements;
 use super::records::{EntryKind, Income, Payment};
 use crate::context::Context;
@@ -166,13 +166,18 @@ pub(super) fn own_entries<'a>(cx: Context<'a>, copy: &Group) -> Vec<(&'a [String
     all
 }
 
-/// Counts the confirmations of an entry that this site has sent, whose reference has the other site's addresses.
-fn confirmations(copy: &Group, sent: &Entry) -> usize {
+/// Translates the reference of an entry that this site has sent, which has the other site's addresses.
+fn local_reference(copy: &Group, sent: &Entry) -> String {
     let translated = sent
         .reference
         .split_once('/')
         .and_then(|(payer, rest)| Some(format!("{}/{rest}", copy.remote()?.addresses.get(payer)?)));
-    let reference = translated.as_ref().unwrap_or(&sent.reference);
+    translated.unwrap_or_else(|| sent.reference.clone())
+}
+
+/// Counts the confirmations of an entry that this site has sent.
+fn confirmations(copy: &Group, sent: &Entry) -> usize {
+    let reference = &local_reference(copy, sent);
     let entries = movements::with_reference(copy, reference)
         .filter(|movement| movement.coin == sent.amount && movement.is_incoming != sent.reversal);
     // A handover can arrive in equal parts too, and moves nothing in the books.
@@ -188,8 +193,18 @@ fn end_of_path<'a>(cx: Context<'a>, copy: &Group, path: &[String]) -> Option<&'a
     Some(group)
 }
 
+/// Returns the entries that were confirmed while another group held the money.
+fn booked_elsewhere<'a>(cx: Context<'_>, holder: &Group, copy: &'a Group) -> Vec<&'a Movement> {
+    let entries = movements::newest_first(copy).filter(|(index, movement)| {
+        movement.cause == movements::ENTRY && !is_same(bank_for(cx.chain, copy, *index), holder)
+    });
+    entries.map(|(_, movement)| movement).collect()
+}
+
 /// Returns the money that this site's treasurer has entered in a copy's books, less the confirmed charges.
-pub(super) fn recorded(cx: Context<'_>, copy: &Group, denom: &str) -> Uint256 {
+/// An entry from another account holder's time doesn't count, because the handover has whatever was left of it.
+pub(super) fn recorded(cx: Context<'_>, holder: &Group, copy: &Group, denom: &str) -> Uint256 {
+    let mut elsewhere = booked_elsewhere(cx, holder, copy);
     let mut income = Uint256::zero();
     let mut charges = Uint256::zero();
     for (path, entry) in own_entries(cx, copy) {
@@ -200,7 +215,16 @@ pub(super) fn recorded(cx: Context<'_>, copy: &Group, denom: &str) -> Uint256 {
         if !is_here || is_return || entry.amount.denom != denom {
             continue;
         }
-        if !entry.reversal {
+        let reference = local_reference(copy, entry);
+        // An overpaid share is booked with a smaller amount than its entry has.
+        let booked = elsewhere.iter().position(|movement| {
+            movement.other == reference
+                && movement.is_incoming != entry.reversal
+                && (movement.coin == entry.amount || confirmations(copy, entry) == 0)
+        });
+        if let Some(index) = booked {
+            elsewhere.swap_remove(index);
+        } else if !entry.reversal {
             income = income.saturating_add(entry.amount.amount);
         } else if confirmations(copy, entry) > 0 {
             charges = charges.saturating_add(entry.amount.amount);

@@ -224,11 +224,13 @@ async fn an_unreachable_club_joins_a_running_venture_with_a_cap_and_a_warning() 
     let copy = sites.answer(&mut swimmers[0], &plan).await;
     swimmers[0]
         .shows(200, "Partners so far: Hikers and Rowers")
+        .shows(200, "The part of Swimmers starts at $100")
         .shows(200, "The bank account of Hikers")
         .shows(200, "Swimmers counts as at most 4 members")
         .shows(200, OFFLINE_WARNING)
         .lacks("form-agree");
     Box::pin(sites.until(&mut hikers[0], &plan.page, "form-agree")).await;
+    hikers[0].shows(200, "income and costs would be 1/3");
     Box::pin(town.press_agree(&mut hikers[0], &plan.page)).await;
     assert_names_partner(&mut hikers[0], "Swimmers", country);
     // The rules decide on partners and on shares separately.

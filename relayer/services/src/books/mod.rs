@@ -68,6 +68,7 @@ mod payments;
 mod periods;
 mod position;
 mod previews;
+mod ratio;
 mod reconcile;
 mod records;
 mod repeats;
@@ -124,6 +125,7 @@ pub(crate) use payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use periods::awaits_holder;
 pub use previews::consequences;
+pub(crate) use ratio::newcomer_fraction;
 pub use records::Payment;
 pub(crate) use records::names_payer;
 pub use report::{

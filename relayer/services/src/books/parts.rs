@@ -8,28 +8,10 @@ use super::access::is_running;
 use super::amounts::signed;
 use super::names::partner_named;
 use super::periods::{self, unspent};
+use super::ratio::ratio;
 use super::shares::with_all_partners;
 use super::types::{AccountingPeriod, CapitalAccount, JointSummary, PartnerSummary};
 use crate::context::Context;
-
-const fn greatest_common_divisor(first: i64, second: i64) -> i64 {
-    match second {
-        0 => first,
-        _ => greatest_common_divisor(second, first % second),
-    }
-}
-
-/// Returns the ratio in its smallest numbers, in the order of the accounts.
-pub(super) fn ratio(period: &Period) -> Vec<i64> {
-    let weights = period.accounts.iter().map(|account| signed(account.weight));
-    let divisor = weights.fold(0, greatest_common_divisor);
-    let numbers = period.accounts.iter().map(|account| {
-        signed(account.weight)
-            .checked_div(divisor)
-            .unwrap_or(i64::from(!account.is_withheld))
-    });
-    numbers.collect()
-}
 
 fn describe(cx: Context<'_>, joint: &Group, period: &Period) -> AccountingPeriod {
     let ratio = ratio(period);

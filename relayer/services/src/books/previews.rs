@@ -12,6 +12,7 @@ use super::access::{is_running, require_books};
 use super::amounts::total;
 use super::funding::proposals;
 use super::names::partner_named;
+use super::ratio::ratio;
 use super::records::Income;
 use super::shares::partners;
 use super::{cancellations, entries, parts, periods, repeats, settlement_notes};
@@ -104,7 +105,7 @@ fn paying_in(cx: Context<'_>, joint: &Group, partner: &Group, share: &Coin) -> O
     let before = accounts.current.parts().get(index)?.kept;
     accounts.approve(partner.address(), amount, cx.now());
     let after = accounts.current.parts().get(index)?.kept;
-    let ratio = parts::ratio(&accounts.current);
+    let ratio = ratio(&accounts.current);
     let fraction = format!("{}/{}", ratio.get(index)?, total(ratio.iter().copied()));
     let mut all = vec![say!(
         words,

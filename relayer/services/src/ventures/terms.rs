@@ -12,6 +12,7 @@ use super::oversight::Sides;
 use super::plan::{FederationTerms, INVITER, Oversight, Plan, PlanKind};
 use super::progress::{NEWCOMER, Progress};
 use super::voting_time;
+use crate::books::newcomer_fraction;
 use crate::group_names;
 use crate::membership::group_in_seat;
 
@@ -97,11 +98,38 @@ pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> 
             None => venture_terms(words, chain, plan),
         },
     });
+    terms.extend(newcomer_terms(words, chain, plan));
     terms.extend(sharing_terms(words, plan));
     if plan.crosses_sites() {
         terms.extend(site_terms(words, chain, plan));
     }
     terms
+}
+
+/// Says what a late partner's share gives it. On another site, its members can't read the accounts before they join.
+fn newcomer_terms(words: &Words, chain: &Model, plan: &Plan) -> Option<(Topic, String)> {
+    let denom = plan.denom.as_deref().filter(|_| plan.is_admission())?;
+    let share = plan.partners.get(NEWCOMER)?.share;
+    let address = plan.address_of(NEWCOMER).unwrap_or_default();
+    let fraction = match admitting(chain, plan) {
+        Some(joint) => Some(newcomer_fraction(joint, address, share)?),
+        None => None,
+    };
+    let part = say!(
+        words,
+        "forming-terms-part",
+        group = words.foreign(plan.name_of(chain, NEWCOMER)),
+        amount = words.money(&Coin::new(share, denom))
+    );
+    let later = match fraction {
+        Some((own, all)) => say!(
+            words,
+            "forming-terms-fraction",
+            fraction = format!("{own}/{all}")
+        ),
+        None => say!(words, "forming-terms-ask-fraction"),
+    };
+    Some((Topic::Money, format!("{part} {later}")))
 }
 
 fn sharing_terms(words: &Words, plan: &Plan) -> Option<(Topic, String)> {

@@ -252,6 +252,7 @@ async fn an_unreachable_club_joins_a_running_venture_with_a_cap_and_a_warning() 
     assert_eq!([stages(town), stages(country)], [[Stage::Linked]; 2]);
     assert_eq!(country.view(&swimming).await.proposals, 1);
     assert_eq!(town.links().statuses()[0].terms.max_members, 4);
+    swimmers[0].open("/").await.lacks("League (League)");
 
     let again = Planned::shown_to(hikers[0].open(&invite).await.send("terms", &newcomer).await);
     sites.carry_link(&mut swimmers[0], &again).await;

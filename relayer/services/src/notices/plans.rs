@@ -2,6 +2,7 @@
 
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
+use folkmoot_words::say;
 
 use super::admissions::waits_for_founders;
 use super::notice::Notice;
@@ -52,16 +53,22 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
             .iter()
             .map(|number| cx.words.foreign(plan.name_of(cx.chain, *number)));
         let title = ventures::title(cx.words, cx.chain, plan);
-        let label = match plan.oversight {
-            Some(_) => title,
-            None => format!("{title} ({})", cx.words.list(names)),
+        // A joint group that invites a further partner has the plan's own name.
+        let is_named = plan.oversight.is_some() || (plan.is_admission() && about == [INVITER]);
+        let label = match is_named {
+            true => title,
+            false => format!("{title} ({})", cx.words.list(names)),
         };
         let path = paths::plan(&plan.id);
         let Some(at) = happened_at else {
             return Notice::need(cx, home, what, &key, label, path);
         };
         let key = format!("{what}{path}/{key}");
-        let title = format!("{}: {label}", cx.words.term("need", what));
+        let news = match what {
+            "plan-admitted" if own != INVITER => say!(cx.words, "need-plan-joined"),
+            _ => cx.words.term("need", what),
+        };
+        let title = format!("{news}: {label}");
         Notice::update(cx, home, key, title, path, at.min(cx.now()))
     };
     let others = Vec::from_iter((0..plan.partners.len()).filter(|number| *number != own));

@@ -197,6 +197,10 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
     );
 
     let pay_in = at(&site.hikers, "funding/pay-in");
+    funders[0]
+        .open(&pay_in)
+        .await
+        .shows(200, "only once a vote");
     let partly = [("amount", "6000"), ("for-round", "4000")];
     site.act(&mut funders[0], &pay_in, "review", &partly).await;
     site.act(&mut funders[1], &pay_in, "review", &[("amount", "3000")])
@@ -210,6 +214,7 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
         "overseen-stake",
     );
     let round = at(&site.hikers, "funding/round");
+    team[0].open(&round).await.shows(200, "This vote confirms");
     site.act(&mut team[0], &round, "review", &[("ends-on", "2026-06-30")])
         .await;
     site.decide(&site.hikers, &mut team, "yes").await;

@@ -54,6 +54,19 @@ async fn finish(
     page.finish()
 }
 
+/// Says when a stake counts. `usual` is the message for a stake that needs no vote.
+fn when_it_counts(req: &RequestContext, group: &Group, denom: &str, usual: &str) -> String {
+    let charter = &group.state.about.charter.charter;
+    let needs_vote = |units: u64| charter.stake_needs_decision(&Coin::new(units, denom));
+    if needs_vote(1) {
+        req.t("funding-about-vote")
+    } else if needs_vote(u64::MAX) {
+        format!("{} {}", req.t(usual), req.t("funding-about-large"))
+    } else {
+        req.t(usual)
+    }
+}
+
 async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
     let denom = funding::take_back_limit(req.services(), group)?.denom;
     // A member without a vote is here to fund the group. A voter is more likely buying a share.
@@ -78,7 +91,8 @@ async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
     }
     let intro = [
         req.t("funding-about-pay-in"),
-        req.about_public("funding-about-counting"),
+        when_it_counts(req, group, &denom, "funding-about-counting"),
+        req.about_public("funding-about-public"),
     ];
     let account = bank_account::pay_to(req.services(), group).await?;
     let pay_to = account.is_known.then(|| {
@@ -104,7 +118,11 @@ async fn record(req: &RequestContext, group: &Group) -> Reply {
         .zip(amount)
         .map(|(member, amount)| StakeStep::Record { member, amount });
     let page = Page::named(req, "funding-record");
-    finish(page, group, form, step, vec![req.t("funding-about-record")]).await
+    let intro = vec![
+        req.t("funding-about-record"),
+        when_it_counts(req, group, &denom, "funding-about-week"),
+    ];
+    finish(page, group, form, step, intro).await
 }
 
 async fn commit(req: &RequestContext, group: &Group) -> Reply {

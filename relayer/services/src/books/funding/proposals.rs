@@ -10,7 +10,9 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::orders::waiting;
-use super::rounds::{can_start_round, joining, pledged, require_stakes, waiting_of};
+use super::rounds::{
+    can_start_round, joining, needs_decision, pledged, require_stakes, waiting_of,
+};
 use crate::books::input::invalid;
 use crate::books::names::member_name;
 use crate::context::Context;
@@ -82,6 +84,9 @@ pub(in crate::books) fn doubts(
                 "stake-contested",
                 name = member_name(words, group, by)
             )
+        }
+        Some(_) if pending.is_some_and(|pending| needs_decision(group, pending)) => {
+            say!(words, "stake-vote-confirms", name = name, amount = amount)
         }
         Some(_) => say!(words, "stake-check-first", name = name, amount = amount),
     })

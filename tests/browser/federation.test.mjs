@@ -109,6 +109,8 @@ step('each co-op pays its own dues', async () => {
   await milo.signs();
   await vote(`Dues ${references[MILL]}`, 'yes', millers);
   await markAsPaid(milo, references[MILL], '$200');
+  await milo.follows(/^Home/);
+  await milo.sees('Your group has already approved a payment');
   await opensCoops(mia);
   await mia.sees('Your last payment was requested', 'One more co-op votes through a delegate');
   await audit(mia.person, { 'federation-elsewhere': mia.person.path });

@@ -416,4 +416,14 @@ async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
         "{accounts}"
     );
     assert_eq!(wes["capital"], 7_000);
+    let account = at(&group, &format!("dues/accounts/{}", wes["account"]));
+    members[1]
+        .open(&account)
+        .await
+        .shows(200, "who joins during a period");
+    members[1]
+        .open(&at(&group, "payments/transfers"))
+        .await
+        .shows(200, "Wes Hill")
+        .lacks("An invited person");
 }

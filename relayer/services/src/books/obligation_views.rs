@@ -4,6 +4,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::require_books;
+use super::accounts::Directory;
 use super::after_restore::Repeats;
 use super::input::date_of;
 use super::names::{member_name, named, quoted};
@@ -16,7 +17,7 @@ use super::second_member::Endorsements;
 use super::side::Side;
 use super::transfer_steps::Target;
 use super::transfers::{Transfer, TransferKind};
-use super::{bank_account, lines, obligations};
+use super::{bank_account, invited, lines, obligations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -38,10 +39,11 @@ pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, 
     }
     let payer = obligation.payer;
     if let Some(member) = &obligation.member {
-        return (
-            member_name(cx.words, payer, member.account),
-            cx.words.foreign(payer.name()),
-        );
+        let name = match invited::invitation(member.account) {
+            Some(_) => Directory::new(cx, payer).name(member.account),
+            None => member_name(cx.words, payer, member.account),
+        };
+        return (name, cx.words.foreign(payer.name()));
     }
     let address = obligation.payee_address();
     let payee = match (cx.chain.group(address), obligation.position) {

@@ -2,10 +2,12 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
+use folkmoot_rules::Status;
 use folkmoot_words::say;
 
 use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
+use super::input::date_of;
 use super::obligation::{Debtor, Obligation};
 use super::obligation_types::{ObligationKind, Role};
 use super::obligation_views::{heading, may_confirm_settlement, obligation_path, parties};
@@ -19,6 +21,7 @@ use super::{
 };
 use crate::context::Context;
 use crate::error::Error;
+use crate::membership::group_in_seat;
 use crate::notices::Notice;
 use crate::paths;
 use crate::permissions::Operation;
@@ -94,6 +97,23 @@ fn add_how_to_pay(cx: Context<'_>, member: &Debtor, task: &mut Notice) {
     }
 }
 
+/// Warns of a payment that a member group has approved since its last charge. Its title has the dues' reference.
+fn approved_payment(cx: Context<'_>, creditor: &Group, member: &Debtor) -> Option<String> {
+    let debtor = group_in_seat(cx.model, creditor.state.seats.get(member.account)?)?;
+    let payment = debtor.proposals().rfind(|proposal| {
+        proposal.view.status == Status::Executed && proposal.view.title.contains(&member.reference)
+    })?;
+    let requested = date_of(cx, payment.view.opened_at).to_string();
+    let is_current = requested.as_str() >= member.due_from.as_deref()?;
+    is_current.then(|| {
+        say!(
+            cx.words,
+            "dues-payment-approved",
+            group = cx.words.foreign(creditor.name())
+        )
+    })
+}
+
 impl Tasks<'_> {
     /// Adds a step in the books of `group`. Members read the message `need-<what>`.
     fn add(&mut self, what: &str, group: &Group, id: &str, amount: &Coin) {
@@ -154,6 +174,8 @@ impl Tasks<'_> {
         self.name_payee(obligation);
         if let Some((member, task)) = obligation.member.as_ref().zip(self.all.last_mut()) {
             add_how_to_pay(cx, member, task);
+            task.details
+                .extend(approved_payment(cx, obligation.payer, member));
         }
     }
 

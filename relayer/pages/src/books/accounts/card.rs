@@ -68,6 +68,11 @@ impl<'a> AccountCard<'a> {
         let unconfirmed = view
             .unconfirmed
             .map(|units| req.price(units, &view.currency));
+        let is_invited = group.remote().is_none() && group.state.seats.get(view.account).is_none();
+        let next = match is_invited && view.own_rate.is_none() {
+            true => "dues-next-invited",
+            false => "dues-next",
+        };
         let details = [
             view.rate
                 .as_ref()
@@ -76,7 +81,7 @@ impl<'a> AccountCard<'a> {
             (view.owed < 0).then(|| say!(words, "dues-in-advance", amount = amount)),
             view.next_day
                 .as_ref()
-                .map(|day| say!(words, "dues-next", day = req.full_day(day))),
+                .map(|day| say!(words, next, day = req.full_day(day))),
             (view.capital != 0).then(|| say!(words, "capital-held", amount = capital)),
         ];
         let has_dues =

@@ -26,6 +26,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     /// Whether another entry could be the drafted balance.
     has_entries: bool,
+    notes: Vec<String>,
     accounts: Table,
     form: Form<'a>,
     discard: Form<'a>,
@@ -80,6 +81,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let cx = req.services();
     let draft = opening::show(cx, group).await?;
+    let notes = Box::pin(opening::notes(cx, group, &draft.money)).await?;
+    let entered = Box::pin(opening::entered_dues(cx, group)).await?;
+    let dues = draft.money.dues.as_ref().or(entered.as_ref());
     let denom = req.usual_denom(group);
     let currency = req.words.denomination(&denom);
     let directory = Directory::new(cx, group);
@@ -91,11 +95,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         balance_day,
         ..money_fields(&mut form, &denom)
     };
-    if let Some((rate, drafted)) = money.dues.as_mut().zip(draft.money.dues.as_ref()) {
+    if let Some((rate, drafted)) = money.dues.as_mut().zip(dues) {
         rate.voters_only = drafted.voters_only;
         rate.groups_too = drafted.groups_too;
     }
-    let charges_absent = absent_field(&mut form, group, draft.money.dues.as_ref());
+    let charges_absent = absent_field(&mut form, group, dues);
     if let Some(rate) = &mut money.dues {
         rate.founders_too = charges_absent;
     }
@@ -122,6 +126,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         has_entries: is_in_use && draft.money.balance > 0,
+        notes,
         accounts,
         form,
         discard,

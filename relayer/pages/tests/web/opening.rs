@@ -87,6 +87,10 @@ async fn the_treasurer_reads_why_the_shares_were_discarded_until_a_listed_member
         .shows(200, "that you entered were discarded")
         .shows(200, "paid in cash")
         .lacks("corrected");
+    members[1]
+        .open(&at(&group, "opening"))
+        .await
+        .shows(200, "paid in cash");
     members[2].open("/").await.lacks("paid in cash");
     let erase = form(members[2].open("/my-data").await, "erase-data");
     members[2]
@@ -341,6 +345,10 @@ async fn a_discarded_balance_returns_as_a_draft_and_money_says_what_it_lacks() {
         .await;
     tom.open("/").await.shows(200, "Check the opening figures");
     tom.open(&money).await.shows(200, "/opening");
+    tom.open(&at(&group, "opening"))
+        .await
+        .shows(200, "These dues already apply")
+        .shows(200, "account has already been entered");
     assert_eq!(
         get(tom, &group, "books/opening").await["money"]["balance"],
         250_000

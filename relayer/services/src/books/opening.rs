@@ -283,6 +283,35 @@ pub async fn show(cx: Context<'_>, group: &Group) -> Result<Opening, Error> {
     Ok(Stored::drafted(cx, group).await?.draft)
 }
 
+/// Returns the dues that already apply. Discarding the balance or the shares doesn't undo them.
+pub async fn entered_dues(cx: Context<'_>, group: &Group) -> Result<Option<DuesRate>, Error> {
+    require_keeper(cx, group)?;
+    accounts::latest_rate(cx, group, None).await
+}
+
+/// Says why the shares were discarded, and which figures the draft lacks because they already apply.
+pub async fn notes(
+    cx: Context<'_>,
+    group: &Group,
+    drafted: &OpeningMoney,
+) -> Result<Vec<String>, Error> {
+    let words = cx.words;
+    let entered = entered_dues(cx, group).await?;
+    let mut all = Vec::from_iter(accounts::why_import_was_discarded(cx, group).await?);
+    if let Some(rate) = entered.filter(|_| drafted.dues.is_none()) {
+        all.push(say!(
+            words,
+            "opening-dues-kept",
+            rate = accounts::usual_rate(cx, group, &rate)
+        ));
+    }
+    let (bank_details, _) = bank_account::for_dues(cx, group).await?;
+    if drafted.bank_details.is_empty() && !bank_details.is_empty() {
+        all.push(say!(words, "opening-bank-kept"));
+    }
+    Ok(all)
+}
+
 pub async fn discard(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     require_keeper(cx, group)?;
     require_session(cx)?;

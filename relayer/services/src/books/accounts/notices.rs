@@ -125,6 +125,24 @@ fn discard(cx: Context<'_>, group: &Group, ledger: &Ledger, seat: SeatId) -> Opt
     Some(notice)
 }
 
+/// Quotes the reason for which the latest opening shares and arrears were discarded, if the caller entered them.
+pub(in crate::books) async fn why_import_was_discarded(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Option<String>, Error> {
+    let seat = cx.member_of(group)?.seat;
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let Some(import) = ledger.lines.iter().rfind(|line| line.is_import()) else {
+        return Ok(None);
+    };
+    let mut lines = ledger.lines_of(seat).into_iter();
+    let answer =
+        lines.rfind(|line| line.discarded() == Some(import.number) && !line.reason.is_empty());
+    let reason = answer.map(|line| cx.words.quoted(&line.reason));
+    let title = say!(cx.words, "opening-accounts-discarded");
+    Ok(reason.map(|reason| format!("{title}: {reason}")))
+}
+
 /// Leads a former member to each account that still has a balance.
 pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();

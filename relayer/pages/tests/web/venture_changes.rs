@@ -4,6 +4,7 @@ use folkmoot_protocol::links::{Attachment, AttachmentPage};
 use serde_json::{Value, json};
 
 use super::partners::BARBECUE;
+use super::payments_to_check::confirm_twice;
 use super::remote_steps::save_page;
 use super::two_sites::{TwoSites, start_relay};
 use super::venture::{TERMS, Venture, at};
@@ -95,6 +96,16 @@ async fn a_partner_on_another_site_becomes_the_account_holder_by_a_decision() {
         .open(&at(&town.hikers, "books"))
         .await
         .shows(200, "$600");
+
+    // The handover includes both shares, whose entries Sam has also signed.
+    let (hikers, [sam, sue, _]) = &mut members;
+    let accept = "Confirm that a venture&#39;s money has arrived";
+    sites.wait(1).await;
+    country.complete(sam, accept, "accept-handover").await;
+    sites.wait(1).await;
+    Box::pin(town.leave(&town.hikers, hikers, "$400")).await;
+    sites.wait(1).await;
+    confirm_twice(sam, sue, "We have recorded $600").await;
 }
 
 #[tokio::test]

@@ -225,6 +225,7 @@ async fn an_unreachable_club_joins_a_running_venture_with_a_cap_and_a_warning() 
     swimmers[0]
         .shows(200, "Partners so far: Hikers and Rowers")
         .shows(200, "The part of Swimmers starts at $100")
+        .shows(200, "income and costs would be 1/3")
         .shows(200, "The bank account of Hikers")
         .shows(200, "Swimmers counts as at most 4 members")
         .shows(200, OFFLINE_WARNING)

@@ -78,6 +78,9 @@ pub struct Original {
     pub earlier: Vec<(String, u64)>,
     /// The name of a running venture's account holder.
     pub holder: Option<String>,
+    /// The numerator and denominator of a newcomer's fraction of later income and costs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fraction: Option<(i64, i64)>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub forwarded: Option<Box<Forwarded>>,
 }

@@ -106,14 +106,23 @@ pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> 
     terms
 }
 
+/// Returns a late partner's fraction of income and costs, until it has joined.
+pub(super) fn offered_fraction(chain: &Model, plan: &Plan) -> Option<(i64, i64)> {
+    if let Some(original) = &plan.original {
+        return original.fraction;
+    }
+    let address = plan.address_of(NEWCOMER).unwrap_or_default();
+    let share = plan.partners.get(NEWCOMER)?.share;
+    newcomer_fraction(admitting(chain, plan)?, address, share)
+}
+
 /// Says what a late partner's share gives it. On another site, its members can't read the accounts before they join.
 fn newcomer_terms(words: &Words, chain: &Model, plan: &Plan) -> Option<(Topic, String)> {
     let denom = plan.denom.as_deref().filter(|_| plan.is_admission())?;
     let share = plan.partners.get(NEWCOMER)?.share;
-    let address = plan.address_of(NEWCOMER).unwrap_or_default();
-    let fraction = match admitting(chain, plan) {
-        Some(joint) => Some(newcomer_fraction(joint, address, share)?),
-        None => None,
+    let fraction = match &plan.original {
+        Some(original) => original.fraction,
+        None => Some(offered_fraction(chain, plan)?),
     };
     let part = say!(
         words,

@@ -111,6 +111,7 @@ pub fn copy(cx: Context<'_>, site: &str, offer: &Offer, status: &Status) -> Plan
             is_our_turn: false,
             earlier: Vec::new(),
             holder: None,
+            fraction: None,
             forwarded: None,
         }),
     };
@@ -134,6 +135,7 @@ pub fn update(cx: Context<'_>, plan: &mut Plan, site: &str, status: &Status) {
     }
     original.earlier.clone_from(&status.earlier);
     original.holder.clone_from(&status.holder);
+    original.fraction = status.fraction.or(original.fraction);
     let partners = plan.partners.iter_mut().zip(&status.partners);
     for (number, (partner, reported)) in partners.enumerate() {
         if number == original.number {

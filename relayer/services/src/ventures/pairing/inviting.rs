@@ -21,7 +21,7 @@ use crate::ventures::agreed::member_cap;
 use crate::ventures::host::Host;
 use crate::ventures::plan::{INVITER, Oversight, Plan, PlanKind, Remote, RemoteLink};
 use crate::ventures::progress::Progress;
-use crate::ventures::terms::{account_holder, earlier_partners};
+use crate::ventures::terms::{account_holder, earlier_partners, offered_fraction};
 use crate::ventures::{access, creation, store};
 
 /// Starts calling the site that a voting member of the inviting group has named.
@@ -172,6 +172,7 @@ pub fn status(chain: &Model, origin: &str, plan: &Plan) -> Status {
         partners: partners.collect(),
         earlier,
         holder: (plan.is_admission() && plan.denom.is_some()).then(|| account_holder(chain, plan)),
+        fraction: offered_fraction(chain, plan),
         federation: plan.federation.clone(),
     }
 }

@@ -120,6 +120,9 @@ pub struct Status {
     pub earlier: Vec<(String, u64)>,
     /// The name of a running venture's account holder.
     pub holder: Option<String>,
+    /// The numerator and denominator of a newcomer's fraction of later income and costs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fraction: Option<(i64, i64)>,
     /// It isn't in the offer, because a release that ignores it would compute another hash.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub federation: Option<FederationTerms>,
@@ -331,6 +334,9 @@ impl Status {
         groups.all(|group| is_name(&group.name) && is_site(&group.site))
             && self.earlier.len() <= MAX_EARLIER
             && self.earlier.iter().all(|(name, _)| is_name(name))
+            && self
+                .fraction
+                .is_none_or(|(own, all)| all > 0 && (0..=all).contains(&own))
             && self.holder.as_deref().is_none_or(is_name)
             && dues.is_none_or(|dues| is_denom(&dues.amount.denom))
     }

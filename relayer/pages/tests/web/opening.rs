@@ -424,7 +424,7 @@ async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
         "{accounts}"
     );
     assert_eq!(wes["capital"], 7_000);
-    let account = at(&group, &format!("dues/accounts/{}", wes["account"]));
+    let account = at(&group, &format!("dues/accounts/{}", wes["member"]));
     members[1]
         .open(&account)
         .await

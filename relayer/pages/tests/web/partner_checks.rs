@@ -252,7 +252,7 @@ async fn the_account_holder_hands_over_only_what_two_members_have_confirmed() {
     let items = lying["items"].as_array_mut().unwrap().iter_mut();
     for item in items.filter(|item| item["body"]["item"]["books"]["group"] == town.venture) {
         item["body"]["item"]["books"]["history"]["holder_changes"] = json!([{
-            "from": proxy, "to": town.hikers, "amount": all, "at": 1, "height": 1, "movements_before": 0,
+            "from": proxy, "to": town.hikers, "amount": all, "at": 1, "height": 1, "movements_before": 2,
         }]);
     }
     country.set_connected(false).await;

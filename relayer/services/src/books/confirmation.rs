@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::cancellations::key_in;
 use super::custody::{bank_for, is_same};
 use super::group_payment::GroupPayment;
-use super::handovers::Handover;
+use super::handovers::{self, Handover};
 use super::holder_evidence::{self, Consent};
 use super::key::{Key, PaymentPosition, key};
 use super::lines;
@@ -257,6 +257,11 @@ async fn paid(
             || !is_same(bank_for(cx.chain, payer, position.index), holder)
         {
             all.remove(&key(movement, position));
+        }
+    }
+    for handover in handovers::of(cx.chain, payer) {
+        if !is_same(handover.from_bank, holder) {
+            all.remove(&handover.key);
         }
     }
     Ok(all)

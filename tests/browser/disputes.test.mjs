@@ -44,13 +44,25 @@ step('a member who finds their old phone cancels the recovery without a vote', a
   assert.doesNotMatch(await nia.text(), /frozen/);
 });
 
+async function setsQuorum(percent) {
+  await nia.open(`${group}/propose/rule`);
+  await nia.reach(nia.page.getByLabel('Change: Everything else'));
+  await Promise.all([nia.page.waitForEvent('load'), nia.page.keyboard.press('Enter')]);
+  await nia.fill({ 'rule-quorum': percent });
+  await nia.press('Keep this change');
+}
+
+async function limitsProxies(count) {
+  await nia.open(`${group}/propose/bylaws`);
+  await nia.fill({ 'max-proxies': count });
+}
+
 step('a second change to the same rule or bylaw is pointed out before signing', async () => {
-  for (const [form, field] of [['rule', 'quorum'], ['bylaws', 'max-proxies']]) {
-    await nia.open(`${group}/propose/${form}`);
-    await nia.proposes({ [field]: '30' });
+  for (const enters of [setsQuorum, limitsProxies]) {
+    await enters('30');
+    await nia.proposes();
     assert.doesNotMatch(await nia.text(), /conflicts/);
-    await nia.open(`${group}/propose/${form}`);
-    await nia.fill({ [field]: '40' });
+    await enters('40');
     await nia.press('Review and sign');
     await nia.sees('Change these', 'conflicts with proposal');
   }

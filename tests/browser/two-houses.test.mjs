@@ -137,8 +137,9 @@ test("a house's year in twenty steps", async (t) => {
     const names = [...(await (await fetch(url, { headers })).text()).matchAll(/ name="([\w-]+)"/g)].map(([, name]) => [name, '\u202e<']);
     const body = new URLSearchParams({ ...Object.fromEntries(names), csrf: 'token', form: 'review' });
     const answer = await fetch(url, { method: 'POST', headers: { ...headers, 'accept-language': 'es' }, body });
-    // These two have no fields, and the check before signing finds nothing to undo.
-    assert.equal(answer.status, /undelegate|keep-pay-out/.test(url) ? 409 : 422, url);
+    // These have nothing to type. The table of rules is shown again, and the other two find nothing to undo.
+    const withoutFields = { rule: 200, undelegate: 409, 'keep-pay-out': 409 };
+    assert.equal(answer.status, withoutFields[new URL(url).pathname.split('/').at(-1)] ?? 422, url);
   }
 
   // No page lists all that a seat can do, so the kinds are read from their table.
@@ -146,5 +147,7 @@ test("a house's year in twenty steps", async (t) => {
   assert.ok(acts.split(' ').every((act) => kinds.includes(act)));
   const others = ['propose/reword?amends=1', ...[...kinds, 'contribute', 'stake'].map((kind) => `do/${kind}`)];
   await ada.open(`${cell}/talk`);
-  await t.test('every form passes axe', () => auditForms(ada, [...forms, ...others.map((path) => `${site}${cell}/${path}`)]));
+  // The table of rules has no form until something is changed. rules.test.mjs checks it.
+  const withFields = forms.filter((url) => !new URL(url).pathname.endsWith('/rule'));
+  await t.test('every form passes axe', () => auditForms(ada, [...withFields, ...others.map((path) => `${site}${cell}/${path}`)]));
 });

@@ -325,6 +325,7 @@ impl Club {
         let query = sqlx::query_scalar(
             "SELECT count(*) > 0 FROM (SELECT t::text FROM posts t UNION ALL SELECT t::text FROM subscriptions t \
              UNION ALL SELECT t::text FROM private_texts t UNION ALL SELECT t::text FROM invitees t UNION ALL SELECT body FROM unread_items \
+             UNION ALL SELECT t::text FROM link_evidence t \
              UNION ALL SELECT t::text FROM bank_details t UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
         );
         let db = sqlx::PgPool::connect(url).await.unwrap();

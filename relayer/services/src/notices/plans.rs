@@ -2,7 +2,6 @@
 
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
-use folkmoot_words::say;
 
 use super::admissions::waits_for_founders;
 use super::notice::Notice;
@@ -45,29 +44,30 @@ fn outcome(cx: Context<'_>, plan: &Plan, own: usize, stage: PlanStage) -> Option
     }
 }
 
+/// Names a plan, and the partners that a notice is about.
+fn label(cx: Context<'_>, plan: &Plan, about: &[usize]) -> String {
+    let title = ventures::title(cx.words, cx.chain, plan);
+    // A joint group that invites a further partner has the plan's own name.
+    if plan.oversight.is_some() || (plan.is_admission() && about == [INVITER]) {
+        return title;
+    }
+    let names = about
+        .iter()
+        .map(|number| cx.words.foreign(plan.name_of(cx.chain, *number)));
+    format!("{title} ({})", cx.words.list(names))
+}
+
 /// Returns the notices for the members of the partner with the number `own`.
 fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice> {
     let progress = Progress::of(plan, cx.chain);
     let update = |what: &str, key: String, about: &[usize], happened_at: Option<u64>| {
-        let names = about
-            .iter()
-            .map(|number| cx.words.foreign(plan.name_of(cx.chain, *number)));
-        let title = ventures::title(cx.words, cx.chain, plan);
-        // A joint group that invites a further partner has the plan's own name.
-        let is_named = plan.oversight.is_some() || (plan.is_admission() && about == [INVITER]);
-        let label = match is_named {
-            true => title,
-            false => format!("{title} ({})", cx.words.list(names)),
-        };
+        let label = label(cx, plan, about);
         let path = paths::plan(&plan.id);
         let Some(at) = happened_at else {
             return Notice::need(cx, home, what, &key, label, path);
         };
         let key = format!("{what}{path}/{key}");
-        let news = match what {
-            "plan-admitted" if own != INVITER => say!(cx.words, "need-plan-joined"),
-            _ => cx.words.term("need", what),
-        };
+        let news = cx.words.term("need", what);
         let title = format!("{news}: {label}");
         Notice::update(cx, home, key, title, path, at.min(cx.now()))
     };

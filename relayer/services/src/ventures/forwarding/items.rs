@@ -31,7 +31,7 @@ pub(crate) struct SharedAnswer {
 #[serde(rename_all = "snake_case")]
 pub(super) enum Report {
     Answered {
-        status: Status,
+        status: Box<Status>,
         /// Empty unless the joint group can vote now.
         actions: Vec<Action>,
         fingerprint: Option<String>,

@@ -100,7 +100,7 @@ async fn report<H: Host>(
         actions = joining_actions(cx, &chain, &plan, number, joint)?;
     }
     Ok(Report::Answered {
-        status: inviting::status(cx.chain, host.origin(), &plan),
+        status: Box::new(inviting::status(cx.chain, host.origin(), &plan)),
         actions,
         fingerprint: plan.fingerprint(INVITER),
     })

@@ -34,12 +34,21 @@ pub fn obligation_path(group: &Group, id: &str) -> String {
 
 /// Names the payer and the payee for a sentence.
 pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, String) {
+    parties_in(cx, &Directory::new(cx, obligation.payer), obligation)
+}
+
+fn parties_in(
+    cx: Context<'_>,
+    directory: &Directory<'_>,
+    obligation: &Obligation<'_>,
+) -> (String, String) {
     if let Some(handover) = &obligation.handover {
         return (quoted(cx, handover.from_bank), quoted(cx, handover.to_bank));
     }
     let payer = obligation.payer;
     if let Some(member) = &obligation.member {
         let name = match invited::invitation(member.account) {
+            Some(_) if directory.is_of(payer) => directory.name(member.account),
             Some(_) => Directory::new(cx, payer).name(member.account),
             None => member_name(cx.words, payer, member.account),
         };
@@ -60,8 +69,12 @@ pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, 
 }
 
 pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
+    heading_in(cx, &Directory::new(cx, obligation.payer), obligation)
+}
+
+fn heading_in(cx: Context<'_>, directory: &Directory<'_>, obligation: &Obligation<'_>) -> String {
     let words = cx.words;
-    let (payer, payee) = parties(cx, obligation);
+    let (payer, payee) = parties_in(cx, directory, obligation);
     say!(
         words,
         match obligation.kind {
@@ -218,8 +231,10 @@ pub(super) async fn may_confirm_settlement(
     })
 }
 
+/// The rows of a page share `directory`, because naming one invited person reads every list of invitations.
 pub(super) async fn view(
     repeats: &Repeats<'_>,
+    directory: &Directory<'_>,
     obligation: &Obligation<'_>,
 ) -> Result<ObligationView, Error> {
     let cx = repeats.cx;
@@ -238,7 +253,7 @@ pub(super) async fn view(
             .into_iter()
             .map(|other| EarlierTransfer {
                 id: other.obligation.id(),
-                heading: heading(cx, other.obligation),
+                heading: heading_in(cx, directory, other.obligation),
             });
         sides.push(SideView {
             role: side.role,
@@ -260,7 +275,7 @@ pub(super) async fn view(
     Ok(ObligationView {
         id: obligation.id(),
         kind: obligation.kind,
-        heading: heading(cx, obligation),
+        heading: heading_in(cx, directory, obligation),
         money: (&obligation.amount).into(),
         payer: named(obligation.payer),
         is_open: obligation.is_open(),
@@ -282,7 +297,8 @@ pub async fn obligation_view(
     let cx = Context { readable, ..cx };
     let list = obligations::with_dues(cx, group, id, 1).await?;
     let repeats = Repeats::among(cx, &list).await?;
-    view(&repeats, obligations::find(&list, group, id)?).await
+    let directory = Directory::new(cx, group);
+    view(&repeats, &directory, obligations::find(&list, group, id)?).await
 }
 
 /// Returns a page of the obligations that involve the bank, newest first. Dues come last, as there can be thousands.
@@ -317,9 +333,10 @@ pub async fn obligations_page(
     sorted.sort_unstable();
     let found = page.take(sorted.into_iter().rev(), |(cursor, _)| cursor.clone());
     let repeats = Repeats::among(cx, &list).await?;
+    let directory = Directory::new(cx, group);
     let mut items = Vec::new();
     for (_, index) in &found.items {
-        items.push(view(&repeats, &list[*index]).await?);
+        items.push(view(&repeats, &directory, &list[*index]).await?);
     }
     Ok(Paged {
         items,

@@ -9,6 +9,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::access::{recorder, require_books};
+use super::accounts::Directory;
 use super::after_restore::Repeats;
 use super::amounts::{total, units};
 use super::confirmation::PaymentToCheck;
@@ -70,6 +71,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let with_former = Context { readable, ..cx };
     let open = obligations::open(with_former, group).await?;
     let repeats = Repeats::among(with_former, &open).await?;
+    let directory = Directory::new(with_former, group);
     let mut to_check = Vec::new();
     let mut differences = Vec::new();
     for obligation in &open {
@@ -78,7 +80,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
             payment.warning = repeats.warning(obligation);
             to_check.push(payment);
         } else if differs && Due::of(group, obligation).is_none() {
-            differences.push(obligation_views::view(&repeats, obligation).await?);
+            differences.push(obligation_views::view(&repeats, &directory, obligation).await?);
         }
     }
     let unconfirmed = to_check

@@ -99,6 +99,10 @@ impl<'a> Directory<'a> {
         }
     }
 
+    pub(in crate::books) fn is_of(&self, group: &Group) -> bool {
+        is_same(self.group, group)
+    }
+
     /// Returns the people who haven't used their invitation.
     fn invited(&self) -> &BTreeMap<SeatId, String> {
         self.invited.get_or_init(|| {

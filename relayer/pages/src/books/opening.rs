@@ -81,8 +81,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let cx = req.services();
     let draft = opening::show(cx, group).await?;
-    let notes = Box::pin(opening::notes(cx, group, &draft.money)).await?;
     let entered = Box::pin(opening::entered_dues(cx, group)).await?;
+    let notes = Box::pin(opening::notes(cx, group, &draft.money, entered.as_ref())).await?;
     let dues = draft.money.dues.as_ref().or(entered.as_ref());
     let denom = req.usual_denom(group);
     let currency = req.words.denomination(&denom);

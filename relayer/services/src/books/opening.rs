@@ -294,15 +294,16 @@ pub async fn notes(
     cx: Context<'_>,
     group: &Group,
     drafted: &OpeningMoney,
+    entered: Option<&DuesRate>,
 ) -> Result<Vec<String>, Error> {
+    require_keeper(cx, group)?;
     let words = cx.words;
-    let entered = entered_dues(cx, group).await?;
     let mut all = Vec::from_iter(accounts::why_import_was_discarded(cx, group).await?);
     if let Some(rate) = entered.filter(|_| drafted.dues.is_none()) {
         all.push(say!(
             words,
             "opening-dues-kept",
-            rate = accounts::usual_rate(cx, group, &rate)
+            rate = accounts::usual_rate(cx, group, rate)
         ));
     }
     let (bank_details, _) = bank_account::for_dues(cx, group).await?;

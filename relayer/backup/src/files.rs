@@ -83,22 +83,27 @@ pub(crate) fn sync_folder(folder: &Path) -> Result<(), BackupError> {
     private_files::sync_folder(folder).map_err(BackupError::io(folder))
 }
 
-/// Gives a file or folder to the owner of `model`, so that root can restore for a service's user.
+/// Gives a file or folder to the owner of `model`, so that root can write files for a service's user.
+///
+/// # Errors
+/// Either path can't be read, or the file system refuses the change.
 #[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has owners"))]
-pub(crate) fn match_owner(path: &Path, model: &Path) -> Result<(), BackupError> {
+pub fn match_owner(path: &Path, model: &Path) -> Result<(), BackupError> {
     #[cfg(unix)]
     {
         use std::os::unix::fs::MetadataExt;
         let owner = fs::metadata(model).map_err(BackupError::io(model))?;
-        if fs::metadata(path).map_err(BackupError::io(path))?.uid() == owner.uid() {
+        // The service's user could make a symbolic link to one of root's files, so none is followed.
+        let present = fs::symlink_metadata(path).map_err(BackupError::io(path))?;
+        if present.uid() == owner.uid() {
             return Ok(());
         }
-        match std::os::unix::fs::chown(path, Some(owner.uid()), Some(owner.gid())) {
+        match std::os::unix::fs::lchown(path, Some(owner.uid()), Some(owner.gid())) {
             // Only root can give files away. Any other user keeps them.
             Err(error) if error.kind() == io::ErrorKind::PermissionDenied => return Ok(()),
             changed => changed.map_err(BackupError::io(path))?,
         }
-        if path.is_dir() {
+        if present.is_dir() {
             for name in names(path)? {
                 match_owner(&path.join(name), model)?;
             }

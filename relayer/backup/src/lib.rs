@@ -37,6 +37,9 @@ pub use daily::backup_on_request;
 pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};
 pub use error::BackupError;
+/// Internal.
+#[doc(hidden)]
+pub use files::match_owner;
 pub use keys::Keys;
 /// Internal.
 #[doc(hidden)]

@@ -116,7 +116,9 @@ pub(crate) fn write_private(path: &Path, content: &[u8]) -> Result<(), SiteError
     if std::fs::read(path).is_ok_and(|present| present == content) {
         return Ok(());
     }
-    private_files::replace(path, content).map_err(SiteError::file(path))
+    private_files::replace(path, content).map_err(SiteError::file(path))?;
+    // If root runs a command, the service's user must still be able to read the file.
+    folkmoot_backup::match_owner(path, private_files::parent(path)).map_err(SiteError::file(path))
 }
 
 pub(crate) fn remove_if_present(path: &Path) -> Result<(), SiteError> {

@@ -41,6 +41,25 @@ fn a_new_address_survives_a_typing_mistake_and_the_services_old_setting() {
     );
 }
 
+#[cfg(unix)]
+#[test]
+fn files_that_a_command_writes_belong_to_the_owner_of_the_sites_folder() {
+    use std::os::unix::fs::{MetadataExt, chown};
+    const SERVICE_USER: u32 = 999;
+
+    let mut site = Site::start_with(&[("FOLKMOOT_PUBLIC_URL", OLD)]);
+    site.wait_until_ready();
+    site.stop();
+    let owner = |name: &str| site.home().join(name).metadata().unwrap().uid();
+    // Only root can give the folder away.
+    if let Err(error) = chown(site.home(), Some(SERVICE_USER), None) {
+        println!("the folder keeps its owner: {error}");
+    }
+
+    site.json(&["site", "address", NEW]);
+    assert_eq!(owner("site.toml"), owner("."));
+}
+
 #[test]
 fn a_link_to_localhost_comes_with_a_warning() {
     let site = Site::start();

@@ -118,7 +118,10 @@ pub(crate) fn write_private(path: &Path, content: &[u8]) -> Result<(), SiteError
     }
     private_files::replace(path, content).map_err(SiteError::file(path))?;
     // If root runs a command, the service's user must still be able to read the file.
-    folkmoot_backup::match_owner(path, private_files::parent(path)).map_err(SiteError::file(path))
+    if let Err(error) = folkmoot_backup::match_owner(path, private_files::parent(path)) {
+        tracing::warn!(%error, "can't give a file to the owner of the site's folder");
+    }
+    Ok(())
 }
 
 pub(crate) fn remove_if_present(path: &Path) -> Result<(), SiteError> {

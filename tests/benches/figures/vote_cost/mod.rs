@@ -36,8 +36,9 @@ impl Sizes {
         crowd: 500,
         idle_seconds: 60,
     };
+    /// Has a vote for each choice.
     pub const TINY: Self = Self {
-        votes: 2,
+        votes: 4,
         crowd: 5,
         idle_seconds: 1,
     };

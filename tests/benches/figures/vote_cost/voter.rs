@@ -144,7 +144,11 @@ impl Voter {
         receipt: &str,
     ) -> Result<(), Failure> {
         let url = format!("{}/proposals/{proposal}?receipt={receipt}", self.group_url);
-        self.load(http.get(url)).await?.require("You voted")
+        let page = self.load(http.get(url)).await?;
+        if page.html.contains("You abstained") {
+            return Ok(());
+        }
+        page.require("You voted")
     }
 
     async fn load(&self, request: RequestBuilder) -> Result<Page, Failure> {

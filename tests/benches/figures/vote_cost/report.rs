@@ -56,6 +56,9 @@ fn print_crowd(runs: &[Run], people: usize) {
     row(runs, &label("the clients' CPU s"), None, |run| {
         Some(run.crowd.as_ref()?.client_cpu.as_secs_f64())
     });
+    row(runs, &label("the site's peak memory, MB"), None, |run| {
+        Some(run.crowd.as_ref()?.peak_memory as f64 / 1e6)
+    });
     row(runs, &label("MB written"), None, |run| {
         Some(run.crowd.as_ref()?.usage.written as f64 / 1e6)
     });

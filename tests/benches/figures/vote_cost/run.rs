@@ -36,6 +36,8 @@ pub struct Crowd {
     pub until_counted: Duration,
     /// The benchmark's own CPU time, which competes with the site's.
     pub client_cpu: Duration,
+    /// In bytes, since the site started.
+    pub peak_memory: u64,
 }
 
 pub struct Run {
@@ -167,6 +169,7 @@ impl Run {
             usage,
             until_counted,
             client_cpu,
+            peak_memory: self.site.peak_memory()?,
         });
         self.check_tallies().await
     }

@@ -6,7 +6,7 @@
     reason = "an example may end with a panic, and it prints where it runs"
 )]
 
-#[path = "../tests/common/mod.rs"]
+#[path = "../tests/node/common/mod.rs"]
 mod common;
 
 use folkmoot_localnet::{Clock, Config, spawn};

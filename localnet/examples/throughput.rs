@@ -9,17 +9,18 @@
     reason = "a measurement that fails may end with a panic, and it prints its figures"
 )]
 
-#[path = "../tests/common/mod.rs"]
+#[path = "../tests/node/common/mod.rs"]
 mod common;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use common::client::HttpClient;
 use common::contract::{Ask, Do};
 use common::{Draft, Net, config, execute};
 use folkmoot_localnet::{BlockMode, Clock, Config};
-use tendermint_rpc::{Client, HttpClient};
+use tendermint_rpc::client::Client;
 
 const CLIENTS: usize = 32;
 
@@ -80,7 +81,7 @@ async fn run(net: Net, duration: Duration) -> f64 {
     for index in 0..CLIENTS {
         let person = net.person(index);
         let mut account = net.account(&person.address).await;
-        let client = HttpClient::new(net.handle.rpc_url().as_str()).unwrap();
+        let client = HttpClient::new(net.handle.rpc_url().as_str());
         let chain_id = net.handle.chain_id().to_owned();
         let msg = execute(&person, &counter, &Do::Increment { by: 1 });
         let sent = Arc::clone(&sent);

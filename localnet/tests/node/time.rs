@@ -1,16 +1,11 @@
 //! Time travel, snapshots, state files, block intervals and shutdown.
-#![allow(
-    clippy::unwrap_used,
-    reason = "helpers of tests may panic as tests may"
-)]
 
-mod common;
-
-use common::contract::{Ask, Do};
-use common::{Draft, Net, START, config, every, execute, send};
 use folkmoot_localnet::{Clock, Config, spawn};
 use serde_json::json;
-use tendermint_rpc::Client;
+use tendermint_rpc::client::Client;
+
+use crate::common::contract::{Ask, Do};
+use crate::common::{self, Draft, Net, START, config, every, execute, send};
 
 #[tokio::test]
 async fn time_moves_as_told_and_contracts_see_it() {

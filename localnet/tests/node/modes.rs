@@ -1,15 +1,7 @@
 //! Simulation, and legacy Amino signing.
-#![allow(
-    clippy::unwrap_used,
-    reason = "helpers of tests may panic as tests may"
-)]
-
-mod common;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use common::contract::{Ask, Do, Init, wasm};
-use common::{Draft, Net, Person, coins, execute, send};
 use cosmrs::proto::cosmos::tx::v1beta1::{
     AuthInfo, GetTxRequest, GetTxResponse, SimulateRequest, SimulateResponse, TxBody, TxRaw,
 };
@@ -18,8 +10,11 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
 };
 use cosmrs::proto::prost::Message;
 use serde_json::{Value, json};
-use tendermint_rpc::Client;
+use tendermint_rpc::client::Client;
 use tendermint_rpc::endpoint::abci_query::AbciQuery;
+
+use crate::common::contract::{Ask, Do, Init, wasm};
+use crate::common::{self, Draft, Net, Person, coins, execute, send};
 
 /// Requests a gas estimate as CosmJS does: sign mode 0, an empty signature, no fee and no gas limit.
 async fn simulate(net: &Net, person: &Person, draft: Draft) -> AbciQuery {

@@ -1,13 +1,5 @@
 //! Contract addresses, admins, migrations, calls between contracts, and failures inside a contract.
-#![allow(
-    clippy::unwrap_used,
-    reason = "helpers of tests may panic as tests may"
-)]
 
-mod common;
-
-use common::contract::{Ask, Do, Init, wasm};
-use common::{Draft, Net, attribute, coins, execute, instantiate};
 use cosmrs::proto::cosmos::base::abci::v1beta1::TxMsgData;
 use cosmrs::proto::cosmwasm::wasm::v1::{
     MsgClearAdmin, MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2,
@@ -20,6 +12,9 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
 use cosmrs::proto::prost::Message;
 use sha2::{Digest, Sha256};
 use tendermint_rpc::endpoint::tx;
+
+use crate::common::contract::{Ask, Do, Init, wasm};
+use crate::common::{self, Draft, Net, attribute, coins, execute, instantiate};
 
 const QUERY: &str = "/cosmwasm.wasm.v1.Query";
 

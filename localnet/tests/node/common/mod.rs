@@ -5,9 +5,10 @@
 #![allow(
     clippy::unwrap_used,
     dead_code,
-    reason = "each test file is a crate of its own and uses a part of this; a test may panic"
+    reason = "each example uses only a part of this; a test may panic"
 )]
 
+pub mod client;
 pub mod contract;
 
 use cosmrs::bip32::DerivationPath;
@@ -28,10 +29,12 @@ use folkmoot_localnet::{
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use tendermint_rpc::client::Client;
 use tendermint_rpc::endpoint::abci_query::AbciQuery;
 use tendermint_rpc::endpoint::broadcast::tx_sync;
 use tendermint_rpc::endpoint::tx;
-use tendermint_rpc::{Client, HttpClient};
+
+use self::client::HttpClient;
 
 /// The checksum of the counter's code at genesis.
 pub const CHECKSUM: [u8; 32] = [0xc0; 32];
@@ -74,7 +77,7 @@ impl Net {
 
     pub async fn with_options(config: Config, options: Options) -> Self {
         let handle = spawn_with(config, options).await.unwrap();
-        let client = HttpClient::new(handle.rpc_url().as_str()).unwrap();
+        let client = HttpClient::new(handle.rpc_url().as_str());
         Self { handle, client }
     }
 

@@ -1,16 +1,12 @@
 //! CometBFT's RPC methods, called through tendermint-rpc and as raw JSON.
-#![allow(
-    clippy::unwrap_used,
-    reason = "helpers of tests may panic as tests may"
-)]
 
-mod common;
-
-use common::contract::Do;
-use common::{Draft, Net, execute, http, post, post_text, send};
 use serde_json::{Value, json};
+use tendermint_rpc::Order;
+use tendermint_rpc::client::Client;
 use tendermint_rpc::query::{EventType, Query};
-use tendermint_rpc::{Client, Order};
+
+use crate::common::contract::Do;
+use crate::common::{self, Draft, Net, execute, http, post, post_text, send};
 
 #[tokio::test]
 async fn the_node_describes_itself() {

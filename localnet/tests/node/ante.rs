@@ -1,19 +1,14 @@
 //! The checks that a transaction must pass before it runs, and the effects that remain if it fails.
-#![allow(
-    clippy::unwrap_used,
-    reason = "helpers of tests may panic as tests may"
-)]
 
-mod common;
-
-use common::contract::{Ask, Do};
-use common::{Draft, Net, Person, any, config, execute, send};
 use cosmrs::crypto::secp256k1::SigningKey;
 use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, TxRaw};
 use cosmrs::proto::prost::Message;
 use folkmoot_localnet::Config;
-use tendermint_rpc::Client;
+use tendermint_rpc::client::Client;
 use tendermint_rpc::endpoint::broadcast::tx_sync::Response;
+
+use crate::common::contract::{Ask, Do};
+use crate::common::{self, Draft, Net, Person, any, config, execute, send};
 
 fn stranger() -> Person {
     Person::with(SigningKey::from_slice(&[42; 32]).unwrap())

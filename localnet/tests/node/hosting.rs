@@ -1,21 +1,21 @@
 //! A persistent, public chain: its file, its limits on unknown accounts, and its export.
 
-mod common;
-
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::path::Path;
 use std::time::Duration;
 
-use common::contract::{Ask, Do, Init};
-use common::{Draft, Net, Person, config, execute, instantiate, send};
 use cosmwasm_std::Binary;
 use folkmoot_localnet::{
     ChainFile, Config, Hosted, Options, ReplayError, dev_accounts, replay, spawn,
 };
 use serde_json::json;
+use tendermint_rpc::Order;
+use tendermint_rpc::client::Client;
 use tendermint_rpc::query::Query;
-use tendermint_rpc::{Client, Order};
+
+use crate::common::contract::{Ask, Do, Init};
+use crate::common::{self, Draft, Net, Person, config, execute, instantiate, send};
 
 fn kept_in(path: &Path) -> Config {
     Config {

@@ -1,14 +1,15 @@
 //! The limits on calls through the routes that a site puts on the internet.
 
-mod common;
-
-use common::contract::{Ask, Do};
-use common::{Draft, Net, execute};
 use cosmos_sdk_proto::cosmos::tx::v1beta1::SimulateRequest;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::QuerySmartContractStateRequest;
 use prost::Message;
+use tendermint_rpc::Order;
+use tendermint_rpc::client::Client;
 use tendermint_rpc::query::Query;
-use tendermint_rpc::{Client, HttpClient, Order};
+
+use crate::common::client::HttpClient;
+use crate::common::contract::{Ask, Do};
+use crate::common::{Draft, Net, execute};
 
 async fn public(net: &Net) -> HttpClient {
     let routes = net.handle.caller().expect("it runs").public_routes();
@@ -16,7 +17,7 @@ async fn public(net: &Net) -> HttpClient {
     let listener = listener.expect("a free port");
     let url = format!("http://{}", listener.local_addr().expect("an address"));
     tokio::spawn(axum::serve(listener, routes).into_future());
-    HttpClient::new(url.as_str()).expect("a client")
+    HttpClient::new(url.as_str())
 }
 
 async fn log_of(client: &HttpClient, path: &str, request: &impl Message) -> String {

@@ -1,10 +1,9 @@
 //! Transactions as Rust clients sign and send them.
 
-mod common;
+use tendermint_rpc::client::Client;
 
-use common::contract::{Ask, Do};
-use common::{Draft, Net, attribute, execute, send};
-use tendermint_rpc::Client;
+use crate::common::contract::{Ask, Do};
+use crate::common::{self, Draft, Net, attribute, execute, send};
 
 #[tokio::test]
 async fn coins_move_and_fees_are_paid() {

@@ -14,6 +14,8 @@ mod error;
 mod files;
 #[doc(hidden)]
 pub mod inspection;
+#[doc(hidden)]
+pub mod internal;
 mod keys;
 mod layout;
 mod manifest;

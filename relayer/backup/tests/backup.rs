@@ -8,4 +8,5 @@ mod backup {
     mod postgres;
     mod round_trip;
     mod site;
+    mod units;
 }

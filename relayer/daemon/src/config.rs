@@ -14,9 +14,7 @@ mod layers;
 mod limits;
 mod options;
 mod site;
-#[cfg(test)]
-mod tests;
-mod unchecked;
+pub(crate) mod unchecked;
 mod values;
 
 use std::collections::BTreeSet;
@@ -301,7 +299,9 @@ impl Config {
         })
     }
 
-    fn of(figment: &Figment) -> Result<Self, ConfigError> {
+    /// Internal: public for the tests.
+    #[doc(hidden)]
+    pub fn of(figment: &Figment) -> Result<Self, ConfigError> {
         Options::of(figment)?;
         options::extract_config(figment)?.check()
     }

@@ -6,6 +6,8 @@
 pub mod api;
 mod compat;
 pub mod config;
+#[doc(hidden)]
+pub mod internal;
 pub mod log;
 pub mod relay;
 pub mod traces;

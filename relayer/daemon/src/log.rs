@@ -1,6 +1,6 @@
 //! Logging to stderr, as text or JSON. Stdout is reserved for a command's output.
 
-mod moved_modules;
+pub(crate) mod moved_modules;
 
 use std::io::{IsTerminal, Write};
 use std::str::FromStr;
@@ -84,9 +84,12 @@ pub fn start(
         .map_err(|_| LogError::Started)
 }
 
+/// Internal: public for the tests.
+///
 /// Escapes line breaks within an entry, so that text from a chain or a member can't forge a log line. Each write is one
 /// entry.
-struct OneLine<W>(W);
+#[doc(hidden)]
+pub struct OneLine<W>(pub W);
 
 impl<W: Write> Write for OneLine<W> {
     fn write(&mut self, entry: &[u8]) -> std::io::Result<usize> {
@@ -104,34 +107,5 @@ impl<W: Write> Write for OneLine<W> {
 
     fn flush(&mut self) -> std::io::Result<()> {
         self.0.flush()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_entry_of_the_log_is_one_line() {
-        let mut written = Vec::new();
-        let entry = b"WARN refused error=no\nINFO paid\r!\n";
-        OneLine(&mut written).write_all(entry).unwrap();
-        assert_eq!(written, b"WARN refused error=no\\nINFO paid\\n!\n");
-    }
-
-    #[test]
-    fn an_invalid_format_or_filter_is_reported() {
-        assert_eq!("json".parse(), Ok(LogFormat::Json));
-        let error = "xml".parse::<LogFormat>().unwrap_err();
-        assert_eq!(
-            error.to_string(),
-            "log format xml is unknown: use text or json"
-        );
-        assert!(filter("warn,folkmoot=info").is_ok());
-        let error = filter("folkmoot=chatty").unwrap_err().to_string();
-        assert!(
-            error.starts_with("log filter folkmoot=chatty can't be read"),
-            "{error}"
-        );
     }
 }

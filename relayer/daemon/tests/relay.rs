@@ -39,6 +39,7 @@ mod relay {
     mod releases;
     mod restarts;
     mod rollbacks;
+    mod units;
     mod venture;
     mod venture_endings;
     mod wallets;

@@ -4,6 +4,8 @@
 
 mod graphql;
 pub mod grpc;
+#[doc(hidden)]
+pub mod internal;
 mod parsing;
 mod rest;
 mod router;

@@ -63,7 +63,8 @@ pub(crate) fn lock<G>(
 ///
 /// Allocators keep freed memory for the thread that used it. [`offload`] runs on a different thread each time, so every
 /// thread of the runtime would end up holding enough memory for the largest batch.
-pub(crate) struct DedicatedThreads {
+#[doc(hidden)]
+pub struct DedicatedThreads {
     name: &'static str,
     count: usize,
     /// `None` if the system refused more threads. The work then runs on the caller's.
@@ -154,23 +155,5 @@ impl HeavyLimiter {
             // The request has registered this task's waker.
             futures::pending!();
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
-    async fn a_future_stays_on_its_thread_and_can_use_the_runtime() {
-        let work = async {
-            let before = std::thread::current();
-            tokio::spawn(tokio::task::yield_now()).await.unwrap();
-            (before, std::thread::current())
-        };
-        let task = tokio::spawn(async { DedicatedThreads::new("dedicated", 1).drive(work).await });
-        let (before, after) = task.await.unwrap();
-        assert_eq!(before.name(), Some("dedicated"));
-        assert_eq!(before.id(), after.id());
     }
 }

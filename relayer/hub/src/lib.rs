@@ -22,6 +22,8 @@ mod governance;
 mod hash;
 mod hub;
 mod identity;
+#[doc(hidden)]
+pub mod internal;
 mod metrics;
 mod on_demand;
 mod permissions;

@@ -43,7 +43,7 @@ fn nothing_at(path: &str) -> Refusal {
 }
 
 /// Converts a relayer's error. Unless its type names a rule of the commons, its status decides the rule.
-pub(crate) fn to_refusal(problem: Problem) -> Refusal {
+pub fn to_refusal(problem: Problem) -> Refusal {
     Refusal::from(wire::Problem {
         kind: problem.code.into(),
         title: problem.title,
@@ -65,40 +65,5 @@ impl<R: Relayer + ?Sized> JsonTransport for Untyped<'_, R> {
             let problem = wire::Problem::from(refusal);
             Problem::from_parts(problem.kind, problem.status, problem.detail)
         })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_protocol::intake::ReceiptState;
-    use serde_json::json;
-
-    use super::*;
-
-    struct OnlyJson;
-
-    #[async_trait]
-    impl Relayer for OnlyJson {
-        fn signer(&self, _: &str) -> Option<Arc<dyn Signer>> {
-            None
-        }
-
-        async fn get(&self, path: &str) -> Result<Value, Refusal> {
-            match path {
-                "receipts/r1" => Ok(json!({ "receipt": "r1", "state": "carried" })),
-                _ => Err(Rule::OutOfTurn.because(path)),
-            }
-        }
-    }
-
-    #[tokio::test]
-    async fn the_default_service_uses_the_untyped_methods_and_keeps_their_errors() {
-        let relayer: &dyn Relayer = &OnlyJson;
-        let service = relayer.service();
-        let receipt = service.receipt("r1").await.unwrap();
-        assert_eq!(receipt.state, ReceiptState::Carried);
-        let refusal = to_refusal(service.receipt("r2").await.unwrap_err());
-        assert!(matches!(refusal.rule, Rule::OutOfTurn));
-        assert_eq!(refusal.detail, "receipts/r2");
     }
 }

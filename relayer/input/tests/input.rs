@@ -14,5 +14,6 @@ mod input {
     mod statement_formats;
     mod statements;
     mod text;
+    mod units;
     mod workbooks;
 }

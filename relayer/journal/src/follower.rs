@@ -4,7 +4,7 @@
 //! process can therefore append to the same store, and a restart loses nothing.
 
 mod check;
-mod cursor;
+pub(crate) mod cursor;
 pub(crate) mod diff;
 mod group;
 mod proxies;

@@ -18,6 +18,8 @@ mod event;
 mod follower;
 mod group_cache;
 mod inbox;
+#[doc(hidden)]
+pub mod internal;
 mod model;
 mod notifications;
 mod reader;

@@ -1,5 +1,8 @@
 //! The journal's store appends each event once, in order and permanently.
 
+#[path = "store/units/mod.rs"]
+mod units;
+
 use folkmoot_journal::{Event, JournalError, Row, SqliteStore, Store, verify};
 
 fn events(numbers: std::ops::Range<u64>) -> Vec<Event> {

@@ -34,30 +34,3 @@ pub fn public_address(text: &str) -> Option<Address> {
     let is_routed = address.user().contains(['%', '!', '@', '"']);
     (is_a_name && !is_routed && !PRIVATE.contains(&top)).then_some(address)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_mail_goes_into_a_private_network() {
-        assert!(public_address("ann+coop@mail.example.org").is_some());
-        assert!(public_address("ann@пример.рф").is_some());
-        let private = [
-            "a@localhost",
-            "a@printer.LOCAL",
-            "a@db.internal",
-            "a@db.ｉｎｔｅｒｎａｌ",
-            "a@router.home.arpa",
-            "a@10.0.0.1",
-            "a@[192.168.1.1]",
-            "a@[IPv6:::1]",
-            "a%db.internal@example.org",
-            "a@example.org\r\nBcc: b@example.org",
-            "a@db.internal.",
-        ];
-        for address in private {
-            assert_eq!(public_address(address), None, "{address}");
-        }
-    }
-}

@@ -64,31 +64,12 @@ impl Mail {
 
     /// The name for `EHLO`: the path of the server's URL, the site's public name, or else the sender's domain. Some
     /// providers refuse `localhost` and IP addresses.
-    pub(crate) fn greeting_name(&self, origin: &str) -> String {
+    pub fn greeting_name(&self, origin: &str) -> String {
         let site = Url::parse(origin).ok();
         let public = site.as_ref().and_then(Url::domain);
         (self.server.greeting.as_deref())
             .or(public.filter(|name| name.contains('.')))
             .unwrap_or(self.from.email.domain())
             .to_owned()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_greeting_names_the_site_or_else_the_senders_domain() {
-        for (path, origin, name) in [
-            ("", "https://vote.example.org:8443", "vote.example.org"),
-            ("", "http://localhost:8080", "xn--bckerei-5wa.example"),
-            ("", "http://192.0.2.1", "xn--bckerei-5wa.example"),
-            ("/own.example", "https://vote.example.org", "own.example"),
-        ] {
-            let server = format!("smtp://mail.example.org{path}");
-            let mail = Mail::new(&server, "Club <club@bäckerei.example>").unwrap();
-            assert_eq!(mail.greeting_name(origin), name);
-        }
     }
 }

@@ -86,7 +86,7 @@ impl Letter {
 }
 
 /// The library leaves ASCII as it is, but a mail program would decode a title such as `=?utf-8?q?Hi?=`.
-fn subject_header(subject: &str) -> HeaderValue {
+pub fn subject_header(subject: &str) -> HeaderValue {
     /// Keeps a line within the 76 characters of RFC 2047.
     const CHARACTERS_A_LINE: usize = 9;
     let name = HeaderName::new_from_ascii_str("Subject");
@@ -105,17 +105,4 @@ fn subject_header(subject: &str) -> HeaderValue {
         subject.to_owned(),
         Vec::from_iter(lines).join("\r\n "),
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use lettre::message::header::Headers;
-
-    #[test]
-    fn a_subject_that_looks_encoded_is_encoded() {
-        let mut headers = Headers::new();
-        headers.insert_raw(super::subject_header("=?utf-8?q?Hi?="));
-        let expected = "Subject: =?utf-8?b?PT91dGYtOD9x?=\r\n =?utf-8?b?P0hpPz0=?=\r\n";
-        assert_eq!(headers.to_string(), expected);
-    }
 }

@@ -12,6 +12,7 @@ mod config;
 pub mod confirmation;
 mod edits;
 pub mod health;
+pub mod internal;
 pub mod invitations;
 pub mod joined;
 mod letter;

@@ -28,6 +28,7 @@ pub mod group_names;
 pub mod groups;
 pub mod health;
 pub mod hosting;
+pub mod internal;
 pub mod invitations;
 pub mod ledger_cache;
 pub mod link_vectors;

@@ -17,13 +17,13 @@ const PART_SIZE: usize = 1_024;
 /// seats. An index is used only with the very copy that it was built from.
 static INDEXES: LazyLock<Mutex<HashMap<String, Vec<Arc<Index>>>>> = LazyLock::new(Mutex::default);
 
-struct Index {
+pub struct Index {
     source: Weak<Seats>,
-    parts: Vec<Arc<Part>>,
+    pub parts: Vec<Arc<Part>>,
 }
 
 #[derive(Default)]
-struct Part {
+pub struct Part {
     entries: Vec<Entry>,
     /// The names, one after the other.
     names: String,
@@ -42,7 +42,7 @@ struct Entry {
     line_end: usize,
 }
 
-fn hash_of(name: &str) -> u64 {
+pub fn hash_of(name: &str) -> u64 {
     let mut hasher = DefaultHasher::new();
     name.to_lowercase().hash(&mut hasher);
     hasher.finish()
@@ -78,7 +78,7 @@ impl Part {
         self.entries.len() == seats.len() && self.entries.iter().zip(seats).all(is_same)
     }
 
-    fn count(&self, hash: u64) -> usize {
+    pub fn count(&self, hash: u64) -> usize {
         let later = &self.hashes[self.hashes.partition_point(|other| *other < hash)..];
         later.iter().take_while(|other| **other == hash).count()
     }
@@ -93,7 +93,7 @@ impl Part {
     }
 
     /// Scans for the longest word, and then checks the others only in the names that have it.
-    fn matching(&self, words: &[String]) -> Vec<SeatId> {
+    pub fn matching(&self, words: &[String]) -> Vec<SeatId> {
         let Some(longest) = words.iter().max_by_key(|word| word.len()) else {
             return self.entries.iter().map(|entry| entry.seat).collect();
         };
@@ -136,7 +136,7 @@ impl Index {
     }
 
     /// Shares the parts of earlier indexes that are still right.
-    fn new(seats: &Arc<Seats>, earlier: &[Arc<Self>]) -> Self {
+    pub fn new(seats: &Arc<Seats>, earlier: &[Arc<Self>]) -> Self {
         let all = Vec::from_iter(seats.iter());
         let parts = all.chunks(PART_SIZE).enumerate().map(|(place, seats)| {
             let mut known = earlier.iter().filter_map(|index| index.parts.get(place));
@@ -173,65 +173,4 @@ pub fn search<'g>(group: &'g Group, query: &Query) -> impl Iterator<Item = &'g S
     let parts = Index::of(group).parts.clone().into_iter();
     let found = parts.flat_map(move |part| part.matching(query.words()));
     found.filter_map(|seat| group.state.seats.get(seat))
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_api::msg::Standing;
-    use folkmoot_api::wallet::Holder;
-
-    use super::*;
-
-    fn seats(count: u32, edit: impl Fn(&mut SeatView)) -> Arc<Seats> {
-        let seat = |number| {
-            let mut seat = SeatView {
-                seat: SeatId(number),
-                name: format!("Anna Núñez {number}"),
-                holder: Holder::person(Vec::new()),
-                standing: Standing::Core,
-                weight: 1,
-                since: 0,
-                revision: 0,
-                link: None,
-                announced_weight: None,
-                dropping: Vec::new(),
-                offered: Vec::new(),
-                left_at: None,
-            };
-            edit(&mut seat);
-            seat
-        };
-        Arc::new(Seats::from(Vec::from_iter((1..=count).map(seat))))
-    }
-
-    #[test]
-    fn an_index_agrees_with_a_scan_and_rebuilds_only_the_parts_that_changed() {
-        let before = Arc::new(Index::new(&seats(4_000, |_| ()), &[]));
-        let changed = seats(4_001, |seat| match seat.seat.0 {
-            5 => seat.name = "ANNA NÚÑEZ 4001".to_owned(),
-            3_000 => seat.left_at = Some(1),
-            _ => {}
-        });
-        let after = Index::new(&changed, &[Arc::clone(&before)]);
-        let pairs = before.parts.iter().zip(&after.parts);
-        let shared = Vec::from_iter(pairs.map(|(old, new)| Arc::ptr_eq(old, new)));
-        assert_eq!(shared, [false, true, false, false]);
-        for (name, members) in [
-            ("anna núñez 4001", 2),
-            ("Anna Núñez 3000", 0),
-            ("Anna Núñez 5", 0),
-        ] {
-            let counts = after.parts.iter().map(|part| part.count(hash_of(name)));
-            assert_eq!(counts.sum::<usize>(), members, "{name}");
-        }
-        for typed in ["", "n", "102 NUNEZ", "4001", "1anna", "zoe"] {
-            let query = Query::new(typed);
-            let found = after
-                .parts
-                .iter()
-                .flat_map(|part| part.matching(query.words()));
-            let scanned = changed.iter().filter(|seat| query.matches(&[&seat.name]));
-            assert!(found.eq(scanned.map(|seat| seat.seat)), "{typed}");
-        }
-    }
 }

@@ -30,7 +30,7 @@ impl Query {
     }
 
     /// Returns the words, each already [`simplified`].
-    pub(crate) fn words(&self) -> &[String] {
+    pub fn words(&self) -> &[String] {
         &self.0
     }
 
@@ -95,40 +95,8 @@ pub fn simplified(text: &str) -> String {
     all
 }
 
-fn normalised(text: &str) -> String {
+pub fn normalised(text: &str) -> String {
     // Only these marks are accents. Those of other scripts are often vowels.
     let is_accent = |mark: &char| ('\u{300}'..='\u{36f}').contains(mark);
     folded(text).nfd().filter(|one| !is_accent(one)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn skipping_ascii_words_gives_the_same_text() {
-        for text in [
-            "Ann’s VAN",
-            "ΟΔΟΣ Σ ΟΔΟΣ A",
-            "A \u{301}B\nStraße İ",
-            "한글 OK",
-        ] {
-            assert_eq!(simplified(text), normalised(text));
-        }
-    }
-
-    #[test]
-    fn words_match_in_any_order_without_case_or_accents() {
-        let texts = ["Welcome José Núñez", "He drives Ann’s electric van"];
-        for (typed, is_match) in [
-            ("jose", true),
-            ("NUÑEZ van", true),
-            (" van  electric ", true),
-            ("ann's", true),
-            ("", true),
-            ("van diesel", false),
-        ] {
-            assert_eq!(Query::new(typed).matches(&texts), is_match, "{typed}");
-        }
-    }
 }

@@ -13,6 +13,8 @@ mod error;
 mod file_checks;
 pub mod genesis;
 mod home;
+#[doc(hidden)]
+pub mod internal;
 mod keys;
 #[doc(hidden)]
 pub mod mail;

@@ -29,8 +29,11 @@ impl SetupLink {
         Self::write(home, url, &format!("{}-{expires}", random_hex(24)))
     }
 
+    /// Internal: public for the tests.
+    ///
     /// Keeps a link that still works, at the site's current address, or else makes a new one.
-    pub(crate) fn keep_or_renew(home: &SiteHome, url: &str) -> Result<Self, SiteError> {
+    #[doc(hidden)]
+    pub fn keep_or_renew(home: &SiteHome, url: &str) -> Result<Self, SiteError> {
         match Self::read(home, SystemClock.now()) {
             Some(link) => Self::write(home, url, link.token()),
             None => Self::renew(home, url),
@@ -48,15 +51,20 @@ impl SetupLink {
         Ok(Self(link))
     }
 
+    /// Internal: public for the tests.
+    ///
     /// The link, unless it was used or has expired.
-    fn read(home: &SiteHome, now: u64) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn read(home: &SiteHome, now: u64) -> Option<Self> {
         let text = std::fs::read_to_string(home.setup_link_file()).ok()?;
         let link = Self(text.trim().to_owned());
         let (_, expires) = link.token().rsplit_once('-')?;
         (now < expires.parse().ok()?).then_some(link)
     }
 
-    fn token(&self) -> &str {
+    /// Internal: public for the tests.
+    #[doc(hidden)]
+    pub fn token(&self) -> &str {
         self.0.rsplit('/').next().unwrap_or_default()
     }
 }
@@ -184,29 +192,5 @@ impl Host for SiteHost {
             .map_err(|error| error.to_string())?;
         *current = settings;
         Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_daemon::config::Home;
-
-    use super::*;
-
-    #[test]
-    fn a_link_expires_and_a_new_one_replaces_it() {
-        let folder = tempfile::tempdir().unwrap();
-        let home = SiteHome::new(Home::find(Some(folder.path())).unwrap());
-        let first = SetupLink::renew(&home, "http://localhost:1").unwrap();
-        let moved = SetupLink::keep_or_renew(&home, "https://a.example").unwrap();
-        assert_eq!(
-            moved.url(),
-            format!("https://a.example/setup/{}", first.token())
-        );
-        let expires: u64 = first.token().rsplit('-').next().unwrap().parse().unwrap();
-        assert!(SetupLink::read(&home, expires - 1).is_some());
-        assert!(SetupLink::read(&home, expires).is_none());
-        SetupLink::renew(&home, "https://a.example").unwrap();
-        assert_ne!(SetupLink::read(&home, 0).unwrap().token(), first.token());
     }
 }

@@ -45,17 +45,3 @@ impl FromStr for &'static Story {
         found.ok_or_else(|| UnknownStory(word.to_owned()))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_story_is_found_by_its_name() {
-        for story in Story::all() {
-            assert_eq!(story.name.parse::<&Story>().unwrap().name, story.name);
-        }
-        let error = "barbecue".parse::<&Story>().unwrap_err();
-        assert_eq!(error.to_string(), "there is no story \"barbecue\"");
-    }
-}

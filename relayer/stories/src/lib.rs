@@ -19,6 +19,8 @@ mod error;
 pub mod fellowship;
 pub mod food_coop;
 mod host;
+#[doc(hidden)]
+pub mod internal;
 pub mod joint_venture;
 mod narration;
 mod people;

@@ -11,7 +11,7 @@ mod group_code;
 mod links;
 mod local_client;
 mod metrics;
-mod middleware;
+pub(crate) mod middleware;
 mod openapi;
 mod orders;
 mod probes;

@@ -228,14 +228,14 @@ settings! {
 }
 
 /// Every top-level setting.
-pub(super) fn all_settings() -> impl Iterator<Item = &'static Setting> {
+pub fn all_settings() -> impl Iterator<Item = &'static Setting> {
     // `groups` is the last of `SETTINGS`, and has to stay last in a file.
     let (plain, tables) = SETTINGS.split_at(SETTINGS.len() - 1);
     plain.iter().chain(OPTION_SETTINGS).chain(tables)
 }
 
 /// Returns the defaults as TOML. `nodes` has none, because a relayer must not guess its node.
-pub(super) fn defaults() -> String {
+pub fn defaults() -> String {
     let defaults = all_settings().filter(|setting| setting.absent == Absent::Default);
     defaults
         .map(|setting| format!("{} = {}\n", setting.key, setting.value))

@@ -101,7 +101,7 @@ const MOVED_ELSEWHERE: &[(&str, &str)] = &[
 ];
 
 /// Repeats each directive of a filter for the moved modules that it used to cover.
-pub(super) fn with_moved_modules(filter: &str) -> String {
+pub fn with_moved_modules(filter: &str) -> String {
     let mut directives: Vec<_> = filter.split(',').map(split_target).collect();
     // Of two directives with the same target the later one wins. So the copies go from general to specific, and the filter
     // as written comes last.
@@ -134,35 +134,4 @@ fn new_paths(target: &str) -> Vec<&'static str> {
     };
     let covered = MOVED.iter().filter(|(old, _)| old.starts_with(module));
     covered.map(|(_, new)| *new).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_directive_covers_the_modules_that_moved() {
-        for (filter, added) in [
-            ("warn,folkmoot_daemon=debug", "folkmoot_engine=debug,"),
-            ("folkmoot_daemon", "folkmoot_engine,"),
-            ("folkmoot_daemon[duty]=info", "folkmoot_engine[duty]=info,"),
-            ("folkmoot_daemon::peers=off", "folkmoot_engine::peers=off,"),
-            ("folkmoot_pages::told=off", "folkmoot_mail::outbox=off,"),
-            ("warn,folkmoot=info,folkmoot_hub=debug", ""),
-            ("", ""),
-        ] {
-            assert_eq!(with_moved_modules(filter), format!("{added}{filter}"));
-        }
-    }
-
-    #[test]
-    fn the_more_specific_directive_still_wins() {
-        let filter = "folkmoot_daemon::relay::sight=off,folkmoot_daemon::relay=debug";
-        let parsed = crate::log::filter(filter).unwrap().to_string();
-        let has = |directive: &str| parsed.split(',').any(|one| one == directive);
-        assert!(has("folkmoot_engine::scheduler=debug"), "{parsed}");
-        assert!(has("folkmoot_engine::follower=off"), "{parsed}");
-        assert!(!has("folkmoot_engine::follower=debug"), "{parsed}");
-        assert!(!parsed.contains("folkmoot_engine::jobs"), "{parsed}");
-    }
 }

@@ -107,7 +107,7 @@ pub(crate) async fn handle_request(
 }
 
 /// Whether the work of a request grows with the data, or with what the caller asks for.
-fn is_heavy(method: &Method, path: &str) -> bool {
+pub fn is_heavy(method: &Method, path: &str) -> bool {
     match path.rsplit('/').next().unwrap_or_default() {
         "graphql" | "feed" | "commands" => true,
         "me" | "stream" => false,
@@ -142,19 +142,5 @@ async fn with_etag(response: Response, if_none_match: Option<HeaderValue>) -> Re
             Response::from_parts(head, axum::body::Body::from(body)),
         )
             .into_response(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Method, is_heavy};
-
-    #[test]
-    fn head_is_limited_like_get() {
-        for method in [Method::GET, Method::HEAD] {
-            assert!(is_heavy(&method, "/api/v1/resources"), "{method}");
-            assert!(!is_heavy(&method, "/api/v1/events/stream"), "{method}");
-        }
-        assert!(!is_heavy(&Method::POST, "/api/v1/resources"));
     }
 }

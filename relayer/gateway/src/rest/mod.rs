@@ -7,7 +7,7 @@ mod extract;
 mod federation;
 mod governance;
 mod identity;
-mod middleware;
+pub(crate) mod middleware;
 mod registry;
 mod response;
 mod strict;

@@ -28,7 +28,9 @@ pub struct Address {
     pub(super) kind: Kind,
     pub(super) uses_tls: bool,
     pub(super) servers: Vec<String>,
-    pub(super) login: Option<(String, SecretString)>,
+    /// Internal: public for the tests.
+    #[doc(hidden)]
+    pub login: Option<(String, SecretString)>,
 }
 
 impl FromStr for Address {
@@ -72,46 +74,5 @@ impl FromStr for Address {
             servers,
             login,
         })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use secrecy::ExposeSecret;
-
-    use super::*;
-
-    #[test]
-    fn a_url_has_servers_a_login_and_a_mechanism() {
-        let address: Address = "kafka+tls://icn:p%40ss:@a:9093,b:9093?sasl=plain"
-            .parse()
-            .unwrap();
-        assert!(!format!("{address:?}").contains("p@ss"));
-        let (user, password) = address.login.unwrap();
-        assert_eq!((&*user, password.expose_secret()), ("icn", "p@ss:"));
-        assert_eq!(address.servers, ["a:9093", "b:9093"]);
-        assert_eq!(address.kind, Kind::Kafka(Mechanism::Plain));
-        let is_safe = |url: &str| url.parse::<Address>().unwrap().uses_tls;
-        assert_eq!(
-            ["nats://a", "tls://a", "kafka://a", "kafka+tls://a"].map(is_safe),
-            [false, true, false, true]
-        );
-    }
-
-    #[test]
-    fn an_invalid_url_is_rejected_with_a_reason() {
-        for (url, expected) in [
-            ("amqp://a:1", "to start with"),
-            ("a:1", "to start with"),
-            ("kafka://", "HOST:PORT"),
-            ("kafka://a:1,", "HOST:PORT"),
-            ("nats://secret@a:1", "USER:PASSWORD"),
-            ("nats://a:1?sasl=plain", "no options"),
-            ("kafka://icn:secret@a:1?sasl=plain", "kafka+tls://"),
-            ("kafka+tls://a:1?sasl=gssapi", "sasl=scram-sha-512"),
-        ] {
-            let said = url.parse::<Address>().unwrap_err();
-            assert!(said.contains(expected), "{url}: {said}");
-        }
     }
 }

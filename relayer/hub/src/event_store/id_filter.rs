@@ -6,7 +6,8 @@ use uuid::Uuid;
 const WORDS: usize = 1 << 19;
 
 /// Its size is fixed, so a longer log costs more queries and no more memory.
-pub(super) struct IdFilter(Vec<u64>);
+#[doc(hidden)]
+pub struct IdFilter(Vec<u64>);
 
 impl Default for IdFilter {
     fn default() -> Self {
@@ -31,24 +32,5 @@ impl IdFilter {
     pub fn may_contain(&self, id: Uuid) -> bool {
         let (word, bits) = bits_of(id);
         self.0[word] & bits == bits
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn finds_every_inserted_id_and_few_others() {
-        let id = |nth: u32| Uuid::new_v5(&Uuid::nil(), &nth.to_be_bytes());
-        let mut filter = IdFilter::default();
-        (0..20_000).for_each(|nth| filter.insert(id(nth)));
-        assert!((0..20_000).all(|nth| filter.may_contain(id(nth))));
-        assert!(
-            (20_000..40_000)
-                .filter(|nth| filter.may_contain(id(*nth)))
-                .count()
-                < 5
-        );
     }
 }

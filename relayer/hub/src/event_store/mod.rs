@@ -9,7 +9,7 @@ mod commit;
 mod draft;
 mod eligibility;
 mod entry;
-mod id_filter;
+pub(crate) mod id_filter;
 mod index;
 mod limits;
 mod log;

@@ -195,21 +195,3 @@ fn http_client(authorities: &[u8]) -> reqwest::Result<reqwest::Client> {
         .fold(builder, reqwest::ClientBuilder::add_root_certificate)
         .build()
 }
-
-#[cfg(test)]
-mod tests {
-    use sqlx::migrate::MigrateError;
-
-    use super::*;
-
-    #[test]
-    fn a_connection_that_is_lost_during_a_migration_is_waited_for() {
-        let failed = |error| {
-            let error = sqlx::Error::Migrate(Box::new(error));
-            OpenError::Database(DatabaseError::Sql(error))
-        };
-        let lost = sqlx::Error::Io(std::io::ErrorKind::ConnectionReset.into());
-        assert!(failed(MigrateError::ExecuteMigration(lost, 2)).is_retry());
-        assert!(!failed(MigrateError::VersionMissing(99)).is_retry());
-    }
-}

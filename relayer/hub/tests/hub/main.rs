@@ -25,3 +25,4 @@ mod storage;
 mod tables;
 mod tampering;
 mod topics;
+mod units;

@@ -6,18 +6,20 @@ use serde::{Deserialize, Serialize};
 
 /// A sample of the blocks that were read. It gets sparser with age.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Cursor {
-    pub(crate) chain: String,
+#[doc(hidden)]
+pub struct Cursor {
+    pub chain: String,
     /// Oldest first.
-    pub(crate) marks: Vec<Checkpoint>,
+    pub marks: Vec<Checkpoint>,
 }
 
 /// A block that was read.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Checkpoint {
-    pub(crate) height: u64,
-    pub(crate) hash: String,
-    pub(crate) at: u64,
+#[doc(hidden)]
+pub struct Checkpoint {
+    pub height: u64,
+    pub hash: String,
+    pub at: u64,
 }
 
 impl KnownBlocks for Cursor {
@@ -39,7 +41,7 @@ impl Cursor {
 
     /// Records the next block. A checkpoint is dropped once its neighbours are close together for their age, so there
     /// are never more than a few dozen.
-    pub(crate) fn advance(&mut self, checkpoint: Checkpoint) {
+    pub fn advance(&mut self, checkpoint: Checkpoint) {
         let head = checkpoint.height;
         self.marks.push(checkpoint);
         let is_close = |three: &[Checkpoint]| {
@@ -47,38 +49,6 @@ impl Cursor {
         };
         while let Some(place) = self.marks.windows(3).position(is_close) {
             self.marks.remove(place + 1);
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_few_markers_cover_a_long_history() {
-        let mut cursor = Cursor {
-            chain: String::new(),
-            marks: Vec::new(),
-        };
-        for height in 1..=100_000 {
-            cursor.advance(Checkpoint {
-                height,
-                hash: String::new(),
-                at: 0,
-            });
-        }
-        assert!(cursor.marks.len() < 40, "{}", cursor.marks.len());
-        for back in [1, 10, 1_000, 40_000] {
-            let below = cursor
-                .marks
-                .iter()
-                .rev()
-                .find(|checkpoint| checkpoint.height <= 100_000 - back);
-            assert!(
-                100_000 - below.unwrap().height <= 2 * back,
-                "{back}: {below:?}"
-            );
         }
     }
 }

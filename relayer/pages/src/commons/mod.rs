@@ -5,7 +5,7 @@ pub(crate) mod account;
 mod audit_trail;
 mod booking;
 mod borrowers;
-mod calendar;
+pub(crate) mod calendar;
 mod context;
 mod detail;
 mod display;

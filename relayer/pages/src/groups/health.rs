@@ -180,7 +180,8 @@ fn is_near_deadlock(proposal: &Proposal, now: u64) -> bool {
 /// The number of seats that have each weight.
 type Weights = BTreeMap<u64, u32>;
 
-fn count_weights(all: impl IntoIterator<Item = u64>) -> Weights {
+#[doc(hidden)]
+pub fn count_weights(all: impl IntoIterator<Item = u64>) -> Weights {
     let mut weights = Weights::new();
     for weight in all.into_iter().filter(|weight| *weight > 0) {
         *weights.entry(weight).or_default() += 1;
@@ -238,7 +239,7 @@ fn least_count(most: u32, is_enough: impl Fn(u32) -> bool) -> Option<u32> {
 
 /// Returns how many of the largest seats can reach the quorum, and how many can pass a proposal however the others
 /// vote.
-fn fewest(rule: &Rule, weights: &Weights) -> [Option<u32>; 2] {
+pub fn fewest(rule: &Rule, weights: &Weights) -> [Option<u32>; 2] {
     let seats = weights.values().sum();
     let electorate = Electorate {
         weight: weight_of_largest(weights, seats),
@@ -360,28 +361,4 @@ fn largest<K: Ord>(parts: impl IntoIterator<Item = (K, u128)>) -> Option<(K, u12
     }
     let (whose, sum) = sums.into_iter().min_by_key(|(_, sum)| Reverse(*sum))?;
     (all > 0).then_some((whose, sum, all))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_heaviest_seats_are_counted_first() {
-        let table = [
-            (Rule::majority(), vec![1; 50], [25, 26]),
-            (Rule::majority(), vec![4, 50], [1, 1]),
-            (Rule::double_majority(), vec![4, 50], [1, 2]),
-            (Rule::consensus(), vec![1; 8], [4, 8]),
-            (Rule::consensus_minus_one(), vec![1; 8], [4, 7]),
-        ];
-        for (rule, weights, expected) in table {
-            assert_eq!(
-                fewest(&rule, &count_weights(weights)),
-                expected.map(Some),
-                "{rule:?}"
-            );
-        }
-        assert_eq!(fewest(&Rule::majority(), &Weights::new()), [None, None]);
-    }
 }

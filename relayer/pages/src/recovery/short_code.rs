@@ -27,7 +27,7 @@ impl Expiring for NewKey {
 }
 
 /// Returns a key's code, such as `7KQ2-M9XD-04TB`.
-pub(crate) fn short_code(wallet: &Wallet) -> String {
+pub fn short_code(wallet: &Wallet) -> String {
     let hash = Sha256::digest(wallet.key().to_ascii_lowercase());
     let characters = hash
         .iter()
@@ -38,7 +38,7 @@ pub(crate) fn short_code(wallet: &Wallet) -> String {
 }
 
 /// Reads a code as somebody who heard it would type it.
-fn normalised(typed: &str) -> String {
+pub fn normalised(typed: &str) -> String {
     let characters = typed.chars().filter(char::is_ascii_alphanumeric);
     let characters = characters.map(|character| match character.to_ascii_uppercase() {
         'O' => '0',
@@ -75,19 +75,4 @@ pub(crate) async fn find(req: &RequestContext, typed: &str) -> Result<Option<Wal
     Ok(found
         .map(|key| key.0)
         .filter(|wallet| normalised(&short_code(wallet)) == code))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_code_is_read_however_it_was_written_down() {
-        assert_eq!(normalised(" 7kq2 m9xd–o4tl\n"), "7KQ2M9XD04T1");
-        let code = short_code(&Wallet::Ethereum("0xAB".into()));
-        assert_eq!(
-            (code.len(), &code),
-            (14, &short_code(&Wallet::Ethereum("0xab".into())))
-        );
-    }
 }

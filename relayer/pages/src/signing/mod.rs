@@ -12,7 +12,7 @@ pub(crate) mod deciders;
 pub(crate) mod demo_key;
 pub(crate) mod member_list;
 pub(crate) mod prepare;
-mod proposing;
+pub(crate) mod proposing;
 pub(crate) mod request;
 mod require;
 pub(crate) mod screens;

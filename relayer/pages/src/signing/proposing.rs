@@ -83,7 +83,7 @@ pub(crate) async fn amend(
 }
 
 /// `levels` counts the links between the member's own group and `group`. The contract passes an amendment up only one.
-fn amendment(
+pub fn amendment(
     levels: usize,
     group: &str,
     proposal: ProposalId,
@@ -103,27 +103,4 @@ fn amendment(
 async fn prepare(req: &RequestContext, home: &Group, act: ExecuteMsg, name: &str) -> Reply {
     let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
     order(req, home, wallet, act, name.to_owned(), Vec::new()).await
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_api::msg::Text;
-
-    use super::*;
-
-    #[test]
-    fn an_amendment_from_a_member_group_opens_no_second_proposal() {
-        let spec = ProposalSpec {
-            title: "Grill".into(),
-            text: Text::None,
-            actions: Vec::new(),
-            parties: Vec::new(),
-        };
-        let act = amendment(1, "above", ProposalId(1), spec.clone());
-        assert!(
-            matches!(act, Some(ExecuteMsg::AmendUpstream { .. })),
-            "{act:?}"
-        );
-        assert!(amendment(2, "above", ProposalId(1), spec).is_none());
-    }
 }

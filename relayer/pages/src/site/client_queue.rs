@@ -9,7 +9,7 @@ use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
 use super::client_addr::KnownMember;
 
 /// Requests of one address that may be queued. This is half of the default `max_requests_at_once`.
-const MAX_QUEUED: usize = 100;
+pub const MAX_QUEUED: usize = 100;
 
 /// An address, and the signed-in member at that address if there is one.
 type Client = (IpAddr, Option<KnownMember>);
@@ -35,8 +35,11 @@ impl ClientQueues {
         self.enter_as(address, None).await
     }
 
+    /// Internal: public for the tests.
+    ///
     /// Like [`Self::enter`], but a signed-in member has a queue of their own, because a meeting may share one address.
-    pub(super) async fn enter_as(
+    #[doc(hidden)]
+    pub async fn enter_as(
         &self,
         address: Option<IpAddr>,
         member: Option<KnownMember>,
@@ -58,33 +61,5 @@ impl ClientQueues {
         let queue = known.upgrade().unwrap_or_default();
         *known = Arc::downgrade(&queue);
         Ok(queue)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use futures::FutureExt;
-
-    use super::*;
-
-    #[test]
-    fn an_address_waits_only_for_itself_and_is_refused_when_its_queue_is_full() {
-        let queues = ClientQueues::default();
-        let [flooder, member] = [1, 2].map(|last| Some(IpAddr::from([192, 0, 2, last])));
-        let enter = |address| queues.enter(address).now_or_never();
-        let turn = enter(flooder).unwrap().unwrap();
-        let mut waiting: Vec<_> = (1..MAX_QUEUED)
-            .map(|_| Box::pin(queues.enter(flooder)))
-            .collect();
-        assert!(waiting.iter_mut().all(|one| one.now_or_never().is_none()));
-        assert_eq!(
-            enter(flooder).unwrap().unwrap_err().to_string(),
-            "192.0.2.1 has 100 requests waiting, which is the limit"
-        );
-        assert!(enter(member).unwrap().is_ok());
-        let signed_in = queues.enter_as(flooder, Some(KnownMember(1)));
-        assert!(signed_in.now_or_never().unwrap().is_ok());
-        drop(turn);
-        assert!(waiting.remove(0).now_or_never().unwrap().is_ok());
     }
 }

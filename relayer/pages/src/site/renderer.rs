@@ -52,7 +52,7 @@ impl Renderer {
 ///
 /// `permits` are released when the future first waits. A page may then be waiting for a block, or hold a database
 /// connection that votes need, so it must neither keep others waiting nor queue again.
-pub(crate) async fn poll_on_blocking_threads<T: Send + 'static>(
+pub async fn poll_on_blocking_threads<T: Send + 'static>(
     future: impl Future<Output = T> + Send + 'static,
     permits: impl Send + 'static,
 ) -> Option<T> {
@@ -134,24 +134,5 @@ impl Wake for Woken {
             Some(thread) => thread.unpark(),
             None => self.task.notify_one(),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn no_step_runs_on_the_async_thread_and_a_waiting_page_holds_no_permit() {
-        let threads = Arc::new(Semaphore::new(1));
-        let permit = Arc::clone(&threads).acquire_owned().await;
-        let page = async move {
-            let before = thread::current().id();
-            assert_eq!(threads.available_permits(), 0);
-            drop(threads.acquire().await);
-            [before, thread::current().id()]
-        };
-        let used = poll_on_blocking_threads(page, permit).await.unwrap();
-        assert!(!used.contains(&thread::current().id()));
     }
 }

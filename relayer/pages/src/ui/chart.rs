@@ -35,12 +35,13 @@ struct Label {
 /// A step chart of an amount over time, with labelled axes.
 #[derive(Template)]
 #[template(path = "components/step_chart.html")]
-pub(crate) struct StepChart {
+#[doc(hidden)]
+pub struct StepChart {
     description: String,
     /// The outline, in a box that is [`WIDTH`] wide and 100 high.
-    line: String,
+    pub line: String,
     /// The labels of the top, the middle and the bottom.
-    amounts: [String; 3],
+    pub amounts: [String; 3],
     first: String,
     last: String,
 }
@@ -49,7 +50,7 @@ impl askama::filters::HtmlSafe for StepChart {}
 
 impl StepChart {
     /// Draws `(time, level)` pairs, oldest first, up to `now`. Returns `None` if there are none.
-    pub(crate) fn new(
+    pub fn new(
         description: String,
         levels: &[(u64, Uint256)],
         highest: Uint256,
@@ -85,7 +86,7 @@ impl StepChart {
 }
 
 /// Returns the smallest round, even number that is at least `level`, so that half of it is a round label too.
-fn round_up(level: Uint256) -> Uint256 {
+pub fn round_up(level: Uint256) -> Uint256 {
     let digits = level.to_string().len() as u32;
     let unit = Uint256::new(10).saturating_pow(digits - 1);
     let steps = [1, 2, 3, 4, 6, 8, 10].map(|step| unit.saturating_mul(Uint256::new(step)));
@@ -95,7 +96,7 @@ fn round_up(level: Uint256) -> Uint256 {
 }
 
 /// Draws each run of dark modules as a line that is one module thick.
-fn qr_path(code: &QrCode) -> String {
+pub fn qr_path(code: &QrCode) -> String {
     let mut path = String::new();
     for y in 0..code.size() {
         let row = Vec::from_iter((0..code.size()).map(|x| code.get_module(x, y)));
@@ -154,58 +155,5 @@ impl Figure {
             path: qr_path(&code),
             labels: Vec::new(),
         })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_lines_of_a_qr_code_cover_exactly_its_dark_modules() {
-        let code = QrCode::encode_text("https://example.org/join/1#secret", QrCodeEcc::Medium);
-        let code = code.unwrap();
-        let path = qr_path(&code).replace('h', ",h").replace('m', ",m");
-        let rows = Vec::from_iter(path.split('M').skip(1));
-        assert_eq!(rows.len(), code.size().unsigned_abs() as usize);
-        for (y, row) in (0..).zip(rows) {
-            let mut commands = row.split(',');
-            assert_eq!(commands.next().unwrap(), format!("4 {}.5", y + 4));
-            let drawn = commands.flat_map(|command| {
-                let length = command[1..].trim_end_matches(" 0").parse().unwrap();
-                std::iter::repeat_n(command.starts_with('h'), length)
-            });
-            assert!(drawn.eq((0..code.size()).map(|x| code.get_module(x, y))));
-        }
-    }
-
-    #[test]
-    fn the_top_of_a_chart_is_round_and_even() {
-        for (level, top) in [
-            (0, 2),
-            (3, 4),
-            (1_000, 1_000),
-            (2_600, 3_000),
-            (8_001, 10_000),
-        ] {
-            assert_eq!(round_up(Uint256::new(level)), Uint256::new(top));
-        }
-        assert_eq!(round_up(Uint256::MAX), Uint256::MAX);
-    }
-
-    #[test]
-    fn a_chart_keeps_the_last_level_of_each_column() {
-        let levels = [(0, 10), (0, 400), (50, 100)].map(|(at, level)| (at, Uint256::new(level)));
-        let chart = StepChart::new(
-            String::new(),
-            &levels,
-            Uint256::new(400),
-            100,
-            |it| it.to_string(),
-            |at| at.to_string(),
-        );
-        let chart = chart.unwrap();
-        assert_eq!(chart.line, "M0 0.0H285V75.0H600");
-        assert_eq!(chart.amounts, ["400", "200", "0"]);
     }
 }

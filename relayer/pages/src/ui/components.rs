@@ -59,8 +59,9 @@ pub(crate) struct Link {
 /// A logo, or else initials on a colour that follows from the name. Screen readers skip it, so show the name next to it.
 #[derive(Debug, Clone, Template)]
 #[template(path = "components/avatar.html")]
-pub(crate) struct Avatar {
-    initials: String,
+#[doc(hidden)]
+pub struct Avatar {
+    pub initials: String,
     colour: usize,
     is_group: bool,
     is_large: bool,
@@ -68,7 +69,7 @@ pub(crate) struct Avatar {
 }
 
 impl Avatar {
-    pub(crate) fn person(name: &str) -> Self {
+    pub fn person(name: &str) -> Self {
         let words = name.split_whitespace();
         let initials = words.filter_map(|word| word.chars().find(|one| one.is_alphanumeric()));
         Self {
@@ -150,15 +151,16 @@ impl Chip {
 /// A bar of coloured parts with an optional pass mark. Screen readers skip it, so give the figures in words too.
 #[derive(Debug, Clone, Template)]
 #[template(path = "components/bar.html")]
-pub(crate) struct Bar {
+#[doc(hidden)]
+pub struct Bar {
     /// The CSS class, start and width of each part, in percent.
-    parts: Vec<(&'static str, f64, f64)>,
-    mark: Option<f64>,
+    pub parts: Vec<(&'static str, f64, f64)>,
+    pub mark: Option<f64>,
 }
 
 impl Bar {
     /// Takes each part's CSS class (`yes`, `no` or `abstain`) and its size out of `whole`.
-    pub(crate) fn new(parts: &[(&'static str, u128)], whole: u128) -> Self {
+    pub fn new(parts: &[(&'static str, u128)], whole: u128) -> Self {
         let mut end = 0.0;
         let parts = parts.iter().filter(|(_, size)| *size > 0);
         let parts = parts.map(|(class, size)| {
@@ -172,7 +174,7 @@ impl Bar {
         }
     }
 
-    pub(crate) fn with_mark(self, part: u128, whole: u128) -> Self {
+    pub fn with_mark(self, part: u128, whole: u128) -> Self {
         Self {
             mark: Some(percent(part, whole)),
             ..self
@@ -294,27 +296,3 @@ impl HtmlSafe for Bar {}
 impl HtmlSafe for ProposalCard {}
 impl HtmlSafe for Timeline {}
 impl HtmlSafe for EmptyState {}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn initials_skip_punctuation_and_markup() {
-        for (name, initials) in [
-            ("Maya Okafor", "MO"),
-            ("élodie", "É"),
-            ("<b> & “Sons” Ltd", "BS"),
-            ("", ""),
-        ] {
-            assert_eq!(Avatar::person(name).initials, initials);
-        }
-    }
-
-    #[test]
-    fn a_bar_leaves_out_empty_parts_and_never_overflows() {
-        let bar = Bar::new(&[("yes", 3), ("abstain", 0), ("no", 2)], 4);
-        assert_eq!(bar.parts, [("yes", 0.0, 75.0), ("no", 75.0, 25.0)]);
-        assert_eq!(Bar::new(&[], 0).with_mark(0, 0).mark, Some(0.0));
-    }
-}

@@ -1,9 +1,9 @@
 //! The frame, components and forms that screens are made of. Their markup is in `templates/`.
 
 mod address;
-mod chart;
+pub(crate) mod chart;
 mod checkboxes;
-mod components;
+pub(crate) mod components;
 mod control;
 mod export;
 mod field;
@@ -22,7 +22,7 @@ mod page;
 mod pagination;
 mod payment_details;
 mod picker;
-mod prose;
+pub(crate) mod prose;
 mod sentence;
 pub(crate) mod sizes;
 mod suspension;

@@ -10,7 +10,8 @@ const MAX_NAME_WORDS: usize = 4;
 
 #[derive(Default, Template)]
 #[template(path = "components/prose.html")]
-pub(crate) struct Prose(Vec<Piece>);
+#[doc(hidden)]
+pub struct Prose(Vec<Piece>);
 
 impl askama::filters::HtmlSafe for Prose {}
 
@@ -24,7 +25,7 @@ enum Piece {
 
 impl Prose {
     /// Shows every character of a text, and turns URLs into links. Use this for text that members vote on.
-    pub(crate) fn plain(text: &str) -> Self {
+    pub fn plain(text: &str) -> Self {
         let mut prose = Self(vec![Piece::Markup("<p>")]);
         prose.push_text(&visible(text, true), &|_| false);
         prose.0.push(Piece::Markup("</p>"));
@@ -32,7 +33,7 @@ impl Prose {
     }
 
     /// Formats Markdown's emphasis, code, lists and quotations, and `@` before a name that `is_member` accepts.
-    pub(crate) fn formatted(text: &str, is_member: &dyn Fn(&str) -> bool) -> Self {
+    pub fn formatted(text: &str, is_member: &dyn Fn(&str) -> bool) -> Self {
         let (text, mut prose, mut pending) = (visible(text, true), Self::default(), String::new());
         let mut events = Parser::new(&text).into_offset_iter();
         while let Some((event, range)) = events.next() {
@@ -133,58 +134,4 @@ fn tags(tag: TagEnd) -> Option<(&'static str, &'static str)> {
         TagEnd::Item => ("<li>", "</li>"),
         _ => return None,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn inner(prose: &Prose) -> String {
-        let html = prose.to_string();
-        let (_, inner) = html.split_once('>').unwrap();
-        inner.trim_end().strip_suffix("</div>").unwrap().to_owned()
-    }
-
-    #[test]
-    fn a_comment_has_formatting_links_and_mentions_but_no_markup_of_its_own() {
-        let link =
-            r#"<a href="https://a.coop/x_y_z" rel="nofollow noreferrer">https://a.coop/x_y_z</a>"#;
-        for (text, expected) in [
-            (
-                "**Yes**, *but*\n`2<3`",
-                "<p><strong>Yes</strong>, <em>but</em><br><code>2&#60;3</code></p>",
-            ),
-            ("- eggs\n- milk", "<ul><li>eggs</li><li>milk</li></ul>"),
-            ("See https://a.coop/x_y_z.", &format!("<p>See {link}.</p>")),
-            (
-                "[bank](https://a.coop/x_y_z)",
-                &format!("<p>[bank]({link})</p>"),
-            ),
-            (
-                "[x](javascript:alert(1))",
-                "<p>[x](javascript:alert(1))</p>",
-            ),
-            (
-                "<script>x</script>",
-                "&#60;script&#62;x&#60;/script&#62;<p></p>",
-            ),
-            ("2024. A good year", "2024. A good year<p></p>"),
-            ("[a]: b", "<p>[a]: b</p>"),
-            (
-                "@Ann Lee, @Annie, bob@Ann.org",
-                r#"<p><b class="mention">@Ann Lee</b>, @Annie, bob@Ann.org</p>"#,
-            ),
-        ] {
-            let prose = Prose::formatted(text, &|name| ["Ann", "Ann Lee"].contains(&name));
-            assert_eq!(inner(&prose), expected);
-        }
-    }
-
-    #[test]
-    fn a_proposal_shows_every_character() {
-        assert_eq!(
-            inner(&Prose::plain("2*3*4\n[a]: <b>")),
-            "<p>2*3*4\n[a]: &#60;b&#62;</p>"
-        );
-    }
 }

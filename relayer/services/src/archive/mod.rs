@@ -6,7 +6,7 @@ mod endorsements;
 mod file;
 pub(crate) mod references;
 pub mod routes;
-mod scanner;
+pub(crate) mod scanner;
 mod staged;
 mod upload;
 mod verify;

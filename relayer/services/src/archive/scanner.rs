@@ -10,7 +10,7 @@ const MAX_DEPTH: usize = 64;
 
 /// A value that has just ended.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Part {
+pub enum Part {
     /// An object in `texts`.
     Text,
     /// A string in `discussion.files`, with the ID of its post.
@@ -18,7 +18,7 @@ pub(super) enum Part {
 }
 
 #[derive(Debug)]
-pub(super) struct TooDeep;
+pub struct TooDeep;
 
 /// An object or an array that is still open.
 struct Container {
@@ -29,7 +29,7 @@ struct Container {
 
 /// All positions are offsets in `json`.
 #[derive(Default)]
-pub(super) struct Scanner {
+pub struct Scanner {
     json: Vec<u8>,
     open: Vec<Container>,
     /// The start of a string that hasn't ended yet.
@@ -42,7 +42,7 @@ pub(super) struct Scanner {
 
 impl Scanner {
     /// Consumes `input` up to the end of the next part. Returns `None` once `input` is empty.
-    pub(super) fn next_part(&mut self, input: &mut &[u8]) -> Result<Option<Part>, TooDeep> {
+    pub fn next_part(&mut self, input: &mut &[u8]) -> Result<Option<Part>, TooDeep> {
         while let Some((&byte, rest)) = input.split_first() {
             let part = match self.open_string {
                 Some(start) => self.continue_string(start, input),
@@ -66,7 +66,7 @@ impl Scanner {
         &self.json[self.part_start..]
     }
 
-    pub(super) fn replace_part(&mut self, json: &[u8]) {
+    pub fn replace_part(&mut self, json: &[u8]) {
         self.json.truncate(self.part_start);
         self.json.extend_from_slice(json);
         self.last_string = 0..0;
@@ -76,7 +76,7 @@ impl Scanner {
         self.json.len()
     }
 
-    pub(super) fn into_remainder(self) -> Vec<u8> {
+    pub fn into_remainder(self) -> Vec<u8> {
         self.json
     }
 
@@ -123,43 +123,5 @@ impl Scanner {
     fn is_inside(&self, key: &[u8]) -> bool {
         let innermost = self.open.last();
         innermost.is_some_and(|container| self.json[container.key.clone()] == *key)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    /// Returns the parts, and the JSON with a 0 in place of each.
-    fn scan(json: &str, chunk_size: usize) -> (Vec<Part>, String) {
-        let mut scanner = Scanner::default();
-        let mut parts = Vec::new();
-        for mut chunk in json.as_bytes().chunks(chunk_size) {
-            while let Some(part) = scanner.next_part(&mut chunk).unwrap() {
-                parts.push(part);
-                scanner.replace_part(b"0");
-            }
-        }
-        (parts, String::from_utf8(scanner.into_remainder()).unwrap())
-    }
-
-    #[test]
-    fn parts_are_found_wherever_the_chunks_end() {
-        let json = r#"{"purpose":"\"texts\":[{}]","texts" : [{"body":"}\\"}, {"body":"\\\"é"}],"discussion":{"files":{"7":"12","8":""}}}"#;
-        let remainder =
-            r#"{"purpose":"\"texts\":[{}]","texts" : [0, 0],"discussion":{"files":{"7":0,"8":0}}}"#;
-        for chunk_size in 1..=json.len() {
-            let parts = vec![Part::Text, Part::Text, Part::File(7), Part::File(8)];
-            assert_eq!(scan(json, chunk_size), (parts, remainder.to_owned()));
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn malformed_json_gives_the_same_result_in_any_chunks(json in r#"("texts":|"files":|"1"|[\[\]{}:,"\\]){0,60}"#) {
-            prop_assert_eq!(scan(&json, 1), scan(&json, 1_000));
-        }
     }
 }

@@ -8,7 +8,7 @@ use crate::register::Register;
 
 /// Belongs to one revision of the group's transfers.
 #[derive(Default)]
-pub(super) struct ClaimsCache(Mutex<Computed>);
+pub struct ClaimsCache(Mutex<Computed>);
 
 #[derive(Default)]
 struct Computed {
@@ -18,7 +18,7 @@ struct Computed {
 }
 
 impl ClaimsCache {
-    pub(super) fn get(
+    pub fn get(
         &self,
         chain: &Arc<Model>,
         register: &Arc<Register>,
@@ -35,25 +35,5 @@ impl ClaimsCache {
             };
         }
         known.claims.clone()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn claims_are_computed_once_until_the_chain_or_the_register_changes() {
-        let chains = [(); 2].map(|()| Arc::new(Model::default()));
-        let registers = [(); 2].map(|()| Arc::new(Register::default()));
-        let cache = ClaimsCache::default();
-        let mut runs = 0;
-        for (chain, register, expected) in [(0, 0, 1), (0, 0, 1), (1, 0, 2), (1, 1, 3), (1, 1, 3)] {
-            cache.get(&chains[chain], &registers[register], || {
-                runs += 1;
-                Vec::new()
-            });
-            assert_eq!(runs, expected);
-        }
     }
 }

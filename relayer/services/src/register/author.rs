@@ -6,7 +6,7 @@ use folkmoot_journal::{Group, Model};
 
 /// The default stands for the unknown author of a text that an earlier release stored.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Author {
+pub struct Author {
     pub(super) wallet: String,
     /// The group in which the author signs. The text may be in another group's register.
     pub(super) group: String,
@@ -30,7 +30,7 @@ impl Author {
 
 /// A signed-in wallet. It reads its own unsigned texts, and those of the other keys of its seats, which it may co-sign.
 #[derive(Debug, Default)]
-pub(crate) struct Reader {
+pub struct Reader {
     wallet: String,
     /// The group and the key.
     keys_of_own_seats: BTreeSet<(String, String)>,

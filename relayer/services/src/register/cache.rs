@@ -29,7 +29,7 @@ use crate::restrictions::Restrictions;
 /// as the chain has it.
 const MAX_AGE: u64 = 5;
 /// The most registers, and the most groups resolved for members, that are kept in memory.
-const CAPACITY: usize = 256;
+pub const CAPACITY: usize = 256;
 
 /// The registers that a visitor may read, by group.
 #[derive(Clone, Default)]
@@ -168,13 +168,18 @@ impl Registers {
         self.profiles().get(group).cloned().unwrap_or_default()
     }
 
+    /// Takes the stored profile of every group, by its address.
+    pub fn replace_profiles(&self, stored: BTreeMap<String, Profile>) {
+        lock(&self.profiles).replace_stored(stored);
+    }
+
     pub async fn refresh(&self, db: &Database) -> Result<(), sqlx::Error> {
         if store::sum_of_versions(db).await? != self.sum_of_versions.load(Ordering::SeqCst) {
             let _turn = self.refreshing.lock().await;
             let all = store::profiles(db).await?;
             let sum = all.iter().map(|one| one.version).sum();
             let all = all.into_iter().map(|one| (one.group.clone(), one));
-            lock(&self.profiles).replace_stored(all.collect());
+            self.replace_profiles(all.collect());
             self.sum_of_versions.store(sum, Ordering::SeqCst);
         }
         Ok(())
@@ -404,6 +409,3 @@ impl Registers {
         }
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -16,7 +16,7 @@ const TARGET_DIGITS: usize = 16;
 const NUMBER_DIGITS: usize = 6;
 
 #[derive(Clone)]
-pub(super) struct Correction {
+pub struct Correction {
     pub(super) seat: SeatId,
     /// Orders a seat's corrections.
     pub(super) number: u32,

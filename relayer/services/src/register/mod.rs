@@ -9,7 +9,7 @@
 mod access;
 mod allowances;
 mod author;
-mod cache;
+pub(crate) mod cache;
 mod corrections;
 mod drafts;
 mod expiry;
@@ -20,7 +20,7 @@ mod privacy;
 mod private_text;
 mod publishing;
 mod resolver;
-mod snapshot;
+pub(crate) mod snapshot;
 mod store;
 mod subgroups;
 pub mod unsigned;

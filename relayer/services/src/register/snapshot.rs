@@ -20,7 +20,7 @@ pub struct Register {
     /// Registers of the same generation differ only by added and published texts.
     generation: i64,
     /// A later layer overrides an earlier one, and is less than half its size. So there are few, and merging is rare.
-    layers: Vec<Arc<HashMap<Reference, StoredText>>>,
+    pub layers: Vec<Arc<HashMap<Reference, StoredText>>>,
     hidden_count: usize,
     /// Each member's corrections of their own name, oldest first.
     corrections: Arc<BTreeMap<SeatId, Vec<Correction>>>,
@@ -33,14 +33,14 @@ pub struct Register {
 }
 
 #[derive(Clone)]
-pub(super) struct StoredText {
-    pub(super) kind: TextKind,
-    pub(super) body: Arc<str>,
+pub struct StoredText {
+    pub kind: TextKind,
+    pub body: Arc<str>,
     /// The time of the latest block when the text was stored, in Unix seconds.
-    pub(super) at: u64,
+    pub at: u64,
     /// Set until the text is signed.
-    pub(super) hidden_for: Option<Arc<Author>>,
-    pub(super) correction: Option<Box<Correction>>,
+    pub hidden_for: Option<Arc<Author>>,
+    pub correction: Option<Box<Correction>>,
 }
 
 impl Register {
@@ -50,7 +50,7 @@ impl Register {
     }
 
     /// Its version is below that of every stored text.
-    pub(super) fn empty(generation: i64) -> Self {
+    pub fn empty(generation: i64) -> Self {
         Self {
             version: -1,
             generation,
@@ -59,7 +59,7 @@ impl Register {
     }
 
     /// Returns a later version, in which these texts have been added or published.
-    pub(super) fn with(&self, texts: Vec<(Reference, StoredText)>, version: i64) -> Self {
+    pub fn with(&self, texts: Vec<(Reference, StoredText)>, version: i64) -> Self {
         let mut next = Self {
             version,
             ..self.clone()
@@ -123,7 +123,7 @@ impl Register {
 
     /// Resolves a name, a title, a description or a reason. A record never resolves here, or a member could read one by
     /// using its reference as a title.
-    pub(super) fn text(&self, reader: Option<&Reader>, reference: Reference) -> Option<&str> {
+    pub fn text(&self, reader: Option<&Reader>, reference: Reference) -> Option<&str> {
         let (kind, body) = self.find(reader, reference)?;
         (kind != TextKind::Record).then_some(body)
     }
@@ -218,38 +218,5 @@ impl Register {
     pub(super) fn set_searched(&self, group: &Arc<Group>) {
         let mut searched = self.searched.lock().unwrap_or_else(PoisonError::into_inner);
         searched.insert(group.address().to_owned(), Arc::clone(group));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn name(number: i64) -> (Reference, StoredText) {
-        let body = number.to_string();
-        let text = StoredText {
-            kind: TextKind::Name,
-            body: body.as_str().into(),
-            at: 0,
-            hidden_for: None,
-            correction: None,
-        };
-        (Reference::of("salt", &body), text)
-    }
-
-    #[test]
-    fn new_texts_leave_the_earlier_ones_shared() {
-        let first = Register::empty(1).with((0..20_000).map(name).collect(), 1);
-        let mut register = first.clone();
-        for number in 20_000..21_000 {
-            register = register.with(vec![name(number)], number);
-        }
-        assert!(Arc::ptr_eq(&register.layers[0], &first.layers[0]));
-        assert!(register.layers.len() <= 11, "{}", register.layers.len());
-        for number in 0..21_000 {
-            let found = register.text(None, name(number).0);
-            assert_eq!(found, Some(number.to_string().as_str()));
-        }
-        assert_eq!(first.text(None, name(20_000).0), None);
     }
 }

@@ -5,11 +5,13 @@ use super::sources::Reading;
 /// How far the wall clock may move against the time that has really passed, in seconds. Corrections by NTP are smaller.
 pub const MAX_JUMP: u64 = 15 * 60;
 pub(super) const MAX_GAP_DAYS: u64 = 180;
-const MAX_GAP: u64 = MAX_GAP_DAYS * 86_400;
+#[doc(hidden)]
+pub const MAX_GAP: u64 = MAX_GAP_DAYS * 86_400;
 
 /// Why the wall clock isn't believed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Doubt {
+#[doc(hidden)]
+pub enum Doubt {
     /// It jumped while the site was running.
     Jump,
     /// It jumped forward to this time before the last restart, and hasn't been set back.
@@ -20,7 +22,7 @@ pub(super) enum Doubt {
 
 impl Doubt {
     /// Checks the wall clock when nothing is known about the time that has passed since the last block.
-    pub(super) fn at_start(wall: u64, last_block: u64, jumped_to: Option<u64>) -> Option<Self> {
+    pub fn at_start(wall: u64, last_block: u64, jumped_to: Option<u64>) -> Option<Self> {
         match jumped_to {
             Some(jumped_to) if wall >= jumped_to => Some(Self::EarlierJump(jumped_to)),
             _ => (wall.saturating_sub(last_block) > MAX_GAP).then_some(Self::LongGap),
@@ -29,20 +31,21 @@ impl Doubt {
 }
 
 #[derive(Debug)]
-pub(super) struct Guard {
+#[doc(hidden)]
+pub struct Guard {
     /// The last reading that was believed. If none was, the last block's time stands in for the wall clock.
     anchor: Reading,
     doubt: Option<Doubt>,
 }
 
 impl Guard {
-    pub(super) fn start(now: Reading, last_block: u64, doubt: Option<Doubt>) -> Self {
+    pub fn start(now: Reading, last_block: u64, doubt: Option<Doubt>) -> Self {
         let wall = doubt.map_or(now.wall, |_| last_block);
         let anchor = Reading { wall, ..now };
         Self { anchor, doubt }
     }
 
-    pub(super) fn doubt(&self) -> Option<Doubt> {
+    pub fn doubt(&self) -> Option<Doubt> {
         self.doubt
     }
 
@@ -52,7 +55,7 @@ impl Guard {
         self.anchor.wall.saturating_add(passed)
     }
 
-    pub(super) fn observe(&mut self, now: Reading, last_block: u64) {
+    pub fn observe(&mut self, now: Reading, last_block: u64) {
         let expected = self.expected(now);
         // A computer without a battery starts with an old date, which NTP then corrects.
         let was_behind = expected.saturating_add(MAX_JUMP) < last_block && now.wall > expected;
@@ -71,38 +74,5 @@ impl Guard {
     pub(super) fn believe(&mut self, now: Reading) {
         self.anchor = now;
         self.doubt = None;
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const BLOCK: u64 = 1_800_000_000;
-
-    fn doubts(start: u64, later: &[u64]) -> Vec<Option<Doubt>> {
-        let reading = |wall| Reading {
-            wall,
-            since_boot: 0,
-        };
-        let mut guard = Guard::start(reading(start), BLOCK, Doubt::at_start(start, BLOCK, None));
-        let observe = |wall: &u64| {
-            guard.observe(reading(*wall), BLOCK);
-            guard.doubt()
-        };
-        later.iter().map(observe).collect()
-    }
-
-    #[test]
-    fn a_jump_in_either_direction_is_doubted_until_the_clock_is_back() {
-        let later = [BLOCK + MAX_JUMP + 1, BLOCK - MAX_JUMP - 1, BLOCK + MAX_JUMP];
-        let jump = Some(Doubt::Jump);
-        assert_eq!(doubts(BLOCK, &later), [jump, jump, None]);
-    }
-
-    #[test]
-    fn a_clock_that_starts_in_1970_may_be_corrected() {
-        let later = [BLOCK + MAX_GAP + 1, BLOCK + MAX_GAP];
-        assert_eq!(doubts(0, &later), [Some(Doubt::LongGap), None]);
     }
 }

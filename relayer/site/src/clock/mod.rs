@@ -5,10 +5,10 @@
 
 pub(crate) mod catch_up;
 mod files;
-mod guard;
+pub(crate) mod guard;
 mod health;
 mod site_clock;
-mod sources;
+pub(crate) mod sources;
 mod supervisor;
 
 pub use files::ClockFiles;

@@ -8,7 +8,8 @@ use folkmoot_chain::clock::Clock;
 
 /// Both clocks at one moment, in seconds.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Reading {
+#[doc(hidden)]
+pub struct Reading {
     /// The Unix time, which anybody can set.
     pub wall: u64,
     /// Can't be set, and keeps counting while the computer sleeps.

@@ -142,7 +142,8 @@ impl<'t> Narrator<'t> {
     }
 }
 
-fn rfc3339(instant: u64) -> StoryResult<String> {
+#[doc(hidden)]
+pub fn rfc3339(instant: u64) -> StoryResult<String> {
     let unreadable = |reason: String| StoryError::Answer {
         what: "the time".to_owned(),
         reason,
@@ -152,15 +153,4 @@ fn rfc3339(instant: u64) -> StoryResult<String> {
     Ok(time
         .map_err(|error| unreadable(error.to_string()))?
         .to_rfc3339())
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn an_instant_is_written_as_people_read_it() {
-        assert_eq!(
-            super::rfc3339(1_780_304_400).unwrap(),
-            "2026-06-01T09:00:00Z"
-        );
-    }
 }

@@ -3,7 +3,7 @@
 //! `connections.rs` limits connections. A request counts against its member or its client's address, must arrive in full before a
 //! timeout, and then waits for a concurrency permit. The engine's intake has a further limit for each seat.
 
-mod client_address;
+pub(crate) mod client_address;
 mod connections;
 mod tls;
 

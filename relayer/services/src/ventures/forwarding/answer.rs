@@ -97,7 +97,7 @@ pub(super) async fn read_reports(cx: Context<'_>, proxy: &str) -> Result<(), Err
 }
 
 /// This site gives the proposal its title and text, so the other site must add no payment besides the agreed share.
-fn fit_terms(actions: &[Action], share: Option<&Coin>) -> bool {
+pub fn fit_terms(actions: &[Action], share: Option<&Coin>) -> bool {
     let mut unpaid = share;
     actions.iter().all(|action| match action {
         Action::PayShare { amount, .. } => unpaid.take() == Some(amount),
@@ -133,26 +133,4 @@ fn with_report(cx: Context<'_>, mut plan: Plan, report: Report) -> Option<Plan> 
         }
     }
     Some(plan)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_report_can_pay_only_the_agreed_share_once() {
-        let share = Coin::new(100_u128, "eur");
-        let pay = |amount: u128| Action::PayShare {
-            group: "venture".to_owned(),
-            amount: Coin::new(amount, "eur"),
-        };
-        let leave = Action::Leave {
-            group: "venture".to_owned(),
-        };
-        assert!(fit_terms(&[pay(100)], Some(&share)));
-        assert!(!fit_terms(&[pay(101)], Some(&share)));
-        assert!(!fit_terms(&[pay(100), pay(100)], Some(&share)));
-        assert!(!fit_terms(&[pay(100)], None));
-        assert!(!fit_terms(&[leave], Some(&share)));
-    }
 }

@@ -4,6 +4,6 @@
 //! The joint group's site reports the plan's progress, and the actions that its proposal needs. The member proposes those
 //! like any other joint decision.
 
-pub(super) mod answer;
+pub(crate) mod answer;
 pub(crate) mod items;
 pub(super) mod task;

@@ -1,9 +1,15 @@
-use folkmoot_journal::{Follower, SqlStore};
+//! The cache of groups whose private texts are resolved.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use folkmoot_journal::{Follower, Group, Model, SqlStore};
 use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_services::internal::CAPACITY;
+use folkmoot_services::register::{Privacy, Profile, Readable, Registers};
+use folkmoot_words::Language;
 use harness::builders::{charter, member};
 use harness::world::World;
-
-use super::*;
 
 /// Returns the model of a group with two proposals, before and after a vote on the second.
 async fn around_a_vote() -> [Arc<Model>; 2] {
@@ -37,7 +43,7 @@ fn hiding_names(model: &Model) -> Registers {
         .keys()
         .map(|group| (group.clone(), profile.clone()));
     let registers = Registers::default();
-    lock(&registers.profiles).replace_stored(profiles.collect());
+    registers.replace_profiles(profiles.collect());
     registers
 }
 

@@ -1,0 +1,3 @@
+//! Tests of single functions and types.
+
+mod lock;

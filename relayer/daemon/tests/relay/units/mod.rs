@@ -1,0 +1,6 @@
+//! Tests of single functions and types.
+
+mod client_address;
+mod home_folder;
+mod log;
+mod moved_modules;

@@ -1,0 +1,6 @@
+//! Tests of single functions and types.
+
+#![cfg(test)]
+
+mod cursor;
+mod dues;

@@ -1,0 +1,3 @@
+//! Internal: private items that the integration tests check directly.
+
+pub use crate::letter::subject_header;

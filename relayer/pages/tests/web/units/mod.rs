@@ -1,0 +1,16 @@
+//! Tests of single functions and types.
+
+mod amendments;
+mod assets;
+mod calendar;
+mod charts;
+mod client_queue;
+mod components;
+mod group_health;
+mod mail_address;
+mod mail_greeting;
+mod mail_subject;
+mod prose;
+mod renderer;
+mod short_code;
+mod user_agent;

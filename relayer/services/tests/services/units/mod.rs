@@ -1,0 +1,12 @@
+//! Tests of single functions and types.
+
+mod archive_scanner;
+mod claims_cache;
+mod forwarded_terms;
+mod member_names;
+mod paging;
+mod query;
+mod register_cache;
+mod register_layers;
+mod summary_day;
+mod tokens;

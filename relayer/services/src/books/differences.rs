@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::{joint_order, record_order, require_books, require_recorder};
+use super::accounts::Directory;
 use super::decisions::{proposal_of, propose};
 use super::holder_evidence::own_entries;
 use super::input::date_of;
@@ -120,7 +121,7 @@ pub async fn propose_write_off(
         title,
         amount = cx.words.money(&amount),
         subject = target.subject(),
-        payer = parties(cx, obligation).0
+        payer = parties(cx, &Directory::new(cx, obligation.payer), obligation).0
     );
     let payee = say!(cx.words, "transfer-no-payee");
     propose_spending(target, TransferKind::WrittenOff, payee, &title, amount).await
@@ -310,7 +311,8 @@ async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry,
             .add(TransferKind::Entered, amount, &draft.entry.reference)
             .await?;
     }
-    draft.details.push(heading(cx, obligation));
+    let directory = Directory::new(cx, obligation.payer);
+    draft.details.push(heading(cx, &directory, obligation));
     draft.details.push(match draft.entry.reversal {
         true => say!(cx.words, "transfer-enter-charge"),
         false => say!(cx.words, "transfer-enter-income"),

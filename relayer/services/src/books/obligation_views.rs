@@ -33,11 +33,7 @@ pub fn obligation_path(group: &Group, id: &str) -> String {
 }
 
 /// Names the payer and the payee for a sentence.
-pub(super) fn parties(cx: Context<'_>, obligation: &Obligation<'_>) -> (String, String) {
-    parties_in(cx, &Directory::new(cx, obligation.payer), obligation)
-}
-
-fn parties_in(
+pub(super) fn parties(
     cx: Context<'_>,
     directory: &Directory<'_>,
     obligation: &Obligation<'_>,
@@ -68,13 +64,13 @@ fn parties_in(
     )
 }
 
-pub(super) fn heading(cx: Context<'_>, obligation: &Obligation<'_>) -> String {
-    heading_in(cx, &Directory::new(cx, obligation.payer), obligation)
-}
-
-fn heading_in(cx: Context<'_>, directory: &Directory<'_>, obligation: &Obligation<'_>) -> String {
+pub(super) fn heading(
+    cx: Context<'_>,
+    directory: &Directory<'_>,
+    obligation: &Obligation<'_>,
+) -> String {
     let words = cx.words;
-    let (payer, payee) = parties_in(cx, directory, obligation);
+    let (payer, payee) = parties(cx, directory, obligation);
     say!(
         words,
         match obligation.kind {
@@ -253,7 +249,7 @@ pub(super) async fn view(
             .into_iter()
             .map(|other| EarlierTransfer {
                 id: other.obligation.id(),
-                heading: heading_in(cx, directory, other.obligation),
+                heading: heading(cx, directory, other.obligation),
             });
         sides.push(SideView {
             role: side.role,
@@ -275,7 +271,7 @@ pub(super) async fn view(
     Ok(ObligationView {
         id: obligation.id(),
         kind: obligation.kind,
-        heading: heading_in(cx, directory, obligation),
+        heading: heading(cx, directory, obligation),
         money: (&obligation.amount).into(),
         payer: named(obligation.payer),
         is_open: obligation.is_open(),

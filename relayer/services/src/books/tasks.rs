@@ -6,6 +6,7 @@ use folkmoot_rules::Status;
 use folkmoot_words::say;
 
 use super::access::{acts_for, denom, keeper, own_partners};
+use super::accounts::Directory;
 use super::custody::{bank_of, is_same, joint_groups};
 use super::input::date_of;
 use super::obligation::{Debtor, Obligation};
@@ -29,6 +30,7 @@ use crate::permissions::Operation;
 struct Tasks<'a> {
     cx: Context<'a>,
     home: &'a Group,
+    directory: Directory<'a>,
     all: Vec<Notice>,
 }
 
@@ -42,6 +44,7 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
     let mut tasks = Tasks {
         cx,
         home,
+        directory: Directory::new(cx, home),
         all: Vec::new(),
     };
     if keeper(cx, home, Operation::KeepBooks).is_some() {
@@ -136,7 +139,8 @@ impl Tasks<'_> {
         let path = obligation_path(self.home, &obligation.id());
         let about = self.cx.words.money(amount);
         let mut task = Notice::need(self.cx, self.home, what, &id.to_string(), about, path);
-        task.details.push(heading(self.cx, obligation));
+        task.details
+            .push(heading(self.cx, &self.directory, obligation));
         self.all.push(task);
         self.name_payee(obligation);
     }
@@ -181,7 +185,7 @@ impl Tasks<'_> {
 
     /// Adds an obligation's payee to the mail of the last task.
     fn name_payee(&mut self, obligation: &Obligation<'_>) {
-        let (_, payee) = parties(self.cx, obligation);
+        let (_, payee) = parties(self.cx, &self.directory, obligation);
         if let Some(task) = self.all.last_mut() {
             task.mail
                 .facts

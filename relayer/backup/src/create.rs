@@ -154,13 +154,27 @@ async fn write(
             name,
             reason: Reason::UnknownTable,
         }));
+        let bytes = archive::write(&manifest, folder, &file, encryptor)?;
+        // The site reads the backups in its own folder. Anywhere else, a backup stays private to its creator.
+        if is_inside(&file, &layout.home)
+            && let Err(error) = files::match_owner(&file, &layout.home)
+        {
+            tracing::warn!(%error, "can't give the backup to the owner of the site's folder");
+        }
         Ok(Backup {
-            bytes: archive::write(&manifest, folder, &file, encryptor)?,
+            bytes,
             manifest,
             left_out,
         })
     })
     .await
+}
+
+fn is_inside(file: &Path, folder: &Path) -> bool {
+    match (file.canonicalize(), folder.canonicalize()) {
+        (Ok(file), Ok(folder)) => file.starts_with(folder),
+        _ => false,
+    }
 }
 
 fn check(layout: &Layout, file: &Path) -> Result<(), BackupError> {

@@ -1,6 +1,6 @@
 //! Private files and folders, work folders, and locks.
 
-use std::fs::{self, File, OpenOptions, TryLockError};
+use std::fs::{self, File, TryLockError};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
@@ -14,14 +14,6 @@ use crate::BackupError;
 pub(crate) const WORK_PREFIX: &str = ".folkmoot-work-";
 const WORK_LOCK: &str = ".lock";
 
-fn private() -> OpenOptions {
-    let mut options = OpenOptions::new();
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.write(true);
-    options
-}
-
 /// Creates a folder and its parents with mode 0700, unless they exist.
 pub(crate) fn create_folder(path: &Path) -> Result<(), BackupError> {
     private_files::create_folder(path).map_err(BackupError::io(path))
@@ -30,10 +22,7 @@ pub(crate) fn create_folder(path: &Path) -> Result<(), BackupError> {
 /// Creates a new file with mode 0600, and its folder if necessary.
 pub(crate) fn create(path: &Path) -> Result<File, BackupError> {
     create_folder(parent(path))?;
-    private()
-        .create_new(true)
-        .open(path)
-        .map_err(BackupError::io(path))
+    private_files::open_new(path).map_err(BackupError::io(path))
 }
 
 /// Copies a file, or a folder of files, to a new private one on disk.
@@ -159,18 +148,19 @@ fn is_abandoned(folder: &Path) -> bool {
 }
 
 /// Holds the lock of a site or relayer, so that neither can start.
-pub(crate) struct Lock {
-    /// Set if the lock file did not exist before. It is removed again, since it may belong to the wrong user.
+#[doc(hidden)]
+pub struct Lock {
+    /// Set if the lock file did not exist before. It is removed again on drop.
     created: Option<PathBuf>,
-    file: File,
+    pub file: File,
 }
 
 impl Lock {
-    pub(crate) fn take(path: &Path) -> Result<Self, BackupError> {
+    pub fn take(path: &Path) -> Result<Self, BackupError> {
         let created = (!is_taken(path)).then(|| path.to_owned());
-        let file = private()
-            .create(true)
-            .truncate(false)
+        private_files::create_if_missing(path).map_err(BackupError::io(path))?;
+        let file = File::options()
+            .write(true)
             .open(path)
             .map_err(BackupError::io(path))?;
         match file.try_lock() {
@@ -188,19 +178,5 @@ impl Drop for Lock {
         }
         // A child process that is just starting has a copy of the file, which would keep the lock.
         drop(self.file.unlock());
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn dropping_the_lock_releases_it_while_a_copy_of_its_file_is_open() {
-        let existing = tempfile::NamedTempFile::new().unwrap();
-        let lock = Lock::take(existing.path()).unwrap();
-        let _inherited = lock.file.try_clone().unwrap();
-        drop(lock);
-        assert!(Lock::take(existing.path()).is_ok());
     }
 }

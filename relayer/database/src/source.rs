@@ -1,6 +1,5 @@
 //! Where a database is, and how to connect to it.
 
-use std::fs::OpenOptions;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -121,13 +120,7 @@ impl Source {
 fn file_url(path: &Path) -> std::io::Result<String> {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/');
 
-    // Open only a new file. Closing an existing one would release this process's locks on it.
-    if !path.exists() {
-        let mut file = OpenOptions::new();
-        #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::mode(&mut file, 0o600);
-        file.create(true).append(true).open(path)?;
-    }
+    folkmoot_chain::private_files::create_if_missing(path)?;
     let path = std::path::absolute(path)?;
     let path = percent_encode(path.as_os_str().as_encoded_bytes(), ESCAPED);
     Ok(format!("sqlite://{path}"))

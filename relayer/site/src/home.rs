@@ -94,6 +94,7 @@ impl SiteHome {
         let folder = self.0.folder();
         private_files::create_folder(folder).map_err(SiteError::file(folder))?;
         let path = self.path("site.lock");
+        private_files::create_if_missing(&path).map_err(SiteError::file(&path))?;
         let file = File::options().create(true).append(true).open(&path);
         let file = file.map_err(SiteError::file(&path))?;
         for _ in 0..LOCK_TRIES {
@@ -116,12 +117,7 @@ pub(crate) fn write_private(path: &Path, content: &[u8]) -> Result<(), SiteError
     if std::fs::read(path).is_ok_and(|present| present == content) {
         return Ok(());
     }
-    private_files::replace(path, content).map_err(SiteError::file(path))?;
-    // If root runs a command, the service's user must still be able to read the file.
-    if let Err(error) = folkmoot_backup::match_owner(path, private_files::parent(path)) {
-        tracing::warn!(%error, "can't give a file to the owner of the site's folder");
-    }
-    Ok(())
+    private_files::replace(path, content).map_err(SiteError::file(path))
 }
 
 pub(crate) fn remove_if_present(path: &Path) -> Result<(), SiteError> {

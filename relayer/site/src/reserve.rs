@@ -1,6 +1,9 @@
 //! Holds a little disk space back, because even a site that is only read needs some to open its databases.
 
+use std::io::Write;
+
 use folkmoot_backup::Layout;
+use folkmoot_chain::private_files;
 use rand::RngCore;
 use tracing::warn;
 
@@ -18,7 +21,8 @@ pub(crate) fn adjust(layout: &Layout) {
         // A file system may compress zeros to nothing.
         let mut filling = vec![0; BYTES];
         rand::rngs::OsRng.fill_bytes(&mut filling);
-        if let Err(error) = std::fs::write(&file, filling) {
+        let written = private_files::open_new(&file).and_then(|mut file| file.write_all(&filling));
+        if let Err(error) = written {
             warn!(%error, "can't reserve disk space");
         }
     }

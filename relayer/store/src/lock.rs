@@ -4,6 +4,8 @@ use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
+use folkmoot_chain::private_files;
+
 use crate::StoreError;
 
 /// The most bytes to read of the holder's description.
@@ -26,6 +28,7 @@ impl Lock {
             path: path.clone(),
             source,
         };
+        private_files::create_if_missing(&path).map_err(failed)?;
         let mut file = OpenOptions::new()
             .read(true)
             .write(true)

@@ -10,6 +10,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
+use folkmoot_chain::private_files;
 use rusqlite::{Connection, OpenFlags, OptionalExtension};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -93,9 +94,9 @@ pub fn sibling(path: &Path, suffix: &str) -> PathBuf {
 
 /// Takes the exclusive right to write to a chain file, until the returned file is dropped.
 pub fn lock(path: &Path) -> Result<File, FileError> {
-    let mut options = File::options();
-    let options = options.create(true).append(true);
-    let file = options.open(sibling(path, "-lock"))?;
+    let path = sibling(path, "-lock");
+    private_files::create_if_missing(&path)?;
+    let file = File::options().append(true).open(path)?;
     let started = Instant::now();
     loop {
         match file.try_lock() {
@@ -126,6 +127,7 @@ impl Database {
 
     /// Opens or creates a chain file. The caller holds its [`lock`].
     pub fn open(path: &Path) -> Result<Self, FileError> {
+        private_files::create_if_missing(path)?;
         let flags = OpenFlags::default().difference(OpenFlags::SQLITE_OPEN_URI);
         let connection = Connection::open_with_flags(path, flags)?;
         // A block changes a few bytes in many pages, and SQLite writes each page whole. An existing file keeps its size.

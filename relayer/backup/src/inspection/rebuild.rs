@@ -1,6 +1,5 @@
 //! Lets a site start without an item that is lost or damaged. No file is deleted.
 
-use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use folkmoot_database::execute;
@@ -119,11 +118,7 @@ fn write_settings(
     if is_chain_closed {
         text.push_str("closed_chain = true\n");
     }
-    let mut file = files::create(&path)?;
-    file.write_all(text.as_bytes())
-        .and_then(|()| file.sync_all())
-        .map_err(BackupError::io(&path))?;
-    files::match_owner(&path, &layout.home)
+    folkmoot_chain::private_files::create(&path, text.as_bytes()).map_err(BackupError::io(&path))
 }
 
 /// Renames a file along with SQLite's files beside it, and returns its new path if it existed.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::problem::{Fault, Item};
 use crate::layout::RECORD;
-use crate::{BackupError, Layout, files};
+use crate::{BackupError, Layout};
 
 /// An item that is listed here must exist.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,7 +70,6 @@ impl Record {
         let path = layout.home.join(RECORD);
         let json = serde_json::to_vec_pretty(self).map_err(std::io::Error::from);
         json.and_then(|json| private_files::replace(&path, &json))
-            .map_err(BackupError::io(&path))?;
-        files::match_owner(&path, &layout.home)
+            .map_err(BackupError::io(&path))
     }
 }

@@ -1,14 +1,12 @@
 //! The address book, a JSON file in the home folder.
 
 use std::collections::BTreeMap;
-use std::io::Write;
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use folkmoot_api::limits::MAX_NAME;
-use folkmoot_chain::folded;
+use folkmoot_chain::{folded, private_files};
 use folkmoot_daemon::config::Home;
-use tempfile::NamedTempFile;
 
 use crate::input::read_json;
 use crate::{CliError, display};
@@ -49,15 +47,9 @@ impl AddressBook {
     /// Writes the file atomically.
     pub fn write(&self, home: &Home) -> Result<(), CliError> {
         let text = serde_json::to_string_pretty(&self.0).map_err(CliError::Json)?;
-        let write = || {
-            std::fs::create_dir_all(home.folder())?;
-            let mut file = NamedTempFile::new_in(home.folder())?;
-            writeln!(file, "{text}")?;
-            file.as_file().sync_all()?;
-            file.persist(path(home))?;
-            Ok(())
-        };
-        write().map_err(CliError::file(path(home)))
+        private_files::create_folder(home.folder())
+            .and_then(|()| private_files::replace(&path(home), format!("{text}\n").as_bytes()))
+            .map_err(CliError::file(path(home)))
     }
 
     /// Returns the names and their addresses, sorted by name.

@@ -8,7 +8,7 @@ use std::io::{self, BufRead, BufReader, BufWriter, Write};
 use std::path::Path;
 use std::sync::Arc;
 
-use folkmoot_chain::Client;
+use folkmoot_chain::{Client, private_files};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -76,6 +76,7 @@ impl Snapshot {
     pub fn write(&self, path: &Path) -> io::Result<()> {
         // A fixed name, so that the next write replaces what a crash left behind.
         let unfinished = path.with_added_extension("tmp");
+        private_files::create_if_missing(&unfinished)?;
         let written = File::create(&unfinished).and_then(|file| {
             let mut file = BufWriter::new(file);
             write_line(&mut file, &self.header)?;

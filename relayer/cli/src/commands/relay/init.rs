@@ -1,19 +1,17 @@
 //! `folkmoot relay init`: writes a commented configuration file, filled in from the chain and the keystore.
 
 use std::collections::BTreeMap;
-use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
-use folkmoot_chain::{ChainError, Client, Node};
+use folkmoot_chain::{ChainError, Client, Node, private_files};
 use folkmoot_daemon::config::{Known, MAX_GROUPS, UncheckedGroup, example};
 use serde::Serialize;
 
 use super::check::accounts::how_to_open_account;
-use super::storage;
 use crate::args::{ChainArgs, KeystoreArgs};
 use crate::chain::code::{CodeArgs, code_to_search};
 use crate::chain::reader::Reader;
@@ -207,18 +205,9 @@ fn carrier(keys: &BTreeMap<String, KeyName>, groups: &[UncheckedGroup]) -> Optio
 
 /// Creates the file so that only its owner can read it, because a node's URL may contain an API key.
 fn write(path: &Path, text: &str) -> Result<(), CliError> {
-    if let Some(folder) = path.parent() {
-        storage::create_private_folder(folder)?;
-    }
-    let mut options = std::fs::OpenOptions::new();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let written = options.open(path).and_then(|mut file| {
-        file.write_all(text.as_bytes())?;
-        file.sync_all()
-    });
-    written.map_err(CliError::file(path))
+    let folder = private_files::parent(path);
+    private_files::create_folder(folder).map_err(CliError::file(folder))?;
+    private_files::create(path, text.as_bytes()).map_err(CliError::file(path))
 }
 
 impl Report for Written {

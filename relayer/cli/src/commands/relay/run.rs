@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::SystemClock;
+use folkmoot_chain::private_files;
 use folkmoot_daemon::config::{Config, Options};
 use folkmoot_daemon::relay::{self, Signers};
 use serde::Serialize;
 
-use super::storage;
 use crate::args::KeystoreArgs;
 use crate::output::{Report, bold};
 use crate::runtime::stop_signal;
@@ -27,7 +27,7 @@ pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Res
     tokio::pin!(stop);
     let signers = signers(config)?;
     if let Some(folder) = config.database.parent() {
-        storage::create_private_folder(folder)?;
+        private_files::create_folder(folder).map_err(CliError::file(folder))?;
     }
     // Startup waits for an unreachable node, so it must be interruptible.
     let started = tokio::select! {

@@ -1,6 +1,4 @@
-//! Access to the relayer's database and folders.
-
-use std::path::Path;
+//! Access to the relayer's database.
 
 use folkmoot_daemon::config::Config;
 use folkmoot_store::SqlStore;
@@ -28,13 +26,4 @@ pub async fn chain_id(config: &Config, store: &SqlStore) -> Result<String, CliEr
     known.ok_or_else(|| {
         CliError::refused("the relayer has not run yet, and the configuration names no chain_id")
     })
-}
-
-/// Creates a folder that only its owner can access, unless it already exists.
-pub fn create_private_folder(folder: &Path) -> Result<(), CliError> {
-    let mut builder = std::fs::DirBuilder::new();
-    builder.recursive(true);
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.create(folder).map_err(CliError::file(folder))
 }

@@ -1,12 +1,11 @@
 //! What stays on a teller's device: the code, the confirmation of warnings, and the memory of earlier steps.
 
-use std::fs;
-use std::io::{self, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use folkmoot_booth::{Memory, Prepared, TellerCode};
-use tempfile::NamedTempFile;
+use folkmoot_chain::private_files;
 
 use crate::ballot_box::sender::SenderArgs;
 use crate::output::{print_stderr, sanitize};
@@ -80,10 +79,6 @@ impl DeviceArgs {
 
 /// Replaces the file in one step, so that a crash can't leave half of it.
 fn save(folder: &Path, memory: &Memory) -> io::Result<()> {
-    fs::create_dir_all(folder)?;
-    let mut file = NamedTempFile::new_in(folder)?;
-    file.write_all(&serde_json::to_vec(memory)?)?;
-    file.as_file().sync_all()?;
-    file.persist(folder.join(MEMORY_FILE))?;
-    Ok(())
+    private_files::create_folder(folder)?;
+    private_files::replace(&folder.join(MEMORY_FILE), &serde_json::to_vec(memory)?)
 }

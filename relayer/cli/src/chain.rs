@@ -5,6 +5,7 @@ pub mod conflicts;
 pub mod errors;
 pub mod events;
 mod fees;
+pub mod nodes;
 mod preflight;
 pub mod reader;
 pub mod secrecy;

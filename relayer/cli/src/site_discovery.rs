@@ -12,8 +12,9 @@ use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{Running, Settings, SiteHome};
 use folkmoot_words::Denomination;
 
-use crate::CliError;
 use crate::args::{HomeArgs, SignArgs};
+use crate::chain::nodes;
+use crate::{CliError, runtime};
 
 /// The default node while the site is stopped. Nothing can listen there, so no command falls back
 /// on whichever chain has the usual port.
@@ -32,6 +33,8 @@ pub struct Discovery {
     running: Option<Running>,
     /// The relayer's configuration, if the site has moved to a network.
     moved: Option<Config>,
+    /// The node of that network that the command uses by default.
+    network_node: Option<String>,
 }
 
 impl Discovery {
@@ -55,12 +58,8 @@ impl Discovery {
 
     fn of_matches(matches: &ArgMatches) -> Self {
         let levels = || std::iter::successors(Some(matches), |level| Some(level.subcommand()?.1));
-        let names_node = levels().any(|level| {
-            let has_node = level.ids().any(|id| id == "node");
-            has_node && level.value_source("node") != Some(ValueSource::DefaultValue)
-        });
         let command = matches.subcommand_name().unwrap_or_default();
-        if names_node || NOT_FOR_SITES.contains(&command) {
+        if NOT_FOR_SITES.contains(&command) {
             return Self::default();
         }
         let named = levels().filter_map(|level| level.try_get_raw("home").ok()??.next());
@@ -69,22 +68,47 @@ impl Discovery {
         let home = Home::find(named.as_deref().map(Path::new)).ok();
         let folder = home.as_ref().map(|home| home.folder().to_owned());
         let home = home.map(SiteHome::new).filter(SiteHome::is_site);
+        let moved = home.as_ref().and_then(moved_config);
+        let with_node = || levels().filter(|level| level.ids().any(|id| id == "node"));
+        let named_node = with_node()
+            .filter(|level| level.value_source("node") != Some(ValueSource::DefaultValue))
+            .find_map(|level| level.get_raw("node")?.next());
+        if let Some(node) = named_node {
+            return Self::of_named_node(&node.to_string_lossy(), moved);
+        }
+        let network_node = moved
+            .as_ref()
+            .filter(|_| with_node().next().is_some())
+            .and_then(|config| runtime::build().ok()?.block_on(nodes::choose(config)));
         Self {
             searched: folder.filter(|_| home.is_none()),
             is_operator: !levels().any(|level| level.ids().any(|id| id == "key")),
             running: home.as_ref().and_then(SiteHome::running),
-            moved: home.as_ref().and_then(moved_config),
+            moved,
+            network_node,
             home,
+        }
+    }
+
+    /// Keeps only the gas price of the site's network, if the node belongs to that network.
+    fn of_named_node(node: &str, moved: Option<Config>) -> Self {
+        let has_node = |config: &Config| {
+            runtime::build()
+                .is_ok_and(|runtime| runtime.block_on(nodes::is_on_network(config, node)))
+        };
+        Self {
+            moved: moved.filter(has_node),
+            ..Self::default()
         }
     }
 
     /// Makes the site's addresses the defaults of `--node` and `--relayer`.
     pub fn apply(&self, command: Command) -> Command {
+        if let Some(config) = &self.moved {
+            return with_network(command, config, self.network_node.as_deref());
+        }
         if self.home.is_none() {
             return command;
-        }
-        if let Some(config) = &self.moved {
-            return with_network(command, config);
         }
         // `sign` gets no default relayer, because it can do more with a node.
         let takes_relayer = command.get_name() == "carry";
@@ -165,12 +189,12 @@ fn moved_config(home: &SiteHome) -> Option<Config> {
     Config::read(None, home.home()).ok()
 }
 
-/// Makes the relayer's first node and its gas price the defaults. A node does not publish a price of 0.
-fn with_network(command: Command, config: &Config) -> Command {
+/// Makes `node` and the relayer's gas price the defaults. A node does not publish a price of 0.
+fn with_network(command: Command, config: &Config, node: Option<&str>) -> Command {
     let price = &config.fees.gas_price;
     let command = command.mut_args(|arg| {
         let default = match arg.get_id().as_str() {
-            "node" => config.nodes.first().cloned(),
+            "node" => node.map(str::to_owned),
             "gas_price" => (price.to_string().strip_suffix(price.denom())).map(str::to_owned),
             _ => None,
         };
@@ -179,7 +203,7 @@ fn with_network(command: Command, config: &Config) -> Command {
             None => arg,
         }
     });
-    command.mut_subcommands(|command| with_network(command, config))
+    command.mut_subcommands(|command| with_network(command, config, node))
 }
 
 /// Completes the charter of a group that is founded on a site: the site's relayer works for the

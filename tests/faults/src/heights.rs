@@ -89,6 +89,12 @@ impl Heights {
             sync["latest_block_hash"] = block["block_id"]["hash"].clone();
             sync["latest_block_time"] = block["block"]["header"]["time"].clone();
             sync["latest_app_hash"] = block["block"]["header"]["app_hash"].clone();
+            if last == 0 {
+                // CometBFT reports these before its first block.
+                sync["latest_block_hash"] = "".into();
+                sync["latest_block_time"] = "1970-01-01T00:00:00Z".into();
+                sync["latest_app_hash"] = "".into();
+            }
             if catching_up {
                 sync["catching_up"] = true.into();
             }

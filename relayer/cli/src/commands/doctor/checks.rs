@@ -16,6 +16,7 @@ use super::report::Check;
 use super::{disk, files, server};
 use crate::args::KeystoreArgs;
 use crate::chain::code::group_code;
+use crate::chain::nodes;
 use crate::chain::reader::Reader;
 use crate::display;
 use crate::keystore::address_of;
@@ -28,7 +29,7 @@ const LOW_BALANCE: u128 = 50_000;
 
 /// Runs every check that applies.
 pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
-    let (args, config) = apply_config(args, checks);
+    let (args, config) = apply_config(args, checks).await;
     let client = node(&args, checks).await;
     if let Some(client) = &client {
         checks.push(code(client, &args).await);
@@ -103,7 +104,10 @@ async fn groups(config: &Config, client: Option<&Client>) -> Vec<Check> {
 }
 
 /// Reads the configuration file, if one was given, and overrides the arguments with its settings.
-fn apply_config(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, Option<Config>) {
+async fn apply_config(
+    mut args: DoctorArgs,
+    checks: &mut Vec<Check>,
+) -> (DoctorArgs, Option<Config>) {
     let Some(path) = args.config.clone() else {
         return (args, None);
     };
@@ -117,7 +121,7 @@ fn apply_config(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, O
             let found = format!("{} is valid", path.display());
             checks.push(Check::ok("configuration", found));
             checks.extend(missing_keys(&config));
-            args.chain.node = config.nodes.first().cloned().unwrap_or_default();
+            args.chain.node = nodes::choose(&config).await.unwrap_or_default();
             args.chain.prefix.clone_from(&config.prefix);
             args.denom = config.fees.gas_price.denom().to_owned();
             args.keys = KeystoreArgs::from_config(&config);
@@ -180,7 +184,17 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
         }
         _ => checks.push(Check::ok("chain", id)),
     }
+    if client.status().await.is_ok_and(|status| status.height == 0) {
+        checks.push(no_first_block());
+        return None;
+    }
     Some(client)
+}
+
+/// A node answers no query before its first block, so the other checks of the chain would give misleading advice.
+pub fn no_first_block() -> Check {
+    let fix = "wait for the first block: a new network makes it once more than two thirds of its validators have started and reached each other";
+    Check::broken("blocks", "the node has no blocks yet", fix)
 }
 
 async fn code(client: &Client, args: &DoctorArgs) -> Check {

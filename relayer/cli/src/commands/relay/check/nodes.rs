@@ -4,6 +4,7 @@ use folkmoot_chain::{ChainError, Client, FeeMarket};
 use folkmoot_daemon::config::Config;
 use folkmoot_store::Store;
 
+use crate::commands::doctor::checks::no_first_block;
 use crate::commands::doctor::report::Check;
 use crate::commands::relay::storage::existing_database;
 
@@ -48,6 +49,10 @@ pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
         seen.push(node);
     }
     let furthest = seen.iter().map(|node| node.height).max()?;
+    if furthest == 0 {
+        checks.push(no_first_block());
+        return None;
+    }
     let next = next_height(config, chain.as_deref()).await;
     for node in &seen {
         checks.push(assess(node, furthest, next));

@@ -4,7 +4,7 @@
 //! read from the chain, so the same command resumes an interrupted deployment, and does nothing once it is complete.
 
 mod charter;
-mod decisions;
+pub(crate) mod decisions;
 mod deployment;
 mod federation;
 mod file;
@@ -14,6 +14,7 @@ mod ordering;
 mod reports;
 mod seat;
 mod simulation;
+mod test_accounts;
 
 use std::path::{Path, PathBuf};
 
@@ -28,7 +29,7 @@ use crate::chain::session::Session;
 use crate::commands::propose::denominations::check_charter;
 use crate::{CliError, Output, site_discovery};
 
-/// Create a federation of groups from a file, or resume an interrupted deployment
+/// Create several groups and their joint ventures from a file
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot example joint-venture.toml > federation.toml\n  folkmoot deploy federation.toml --dry-run"
@@ -59,6 +60,7 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         let checked = check_charter(&session.client, &group.charter).await;
         checked.map_err(|error| in_group(&group.name, &error))?;
     }
+    test_accounts::warn(&federation, &session.client, &args.sign.chain.prefix).await?;
     let chain_id = session.client.chain_id();
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
     let code = find(&session.client, &args.code).await?;

@@ -1,0 +1,59 @@
+//! Warns of a federation file that still has the example's accounts, whose keys are public.
+
+use folkmoot_chain::{Client, Node};
+use folkmoot_localnet::{Config, dev_accounts};
+
+use super::federation::Federation;
+use super::group::Group;
+use super::seat::SeatHolder;
+use crate::output::print_stderr;
+use crate::{CliError, display};
+
+/// The number of accounts that `folkmoot localnet` funds by default.
+const ACCOUNTS: usize = 10;
+
+/// Prints a warning for each group that relies on a test account, except on a development chain.
+pub async fn warn(federation: &Federation, client: &Client, prefix: &str) -> Result<(), CliError> {
+    let accounts = dev_accounts(Config::default().seed, ACCOUNTS, prefix)
+        .map_err(|error| CliError::other("the test accounts can't be derived", error))?;
+    let addresses: Vec<&str> = accounts
+        .iter()
+        .map(|account| account.address.as_str())
+        .collect();
+    // A site's chain is embedded too, but it doesn't fund the test accounts.
+    if client.status().await?.is_embedded
+        && let Some(first) = addresses.first()
+        && client.account(first).await?.is_some()
+    {
+        return Ok(());
+    }
+    for group in &federation.groups {
+        let users = users_of(group, &addresses);
+        if !users.is_empty() {
+            print_stderr(&display::line(&format!(
+                "warning: group {} uses test accounts, whose keys anybody can use. Replace the wallets of: {}",
+                group.name,
+                users.join(", ")
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Names the members and the group accounts that have one of these addresses.
+fn users_of(group: &Group, addresses: &[&str]) -> Vec<String> {
+    let mut users = Vec::new();
+    for seat in &group.seats {
+        if let SeatHolder::Known(holder) = &seat.holder
+            && holder.keys().iter().any(|key| addresses.contains(key))
+        {
+            users.push(seat.name.clone());
+        }
+    }
+    for account in &group.charter.group_accounts {
+        if addresses.contains(&account.as_str()) {
+            users.push(format!("group account {account}"));
+        }
+    }
+    users
+}

@@ -79,7 +79,7 @@ static FILES: &[File] = &[
     },
     File {
         name: "folkmoot_proxy.wasm",
-        description: "the contract for links with other sites, for real chains",
+        description: "the contract for connections with other sites, for real chains",
         content: folkmoot_embedded::PROXY_WASM,
     },
 ];

@@ -2,7 +2,7 @@
 
 mod download;
 mod failure;
-mod minutes;
+pub(crate) mod minutes;
 mod partner_chain;
 mod partner_vote;
 mod receipt;
@@ -28,7 +28,7 @@ use crate::output::{Report, bad, good, indent, warn};
 use crate::signing::file::SignedFile;
 use crate::{CliError, Output, display, runtime};
 
-/// Check signed orders, ballots, receipts, minutes, decision records, results and audit trails offline, check a partner's vote, and replay a site's chain
+/// Check signed votes, receipts and records, repeat a count, or replay a site's chain
 #[derive(Args, Debug)]
 #[command(
     after_help = "Files are checked offline, so this can't check that the wallets that signed an order belong to the member. Only a partner's vote is checked online, against the partner's chain.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json\n  folkmoot verify --group wasm1… --proposal 4 --save record.json"
@@ -244,14 +244,22 @@ impl Verdict {
         let mut lines = vec![match &self.reason {
             None => format!("{path}: {}", good("valid")),
             Some(reason) if self.not_checked => {
-                format!("{path}: {}: {}", warn("not checked"), display::line(reason))
+                format!(
+                    "{path}: {}: {}",
+                    warn("not checked"),
+                    display::line(&partner_vote::plain_claim(reason))
+                )
             }
-            Some(reason) => format!("{path}: {}: {}", bad("invalid"), display::line(reason)),
+            Some(reason) => format!(
+                "{path}: {}: {}",
+                bad("invalid"),
+                display::line(&partner_vote::plain_claim(reason))
+            ),
         }];
         // Only an order or a ballot expires, and its text must appear exactly as it is signed.
         lines.extend(self.text.as_deref().map(|text| match self.expires {
             Some(_) => indent(text),
-            None => indent(&download::plain_summary(text)),
+            None => indent(&download::plain_summary(&partner_vote::plain_claim(text))),
         }));
         let signers = self.signed_by.iter();
         lines.extend(signers.map(|one| format!("Signed by {} ({}).", one.wallet, one.format)));

@@ -14,7 +14,7 @@ use crate::commands::relay::storage::open_database;
 use crate::output::Report;
 use crate::{CliError, Output, display};
 
-/// Switch links with groups on other sites on or off, block a site, or give its new address
+/// Switch connections with groups on other sites on or off, block a site, or give its new address
 #[derive(Args, Debug)]
 #[command(
     after_help = "The settings `links` and `blocked_sites` apply as well.\n\nExample:\n  folkmoot site links block spam.example.org"
@@ -94,7 +94,9 @@ pub async fn run(args: LinksArgs, output: &mut Output) -> Result<(), CliError> {
 impl Report for Switches {
     fn words(&self) -> String {
         let state = if self.enabled { "on" } else { "off" };
-        let mut lines = vec![format!("Links with other sites are switched {state}.")];
+        let mut lines = vec![format!(
+            "Connections with other sites are switched {state}."
+        )];
         for site in &self.blocked {
             lines.push(format!("Blocked: {}", display::line(site)));
         }

@@ -53,7 +53,7 @@ pub(super) async fn run(args: &MoveArgs, output: &mut Output) -> Result<(), CliE
     }
     if links.is_empty() {
         return Err(CliError::refused(format!(
-            "this site has no link with {former}. Its partners' sites are {:?}",
+            "this site has no connection with {former}. Its partners' sites are {:?}",
             Vec::from_iter(others)
         )));
     }

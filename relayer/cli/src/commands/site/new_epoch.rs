@@ -11,13 +11,13 @@ use crate::chain::transaction::Transaction;
 use crate::output::Report;
 use crate::{CliError, Output, parse};
 
-/// Restart a link that has stopped because this site was rolled back or ran twice
+/// Restart a connection that has stopped because this site was rolled back or ran twice
 #[derive(Args, Debug)]
 #[command(
     after_help = "First make sure that only one copy of the site runs. Sign with one of the group's accounts.\n\nExample:\n  folkmoot site links new-epoch wasm1… --key relayer"
 )]
 pub struct NewEpochArgs {
-    /// The address of the link's proxy, which `folkmoot doctor` names
+    /// The address of the connection's proxy, which `folkmoot doctor` names
     #[arg(value_parser = parse::address)]
     link: String,
     #[command(flatten)]
@@ -35,7 +35,9 @@ pub async fn run(args: &NewEpochArgs, output: &mut Output) -> Result<(), CliErro
     let session = Session::open(&args.sign).await?;
     let link = args.link.clone();
     if !folkmoot_founding::is_proxy(&session.client, &link).await? {
-        return Err(CliError::refused(format!("{link} is not a link's proxy")));
+        return Err(CliError::refused(format!(
+            "{link} is not a connection's proxy"
+        )));
     }
     let message = ProxyMsg::StartEpoch {};
     let call = execute(&session.address, &link, &message, Vec::new())?;
@@ -47,7 +49,7 @@ impl Report for Started {
     fn words(&self) -> String {
         let starts = self.transaction.tense("would start", "has started");
         format!(
-            "Link {} {starts} a new epoch.\n{}",
+            "Connection {} {starts} a new epoch.\n{}",
             self.link,
             self.transaction.words()
         )

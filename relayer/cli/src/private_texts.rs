@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use folkmoot_rules::ProposalId;
-use folkmoot_services::groups::types::JointResult;
+use folkmoot_services::groups::types::ProposalDetails;
 
 use crate::CliError;
 use crate::display::{self, references};
@@ -19,8 +19,8 @@ pub trait Source: Send {
     /// Returns the texts that the member may read, asking as a member of one of `groups`. It must not print a reference.
     fn read(&mut self, groups: &[String], references: BTreeSet<String>) -> Result<Texts, CliError>;
 
-    /// Returns the result of the joint decision that one of a group's votes is part of, if the member may read it.
-    fn joint_result(&mut self, group: &str, vote: ProposalId) -> Option<JointResult>;
+    /// Returns a proposal as the group's site describes it, if the member may read it.
+    fn proposal(&mut self, group: &str, number: ProposalId) -> Option<ProposalDetails>;
 }
 
 /// How much the user has asked for.
@@ -74,10 +74,10 @@ pub fn keep_as_id(reference: &str) {
     cache().texts.insert(reference.to_owned(), None);
 }
 
-/// Asks the source for the result of a joint decision on another site.
-pub fn joint_result(group: &str, vote: ProposalId) -> Option<JointResult> {
+/// Asks the source for the details of a proposal that the chain lacks, such as payees or a result on another site.
+pub fn proposal(group: &str, number: ProposalId) -> Option<ProposalDetails> {
     let (mut source, demand) = cache().source.take()?;
-    let result = source.joint_result(group, vote);
+    let result = source.proposal(group, number);
     cache().source = Some((source, demand));
     result
 }

@@ -9,6 +9,7 @@ mod joint_result;
 mod let_go;
 mod list;
 mod member_list;
+mod payments;
 mod preset;
 mod proposal;
 mod show;

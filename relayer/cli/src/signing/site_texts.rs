@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use folkmoot_protocol::site_api::texts::{MAX_REFERENCES, READ, References};
 use folkmoot_rules::ProposalId;
 use folkmoot_services::groups::routes::PROPOSAL;
-use folkmoot_services::groups::types::JointResult;
+use folkmoot_services::groups::types::ProposalDetails;
 
 use super::site_login::{SiteLogin, SiteSession, in_time, on_own_thread};
 use super::web_app::WebApp;
@@ -91,17 +91,17 @@ impl Source for SiteTexts {
         on_own_thread(|| self.read_blocking(groups, references))
     }
 
-    fn joint_result(&mut self, group: &str, vote: ProposalId) -> Option<JointResult> {
+    fn proposal(&mut self, group: &str, number: ProposalId) -> Option<ProposalDetails> {
         let details = on_own_thread(|| {
             let session = self.session.take().map_or_else(|| self.connect(), Ok)?;
             let SiteSession { runtime, app } = self.session.insert(session);
             runtime.block_on(in_time(app.call(
                 &PROPOSAL,
-                &[group, &vote.to_string()],
+                &[group, &number.to_string()],
                 &(),
             )))
         });
-        details.ok()?.summary.joint
+        details.ok()
     }
 }
 

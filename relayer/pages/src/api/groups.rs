@@ -62,11 +62,7 @@ async fn proposals(
 }
 
 async fn proposal(req: &RequestContext, (): ()) -> Result<ProposalDetails, Refusal> {
-    Ok(groups::proposal(
-        req.services(),
-        req.segment("group"),
-        req.id()?,
-    )?)
+    Ok(groups::proposal(req.services(), req.segment("group"), req.id()?).await?)
 }
 
 async fn ballots(req: &RequestContext, query: PageQuery) -> Result<Paged<RecordedBallot>, Refusal> {

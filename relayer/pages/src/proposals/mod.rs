@@ -31,7 +31,7 @@ use self::results::Results;
 use crate::commons::motion::Terms;
 use crate::describe::description::Description;
 use crate::describe::effects::Effects;
-use crate::describe::unpaid::Unpaid;
+use crate::describe::unpaid::{Unpaid, UnpaidReason};
 use crate::describe::{cards, own_votes, status};
 use crate::discussion::Discussion;
 use crate::elections::{Candidates, Secrecy, warn_of_other_box};
@@ -91,8 +91,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (title, view) = (req.proposal_title(group, proposal), &proposal.view);
     let mut page = Page::new(req, title.clone());
     page.shows_section = false;
-    let is_unpaid = Unpaid::check(req, group, proposal).await?;
-    let results = Results::of(req, group, proposal, is_unpaid);
+    let unpaid = Unpaid::check(req, group, proposal).await?;
+    let results = Results::of(req, group, proposal, unpaid);
     let results = page.live_region(polling(req, group, proposal), &results);
     if !req.query_param("shown").is_empty() {
         page.screen(&results);
@@ -106,6 +106,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let vote = VotePanel::handle(&mut page, group, proposal).await;
     outages::on_proposal(&mut page, group, proposal).await;
     crate::describe::other_sites::add_notices(&mut page, group);
+    crate::rules::low_shares::warn_on_proposal(&mut page, group, proposal);
     if group.remote().is_none() {
         warn_of_other_box(&mut page, group, proposal).await;
         crate::rules::updates::warn_of_other_code(&mut page, group, proposal).await;
@@ -124,10 +125,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         title,
         code_check: code_check::CodeCheck::of(req, proposal),
         number: view.proposal.to_string(),
-        chips: chips(req, group, proposal, vote.as_ref(), is_unpaid),
+        chips: chips(req, group, proposal, vote.as_ref(), unpaid),
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
-        outcomes: results::banners(req, group, proposal, is_unpaid),
+        outcomes: results::banners(req, group, proposal, unpaid),
         effects,
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
@@ -143,7 +144,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
-        timeline: timeline::of(req, group, proposal, is_unpaid),
+        timeline: timeline::of(req, group, proposal, unpaid),
         actions: action_buttons(req, group, proposal),
         undo: withdrawal::rescission(req, group, proposal),
         requirements,
@@ -175,7 +176,7 @@ fn chips(
     group: &Group,
     proposal: &Proposal,
     vote: Option<&VotePanel<'_>>,
-    is_unpaid: bool,
+    unpaid: Option<UnpaidReason>,
 ) -> Vec<Chip> {
     let words = &req.words;
     let deadline = vote.and_then(VotePanel::deadline);
@@ -191,8 +192,10 @@ fn chips(
             let closes = say!(words, key, at = words.moment(at, req.now()));
             Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
         }
-        None if is_unpaid => Unpaid::chip(req),
-        None => status::chip(req, group, proposal),
+        None => match unpaid {
+            Some(reason) => reason.chip(req),
+            None => status::chip(req, group, proposal),
+        },
     };
     let stage = wording::joint_stage(words, proposal);
     let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));

@@ -8,7 +8,7 @@ use folkmoot_words::say;
 
 use super::joint::Node;
 use crate::describe::status;
-use crate::describe::unpaid::Unpaid;
+use crate::describe::unpaid::UnpaidReason;
 use crate::elections::Count;
 use crate::paths;
 use crate::request::RequestContext;
@@ -41,7 +41,7 @@ impl<'a> Results<'a> {
         req: &'a RequestContext,
         group: &Group,
         proposal: &Proposal,
-        is_unpaid: bool,
+        unpaid: Option<UnpaidReason>,
     ) -> Self {
         let (words, view) = (&req.words, &proposal.view);
         let outcome = outcome(req, group, proposal, proposal.mirrors().is_some());
@@ -58,10 +58,9 @@ impl<'a> Results<'a> {
                 .as_ref()
                 .map(|_| req.nav_link("page-record", record)),
             outcome,
-            chip: if is_unpaid {
-                Unpaid::chip(req)
-            } else {
-                chip(req, group, proposal)
+            chip: match unpaid {
+                Some(reason) => reason.chip(req),
+                None => chip(req, group, proposal),
             },
             notes: notes(req, group, proposal),
             failure: failure.map(|reason| words.foreign(&reason)),
@@ -99,11 +98,17 @@ pub(super) fn banners(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
-    is_unpaid: bool,
+    unpaid: Option<UnpaidReason>,
 ) -> Vec<Chip> {
-    if is_unpaid && let Some(outcome) = outcome(req, group, proposal, false) {
-        let text = format!("{outcome} · {}", req.t("awaiting-transfer"));
-        return vec![Chip::new(text, Tone::Good)];
+    if let Some(reason) = unpaid
+        && let Some(outcome) = outcome(req, group, proposal, false)
+    {
+        let text = format!("{outcome} · {}", reason.text(req));
+        let tone = match reason {
+            UnpaidReason::AwaitingTransfer => Tone::Good,
+            UnpaidReason::Cancelled => Tone::Neutral,
+        };
+        return vec![Chip::new(text, tone)];
     }
     let model = req.model_with_original(group, proposal);
     let original = proposal.mirrors().and(model.original(group, proposal));

@@ -9,6 +9,7 @@ use folkmoot_services::oversight::is_linked;
 use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
 
+use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, own_votes, status};
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
@@ -17,7 +18,7 @@ pub(super) fn of(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
-    is_unpaid: bool,
+    unpaid: Option<UnpaidReason>,
 ) -> Timeline {
     let (words, view) = (&req.words, &proposal.view);
     let when = |at| words.moment(at, req.now());
@@ -27,7 +28,7 @@ pub(super) fn of(
         .flat_map(|one| &one.steps);
     let is_election = status::election(proposal).is_some();
     let label = |kind| match kind {
-        "proposal_executed" if is_unpaid => req.t("payment-booked"),
+        "proposal_executed" if unpaid.is_some() => req.t("payment-booked"),
         _ => status::step(req, group, proposal, kind),
     };
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
@@ -42,7 +43,10 @@ pub(super) fn of(
     {
         *last = req.t("step-unreviewed");
     }
-    steps.extend(is_unpaid.then(|| (Progress::Now, req.t("payment-transfer"), String::new())));
+    steps.extend(unpaid.map(|reason| match reason {
+        UnpaidReason::AwaitingTransfer => (Progress::Now, req.t("payment-transfer"), String::new()),
+        UnpaidReason::Cancelled => (Progress::Done, req.t("cancelled-payment"), String::new()),
+    }));
     if view.status.is_final() && view.status != Status::Passed {
         return Timeline(steps);
     }

@@ -254,6 +254,23 @@ pub async fn return_payment(
     income::draft(cx, payment.books, &record, key).await
 }
 
+/// Whether all of an executed proposal's payments have been cancelled. The books are private, so this is false for a
+/// non-member.
+pub async fn is_payment_cancelled(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+) -> Result<bool, Error> {
+    let own = payments::positions_of(group, proposal);
+    if own.is_empty() || !belongs_to(cx, group) {
+        return Ok(false);
+    }
+    let transfers = transfers_of(cx, group).await?;
+    Ok(own.iter().all(|(key, position)| {
+        transfers.is_cancelled_by_payee(key) || is_cancelled(cx, group, *position)
+    }))
+}
+
 /// Returns what a proposal's page must say about cancellations: that its payment has been cancelled, or that the payment
 /// that it would cancel has been made.
 pub async fn cancellation_notices(

@@ -19,7 +19,7 @@ mod cancellable;
 mod cancellations;
 mod cancelling;
 mod claims;
-mod claims_cache;
+pub(crate) mod claims_cache;
 mod committee_returns;
 mod confirmation;
 mod custody;
@@ -101,7 +101,9 @@ pub use accounts::{
     DuesAccount, DuesRate, DuesTerms, Frequency, NewDues, OwnDues, arrears_page, own_dues, set_dues,
 };
 pub use announcements::announcements;
-pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
+pub use cancelling::{
+    cancel_own, cancellation_notices, is_payment_cancelled, propose_cancellation, return_payment,
+};
 pub use debts::{record_debt, unconfirmed_payments};
 pub(crate) use decisions::titled;
 pub use decisions::{decision, partners_denom, propose};

@@ -1,5 +1,9 @@
 //! Lists a group's proposals, and describes one with its result.
 
+use std::collections::BTreeMap;
+
+use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::ContentView;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_rules::ProposalId;
@@ -9,6 +13,7 @@ use super::types::{
     JointResult, ProposalDetails, ProposalQuery, ProposalResult, ProposalState, ProposalSummary,
 };
 use super::{progress, wording};
+use crate::books::{Payment, is_payment_cancelled};
 use crate::context::Context;
 use crate::deciding::{appeals, offices};
 use crate::error::Error;
@@ -44,9 +49,14 @@ pub fn proposals(
     Ok(found.map(|proposal| summarize(cx, group, proposal)))
 }
 
-pub fn proposal(cx: Context<'_>, address: &str, id: ProposalId) -> Result<ProposalDetails, Error> {
+pub async fn proposal(
+    cx: Context<'_>,
+    address: &str,
+    id: ProposalId,
+) -> Result<ProposalDetails, Error> {
     let group = readable(cx, address)?;
     let proposal = find(group, id)?;
+    let is_payment_cancelled = is_payment_cancelled(cx, group, proposal).await?;
     let content = content(cx, group, proposal);
     let (text, actions) = content
         .map(|content| (content.text, content.actions))
@@ -56,12 +66,31 @@ pub fn proposal(cx: Context<'_>, address: &str, id: ProposalId) -> Result<Propos
         content_hash: proposal.view.content_hash.clone(),
         text,
         actions,
+        payees: payees(cx, group, proposal),
+        is_payment_cancelled,
         rule: proposal.view.rule,
         applied_rule: proposal.applied_rule().cloned(),
         appeal_until: appeals::open_until(proposal),
         is_secret: progress::is_secret(proposal),
         result: result(group, proposal),
     })
+}
+
+fn payees(cx: Context<'_>, group: &Group, proposal: &Proposal) -> BTreeMap<String, String> {
+    let (payer, original) = cx
+        .model
+        .original(group, proposal)
+        .unwrap_or((group, proposal));
+    let mut names = BTreeMap::new();
+    for action in &original.content.actions {
+        if let Action::Spend { to, amount, .. } = action
+            && amount.iter().all(is_booked)
+            && let Some(payment) = Payment::find(cx, payer, to)
+        {
+            names.insert(to.clone(), payment.payee.name(cx, payer));
+        }
+    }
+    names
 }
 
 pub(super) fn find(group: &Group, id: ProposalId) -> Result<&Proposal, Error> {

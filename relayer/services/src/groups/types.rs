@@ -1,5 +1,7 @@
 //! The queries and results of the operations that read groups. Times are in Unix seconds.
 
+use std::collections::BTreeMap;
+
 use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::ElectionResult;
@@ -164,6 +166,13 @@ pub struct ProposalDetails {
     pub text: Option<TextView>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub actions: Option<Vec<Action>>,
+    /// The payees of payments from the books as the web app names them, by the address in `spend`. A supplier's name is
+    /// in quotation marks. Absent if there are none that you may read.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub payees: BTreeMap<String, String>,
+    /// True if all its payments were cancelled after it was executed. Absent otherwise, and for a non-member.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_payment_cancelled: bool,
     pub rule: Rule,
     /// The special rules that apply, and any appeal. Absent if only the charter applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -20,7 +20,9 @@ pub async fn read(reader: &Reader<'_>, vote: &ProposalView) -> Option<JointResul
             break;
         };
         let Ok(view) = reader.of(&group).proposal(proposal).await else {
-            return private_texts::joint_result(reader.address(), vote.proposal);
+            return private_texts::proposal(reader.address(), vote.proposal)?
+                .summary
+                .joint;
         };
         result = Some(JointResult {
             group,

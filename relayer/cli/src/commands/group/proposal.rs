@@ -9,11 +9,12 @@ use folkmoot_api::msg::{
 use folkmoot_journal::{BoxBallotSummary, Notice};
 use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_services::groups::types::JointResult;
-use folkmoot_words::{Names, Words};
+use folkmoot_words::{Names, Words, say};
 use serde::Serialize;
 
 use super::context::GroupContext;
 use super::joint_result;
+use super::payments::Payments;
 use super::viewer::{VoterStatus, box_choice};
 use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
@@ -46,6 +47,8 @@ pub struct ProposalReport {
     group: String,
     #[serde(skip)]
     around: GroupContext,
+    #[serde(skip)]
+    payments: Payments,
     #[serde(skip_serializing_if = "Option::is_none")]
     you: Option<VoterStatus>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -112,12 +115,19 @@ pub async fn read(
             .collect(),
         group: address.to_owned(),
         around,
+        payments: Payments::default(),
         you,
         joint,
     })
 }
 
 impl ProposalReport {
+    /// Adds the payees and any cancellation, which only the text for people shows.
+    pub fn read_payments(&mut self) {
+        let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
+        self.payments = Payments::read(&self.group, self.proposal.proposal, actions);
+    }
+
     /// Formats the ballots as CSV, with a row for each seat in the electorate.
     pub fn csv(&self) -> String {
         let (words, options) = (display::locale(), self.proposal.ballot_options);
@@ -162,6 +172,22 @@ impl ProposalReport {
         )
     }
 
+    fn status_lines(&self) -> Vec<String> {
+        let mut lines = vec![summary(
+            &self.around.words(&self.group),
+            &self.proposal,
+            self.progress.as_ref(),
+            self.now,
+        )];
+        if self.payments.are_cancelled {
+            lines.push(indent(&say!(display::locale(), "payment-cancelled")));
+        }
+        let joint = self.joint.as_ref().map(joint_result::describe);
+        lines.extend(joint.as_deref().map(indent));
+        lines.extend(self.you.iter().map(|you| indent(&you.words())));
+        lines
+    }
+
     fn effects(&self) -> Vec<String> {
         let model = &self.around.model;
         let home = model
@@ -190,11 +216,10 @@ impl ProposalReport {
             .as_slice()
         {
             [] => lines.push("it is a statement, with no actions".to_owned()),
-            actions => lines.extend(
-                actions
-                    .iter()
-                    .map(|action| self.around.called.action(home, action)),
-            ),
+            actions => lines.extend(actions.iter().map(|action| {
+                let description = self.around.called.action(home, action);
+                self.payments.name_payee(action, description)
+            })),
         }
         let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
         lines.extend(self.around.money_warnings(home, actions));
@@ -300,15 +325,7 @@ fn ballot(named: &Words, view: &ProposalView, ballot: &BallotView) -> String {
 
 impl Report for ProposalReport {
     fn words(&self) -> String {
-        let mut lines = vec![summary(
-            &self.around.words(&self.group),
-            &self.proposal,
-            self.progress.as_ref(),
-            self.now,
-        )];
-        let joint = self.joint.as_ref().map(joint_result::describe);
-        lines.extend(joint.as_deref().map(indent));
-        lines.extend(self.you.iter().map(|you| indent(&you.words())));
+        let mut lines = self.status_lines();
         match &self.original.as_ref().unwrap_or(&self.content).text {
             TextView::None {} => {}
             TextView::Stored { text } => {

@@ -117,7 +117,10 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&client, &args.group);
     if let Some(number) = args.proposal {
         let seat = viewer_seat(&reader, &args).await?;
-        let report = proposal::read(&reader, number, seat.as_ref()).await?;
+        let mut report = proposal::read(&reader, number, seat.as_ref()).await?;
+        if !args.csv && !output.is_json() {
+            report.read_payments();
+        }
         return if args.csv {
             output.line(report.csv().trim_end())
         } else {

@@ -157,7 +157,7 @@ impl Pages {
         drop(unsigned::delete_expired(&self.0.db, &self.0.registers, &model).await);
         drop(file_store::discard_abandoned(&self.0.db, now).await);
         self.0.check_storage().await;
-        drop(forget_unclaimed(&self.0.db, &model).await);
+        drop(forget_unclaimed(&self.0.db, &self.0.registers, &model).await);
         self.0.review_partner_votes().await;
         self.0.db.scrub().await;
     }

@@ -116,6 +116,11 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
         .await
         .shows(403, "Only the inviter");
 
+    // Bo is on the founding list. Di is on a later one, which nobody votes on.
+    let later = [("members", "Di Park,di@example.org")];
+    let mut eve = coop.eve.copy_for(&coop.club.relay);
+    coop.act(&mut eve, "invitations", "invite", &later).await;
+    assert!(coop.club.stores("Di Park").await);
     coop.wait(181 * DAY).await;
     // A request to sign names the invitee too, and lasts a day by the server's clock.
     coop.club
@@ -123,11 +128,17 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
         .clock
         .advance(std::time::Duration::from_secs(2 * DAY));
     coop.club.relay.pages().unwrap().prune_sessions().await;
-    let stored = ["Bo Marsh", "bo@example.org", "Cy Núñez", "cy@example.org"]
-        .map(|text| coop.club.stores(text));
+    let stored = [
+        "Di Park",
+        "di@example.org",
+        "Bo Marsh",
+        "Cy Núñez",
+        "cy@example.org",
+    ]
+    .map(|text| coop.club.stores(text));
     assert_eq!(
         futures::future::join_all(stored).await,
-        [false, false, true, true]
+        [false, false, true, true, true]
     );
 }
 
@@ -226,7 +237,8 @@ async fn five_thousand_rows_take_the_same_steps_as_three() {
 
 #[tokio::test]
 async fn a_person_without_an_email_address_is_invited_on_paper() {
-    let list = "First name\tLast name\tE-mail\tPhone\nAda\tQuill\tada@example.org\t1\nDi\tWu\t\t";
+    let list =
+        "First name\tLast name\tE-mail\tPhone\nAda\tQuill\tada@example.org\t555 0101\nDi\tWu\t\t";
     let mut coop = Coop::create("members", list).await;
     coop.eve
         .shows(200, "2 people need")

@@ -12,14 +12,18 @@ use super::invitee::{Invitee, raise_version};
 use crate::books::{accounts, invited};
 use crate::database::{Database, ROWS_PER_INSERT};
 use crate::membership::with_partners_at;
-use crate::register::{Reference, add_texts};
+use crate::register::{Reference, Registers, add_texts};
 
 /// How long to wait before looking again at a list whose group can't be read in full.
 const RETRY: Seconds = Seconds::days(1);
 
-pub async fn forget_unclaimed(db: &Database, model: &Model) -> Result<(), sqlx::Error> {
+pub async fn forget_unclaimed(
+    db: &Database,
+    registers: &Registers,
+    model: &Model,
+) -> Result<(), sqlx::Error> {
     forget_unsigned_lists(db, model).await?;
-    forget_absent_people(db, model).await?;
+    forget_absent_people(db, registers, model).await?;
     let before = model.now.at.saturating_sub(BATCH_SECONDS);
     sqlx::query("DELETE FROM join_requests WHERE at < $1")
         .bind(before.cast_signed())
@@ -151,7 +155,12 @@ pub(super) async fn delete_names(
     add_texts(db, group, &[], now).await
 }
 
-async fn forget_absent_people(db: &Database, model: &Model) -> Result<(), sqlx::Error> {
+/// Spares the people on a founding list, who were members before the group came here, and those in the accounts.
+async fn forget_absent_people(
+    db: &Database,
+    registers: &Registers,
+    model: &Model,
+) -> Result<(), sqlx::Error> {
     let now = model.now.at;
     let due: Vec<Invitee> = sqlx::query_as(
         "SELECT * FROM invitees WHERE keep_until > 0 AND keep_until < $1 LIMIT 1000",
@@ -160,11 +169,14 @@ async fn forget_absent_people(db: &Database, model: &Model) -> Result<(), sqlx::
     .fetch_all(db.readers())
     .await?;
     let mut claims = HashMap::new();
-    let mut with_amounts = HashMap::new();
-    let groups = BTreeSet::from_iter(due.iter().map(|invitee| invitee.group.clone()));
-    for group in groups {
-        let numbers = accounts::with_added_amounts(db, &group).await?;
-        with_amounts.insert(group, numbers);
+    let mut with_lines = HashMap::new();
+    let addresses = BTreeSet::from_iter(due.iter().map(|invitee| invitee.group.clone()));
+    for address in addresses {
+        if let Some(group) = model.group(&address) {
+            let register = registers.load_settled(db, model, &address).await?;
+            let numbers = accounts::invited_with_lines(db, group, &register).await?;
+            with_lines.insert(address, numbers);
+        }
     }
     for invitee in due {
         let group = model.group(&invitee.group);
@@ -176,12 +188,12 @@ async fn forget_absent_people(db: &Database, model: &Model) -> Result<(), sqlx::
             claims.contains_key(&invitee.place)
         });
         let open_until = batch.map(|batch| batch.until).filter(|until| *until > now);
-        // Without the name, nobody would know whose share or debt it is.
+        let is_founder = batch.is_some_and(|batch| batch.wait_until.is_some());
+        // Without the name, nobody would know whose payment, share or debt it is.
         let account = batch.and_then(|batch| invited::number(batch.batch, invitee.place));
-        let has_amount =
-            account.is_some_and(|account| with_amounts[&invitee.group].contains(&account));
-        let ask_again =
-            (has_amount || is_incomplete(model, &invitee.group)).then_some(now + BATCH_SECONDS);
+        let has_line = account.is_some_and(|account| with_lines[&invitee.group].contains(&account));
+        let is_kept = is_founder || has_line || is_incomplete(model, &invitee.group);
+        let ask_again = is_kept.then_some(now + BATCH_SECONDS);
         let mut transaction = db.begin_write().await?;
         let connection = transaction.connection();
         if let Some(until) = has_joined.then_some(0).or(open_until).or(ask_again) {

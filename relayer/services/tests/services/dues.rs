@@ -4,6 +4,7 @@ mod ambiguous_files;
 mod capital;
 mod charges;
 mod corrections;
+mod names;
 mod obligations;
 mod overview;
 mod statements;
@@ -31,8 +32,7 @@ fn rate(amount: u64, every: &str, first_day: &str) -> Value {
 }
 
 impl Club {
-    async fn without_treasurer() -> Self {
-        let (site, address) = DefaultSite::with_club().await;
+    fn of_hikers((site, address): (DefaultSite, String)) -> Self {
         Self {
             site,
             address,
@@ -41,9 +41,11 @@ impl Club {
     }
 
     async fn new() -> Self {
-        let club = Self::without_treasurer().await;
-        club.appoint(1).await;
-        club
+        Self::of_hikers(DefaultSite::with_club().await)
+    }
+
+    async fn without_treasurer() -> Self {
+        Self::of_hikers(DefaultSite::with_vacant_offices().await)
     }
 
     async fn appoint(&self, seat: u32) {
@@ -61,6 +63,10 @@ impl Club {
         self.site
             .sign(voters[0], group, input::<GroupMsg>(proposal))
             .await;
+        if action.get("amend_charter").is_some() {
+            // A change of the rules has a week's notice.
+            self.site.wait(7 * 86_400).await;
+        }
         let mut status = self.site.decide(group, voters, Choice::Yes).await;
         // A vote on the rules doesn't finish early.
         if status == Status::Open {
@@ -68,6 +74,11 @@ impl Club {
             status = self.site.decide(group, &[], Choice::Yes).await;
         }
         assert_eq!(status, Status::Executed, "{action}");
+    }
+
+    async fn resign(&self, name: &str, role: &str) {
+        let message: GroupMsg = input(json!({ "resign": { "role": role } }));
+        self.site.sign(name, &self.address, message).await;
     }
 
     async fn leave(&self, name: &str) {

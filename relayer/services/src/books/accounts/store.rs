@@ -1,8 +1,5 @@
 //! Files the accounts' lines in the table of transfers.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use folkmoot_rules::SeatId;
 use serde_json::Value;
 use sqlx::AnyConnection;
 
@@ -57,23 +54,6 @@ pub(crate) async fn stored_rate(db: &Database, group: &str) -> sqlx::Result<Opti
             _ => None,
         });
     Ok(rates.max().map(|(_, rate)| rate))
-}
-
-/// Returns the accounts to which share capital or arrears were added, and not taken off again.
-pub(crate) async fn with_added_amounts(
-    db: &Database,
-    group: &str,
-) -> sqlx::Result<BTreeSet<SeatId>> {
-    let rows = export_rows(db, group).await?;
-    let mut sums: BTreeMap<_, i64> = BTreeMap::new();
-    for line in rows.iter().filter_map(Line::from_row) {
-        for account in line.accounts().filter(|_| line.event == Event::Added) {
-            let sum = sums.entry((account, line.fund)).or_default();
-            *sum = sum.saturating_add(line.amount);
-        }
-    }
-    sums.retain(|_, sum| *sum > 0);
-    Ok(sums.into_keys().map(|(account, _)| account).collect())
 }
 
 /// Replaces the accounts with those among an archive's transfers. Two sets of lines would charge everybody twice.

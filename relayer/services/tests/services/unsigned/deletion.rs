@@ -116,7 +116,8 @@ async fn an_earlier_releases_unproposed_list_is_kept_for_180_days() {
     for (days, expected) in [(179, 1), (2, 0)] {
         club.world.advance(days * DAY).await;
         let visit = club.site.visit(None).await;
-        forget_unclaimed(db, visit.context().chain).await.unwrap();
+        let cx = visit.context();
+        forget_unclaimed(db, cx.registers, cx.chain).await.unwrap();
         let count = sqlx::query_scalar("SELECT count(*) FROM invitees");
         let count: i64 = count.fetch_one(db.readers()).await.unwrap();
         assert_eq!(count, expected);

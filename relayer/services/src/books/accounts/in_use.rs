@@ -1,0 +1,40 @@
+//! Finds the invited people who appear in the accounts, for a task that has no caller.
+
+use std::collections::BTreeSet;
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+
+use super::line::{Event, Line};
+use super::{reading, store};
+use crate::books::records::Income;
+use crate::books::{invited, movements};
+use crate::database::Database;
+use crate::register::{Reference, Register};
+
+/// Returns the invited people's accounts that have a charge, a correction or a payment, confirmed or not.
+pub(crate) async fn invited_with_lines(
+    db: &Database,
+    group: &Group,
+    register: &Register,
+) -> sqlx::Result<BTreeSet<SeatId>> {
+    let rows = store::export_rows(db, group.address()).await?;
+    let mut accounts = BTreeSet::new();
+    for line in rows.iter().filter_map(Line::from_row) {
+        accounts.extend(line.accounts());
+        if let Event::Requested { concerns, .. } = &line.event {
+            accounts.extend(concerns.iter().copied());
+        }
+    }
+    for (_, position) in movements::positioned(group, 0..movements::count(group)) {
+        let items = reading::read(group, register, position).items;
+        accounts.extend(items.iter().filter_map(|item| item.payer));
+    }
+    for pending in group.history.pending_entries() {
+        let reference = Reference::parse(&pending.entry.reference);
+        if let Some(income) = reference.and_then(|reference| register.record::<Income>(reference)) {
+            accounts.extend(income.items.iter().filter_map(|item| item.payer));
+        }
+    }
+    Ok(accounts.split_off(&invited::FIRST))
+}

@@ -3,9 +3,10 @@
 use std::io::{self, IsTerminal, stdin};
 use std::path::Path;
 
-use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::charter::{CharterSpec, UPSTREAM};
 use folkmoot_input::document::{Document, DocumentError, Format};
 use folkmoot_input::{Decoded, clean, read_file};
+use folkmoot_services::rules::{LowShare, RuleId};
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
@@ -86,9 +87,25 @@ pub fn warn(path: &Path, text: &str) {
 
 /// Reads a charter from a JSON file: a bare charter, the output of `charter show --json`, or a group file.
 pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
-    read_document(path, Format::Json, "rules file", |file| {
+    let charter: CharterSpec = read_document(path, Format::Json, "rules file", |file| {
         file.read_nested("charter")
-    })
+    })?;
+    warn_of_low_shares(path, &charter);
+    Ok(charter)
+}
+
+/// Warns of rules that let a minority decide. A file has exact ratios, so they aren't refused.
+pub fn warn_of_low_shares(path: &Path, charter: &CharterSpec) {
+    for (rule, share) in LowShare::in_rules(charter, &[]) {
+        let name = match &rule {
+            RuleId::Procedure(name) | RuleId::SpecialRule(name) => name.as_str(),
+            RuleId::JointVote => UPSTREAM,
+        };
+        warn(
+            path,
+            &format!("{name}: {}", share.warning(display::locale())),
+        );
+    }
 }
 
 /// Reads a secret from a file, a hidden prompt or one line of standard input. An error leaves out the path, in case the

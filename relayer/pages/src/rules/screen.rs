@@ -42,6 +42,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         false => Controls::Links(group.address()),
     };
     let mut page = Page::named(req, "charter");
+    super::low_shares::warn_on_rules(&mut page, group, &draft);
     for warning in review_state::skipped_reviews(req, group) {
         page.warning(warning);
     }

@@ -46,12 +46,12 @@ pub(super) async fn press(
     member.send(&id, &fields).await;
 }
 
-async fn open_part(member: &mut Browser, part: &str) {
+pub(super) async fn open_part(member: &mut Browser, part: &str) {
     member.shows(200, &format!("name=\"edit-rules\" value=\"{part}\""));
     press(member, "edit-rules", &[], ("edit-rules", part)).await;
 }
 
-async fn try_edit(member: &mut Browser, part: &str, answers: Answers<'_>) {
+pub(super) async fn try_edit(member: &mut Browser, part: &str, answers: Answers<'_>) {
     open_part(member, part).await;
     press(member, "save-rule", answers, ("button", "save-rule")).await;
 }
@@ -67,11 +67,11 @@ async fn remove(member: &mut Browser, part: &str) {
     press(member, "save-rule", &[], ("button", "remove-rule")).await;
 }
 
-async fn review(member: &mut Browser) {
+pub(super) async fn review(member: &mut Browser) {
     press(member, "review", &[], ("button", "review")).await;
 }
 
-async fn rules_of(member: &Browser, group: &str) -> Value {
+pub(super) async fn rules_of(member: &Browser, group: &str) -> Value {
     let (status, rules) = member
         .api_get(&format!("/api/v1{}", at(group, "rules")))
         .await;
@@ -176,7 +176,7 @@ async fn many_edits_become_one_proposal_that_shows_them_all() {
 
 #[tokio::test]
 async fn a_form_that_is_sent_unchanged_changes_nothing_in_any_preset() {
-    let (site, ..) = Venture::clubs().await;
+    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     for preset in [
         "consumer-cooperative",
         "consensus-community",
@@ -199,12 +199,10 @@ async fn a_form_that_is_sent_unchanged_changes_nothing_in_any_preset() {
 }
 
 #[tokio::test]
-async fn a_group_without_officers_adopts_a_board_and_elections_at_once() {
-    let (site, ..) = Venture::clubs().await;
+async fn an_older_group_adopts_a_board_and_elections_at_once() {
+    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let answers = [("name", "Circle"), ("preset", "consensus-community")];
-    let (group, mut members) = site
-        .found("/found/group", &answers, ["Tia", "Tom", "Ty"])
-        .await;
+    let (group, mut members) = site.found_older_group(&answers, ["Tia", "Tom", "Ty"]).await;
     let tia = members[0].open(&at(&group, "propose/rule")).await;
     assert!(rules_of(tia, &group).await["rules"]["bylaws"].is_null());
     edit(tia, "new-role", &[("built-in-role", "treasurer")]).await;

@@ -11,6 +11,7 @@ mod decisions;
 mod discussion;
 mod funding;
 pub mod host;
+mod low_shares;
 pub mod mailing;
 pub mod money_titles;
 pub mod news;
@@ -22,7 +23,7 @@ mod reader;
 mod representatives;
 mod silence;
 mod sources;
-mod summary_day;
+pub(crate) mod summary_day;
 mod terms;
 
 pub use admissions::purpose_form;

@@ -8,8 +8,8 @@ use folkmoot_words::say;
 use super::notice::{Delivery, Notice};
 use super::reader::Reader;
 use super::{
-    admissions, appeals, committees, decisions, discussion, funding, offers, oversight, plans,
-    representatives, silence, terms,
+    admissions, appeals, committees, decisions, discussion, funding, low_shares, offers, oversight,
+    plans, representatives, silence, terms,
 };
 use crate::context::Context;
 use crate::error::Error;
@@ -100,6 +100,7 @@ async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> 
     all.extend(crate::storage::notice(cx, group).await?);
     all.extend(crate::meetings::demands::notices(cx, group).await?);
     all.extend(silence::notices(cx, group));
+    all.extend(low_shares::task(cx, group));
     all.extend(crate::federation::notices(cx, group));
     all.extend(crate::remote::gap_notices(cx, group));
     Ok(all)

@@ -7,6 +7,7 @@ use folkmoot_api::special_rules::Topic;
 use folkmoot_rules::{Base, Ratio, Rule};
 use folkmoot_words::{Words, say};
 
+use super::low_shares::low_share_warnings;
 use super::rulebook::Rulebook;
 use super::table::needed_turnout;
 
@@ -22,7 +23,8 @@ pub fn suggested_people_per_year(rules: &Rulebook, members: u32) -> u32 {
 
 /// Returns a sentence or two for each risk. `members` counts the voters.
 pub fn warnings(words: &Words, rules: &Rulebook, members: u32) -> Vec<String> {
-    let mut all = Vec::new();
+    let low_shares = low_share_warnings(words, rules, members);
+    let mut all = Vec::from_iter(low_shares.into_iter().map(|(_, warning)| warning));
     let suggested = suggested_people_per_year(rules, members);
     let admitted = yearly_total(rules, &[Topic::Admit]);
     let count = admitted.max(yearly_total(rules, &[Topic::Suspend, Topic::Expel]));

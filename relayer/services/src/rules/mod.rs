@@ -4,6 +4,8 @@
 
 mod advice;
 mod edit;
+mod joint_rule;
+mod low_shares;
 mod matter;
 mod partners;
 mod proposal;
@@ -13,6 +15,8 @@ mod table;
 
 pub use advice::{suggested_people_per_year, warnings};
 pub use edit::{Edit, ProcedureEdit};
+pub use joint_rule::{JointRule, ordinary_rule};
+pub use low_shares::{LowShare, is_below_half, is_below_one_percent, low_share_warnings};
 pub use matter::Matter;
 pub(crate) use partners::require_readable_act;
 pub use proposal::{actions, propose, show};

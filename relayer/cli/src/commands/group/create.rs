@@ -373,6 +373,9 @@ fn build_instantiate_msg(
             .charter_with_books(&seats, args.site.currency())?,
         None => args.preset.charter(&seats)?,
     };
+    if let Some(path) = &args.file {
+        crate::input::warn_of_low_shares(path, &charter);
+    }
     Ok(InstantiateMsg {
         name,
         charter,

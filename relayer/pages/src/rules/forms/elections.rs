@@ -125,12 +125,14 @@ fn percent(
     form.preset(name, &shown);
     let typed = form.text(name);
     let is_whole = typed.parse::<u64>().is_ok();
-    if let Some(share) =
-        fields::parse_share(&typed).filter(|share| !is_whole && *share != Ratio::LEAST)
-    {
-        form.field(name, Control::Number, |_| Ok(()));
+    if !is_whole && fields::parse_share(&typed).is_some_and(|share| share != Ratio::LEAST) {
+        let words = &form.req.words;
+        let share = form.field(name, Control::Number, |typed| match old {
+            Some(old) if typed == shown => Ok(old),
+            _ => fields::read_share(words, typed),
+        });
         form.in_sentence(name);
-        return if typed == shown { old } else { Some(share) };
+        return share;
     }
     let percent = form.number(name, least..=100);
     form.in_sentence(name);

@@ -4,7 +4,8 @@ use std::ops::RangeInclusive;
 
 use cosmwasm_std::Coin;
 use folkmoot_rules::{Ratio, Seconds};
-use folkmoot_words::say;
+use folkmoot_services::rules::is_below_one_percent;
+use folkmoot_words::{Words, say};
 
 use crate::ui::{Control, Form};
 
@@ -16,14 +17,30 @@ pub(super) fn share(form: &mut Form<'_>, name: &'static str, old: Option<Ratio>)
     let words = &form.req.words;
     let shown = old.map(format_share).unwrap_or_default();
     form.preset(name, &shown);
-    form.field(name, Control::Line(Vec::new()), |typed| {
-        let read = if typed == shown {
-            old
-        } else {
-            parse_share(typed)
-        };
-        read.ok_or_else(|| say!(words, "fault-rule-share", value = words.quoted(typed)))
+    form.field(name, Control::Line(Vec::new()), |typed| match old {
+        Some(old) if typed == shown => Ok(old),
+        _ => read_share(words, typed),
     })
+}
+
+/// Refuses a number such as `0.75`, which could be a fraction of one or a percentage.
+pub(super) fn read_share(words: &Words, typed: &str) -> Result<Ratio, String> {
+    let value = words.quoted(typed);
+    let Some(share) = parse_share(typed) else {
+        return Err(say!(words, "fault-rule-share", value = value));
+    };
+    if typed.contains(['%', '/']) || !is_below_one_percent(share) {
+        return Ok(share);
+    }
+    let part = u128::from(share.numerator());
+    let whole = u128::from(share.denominator());
+    Err(say!(
+        words,
+        "fault-rule-ambiguous",
+        value = value,
+        large = words.percentage(part * 100, whole),
+        small = words.percentage(part, whole)
+    ))
 }
 
 /// Like [`share`], for a setting that zero or an empty field switches off.
@@ -138,7 +155,9 @@ pub(super) fn format_share(share: Ratio) -> String {
 /// Returns the numerator and the denominator of `62.5%`, `2/3` or `66 2/3%`.
 fn parse_fraction(typed: &str) -> Option<(u64, u64)> {
     let number = |text: &str| text.trim().parse::<u16>().ok().map(u64::from);
-    let mut text = typed.replace('%', "").replace(',', ".");
+    // Text from a document often has no-break spaces.
+    let spaced = typed.replace(char::is_whitespace, " ");
+    let mut text = spaced.replace('%', "").replace(',', ".");
     for (symbol, fraction) in [
         ('½', " 1/2"),
         ('⅓', " 1/3"),

@@ -5,9 +5,11 @@ use folkmoot_api::charter::Round;
 use folkmoot_rules::{
     Base, Consent, Count, Fallback, Ratio, Resolving, Rule, Seconds, Silence, Threshold,
 };
+use folkmoot_services::rules::is_below_half;
 use folkmoot_services::ventures::voting_time;
+use folkmoot_words::say;
 
-use super::fields::{count, days, needed_if, option, optional_share, share};
+use super::fields::{count, days, format_share, needed_if, option, optional_share, share};
 use crate::ui::Form;
 
 pub(super) const MAX_DAYS: u64 = 366;
@@ -157,15 +159,15 @@ fn threshold(
     let threshold = needed_if(form, applies, "rule-vote-share", |form, name| {
         share(form, name, Some(old.threshold))
     });
-    if threshold == Some(Ratio::LEAST) {
-        form.add_error("rule-vote-share", form.req.t("fault-rule-no-majority"));
-    }
     let base = option(
         form,
         "rule-vote-base",
         old.base,
         &[(Base::Cast, "cast"), (Base::Eligible, "all")],
     );
+    if let Some((share, base)) = threshold.zip(base) {
+        check_majority(form, old, share, base);
+    }
     let readings = [
         (None, "usual"),
         (Some(false), "passes"),
@@ -193,6 +195,18 @@ fn threshold(
         base: base?,
         count: count?,
     })
+}
+
+/// A rule may keep a low majority that it already has, so that its other settings can still be changed.
+fn check_majority(form: &mut Form<'_>, old: Threshold, share: Ratio, base: Base) {
+    let words = &form.req.words;
+    let is_changed = share != old.threshold || base != old.base;
+    if share == Ratio::LEAST {
+        form.add_error("rule-vote-share", say!(words, "fault-rule-no-majority"));
+    } else if is_changed && base == Base::Cast && is_below_half(share) {
+        let error = say!(words, "fault-rule-minority", share = format_share(share));
+        form.add_error("rule-vote-share", error);
+    }
 }
 
 fn consent(form: &mut Form<'_>, old: Consent, applies: bool) -> Option<Consent> {

@@ -16,5 +16,5 @@ pub(crate) use founders::{record_founder, require_no_suspended_group};
 pub use groups::{GroupState, HostedGroup};
 pub use host_key::{LINK_PATH, check_link, is_host, name_first_host, new_link, use_link};
 pub(crate) use moved_keys::move_task;
-pub use moved_keys::{NotMoved, forget_move, has_anybody_moved, has_spare_key, record_visit};
+pub use moved_keys::{NotMoved, has_anybody_moved, has_spare_key, record_visit};
 pub use suspension::suspend_subgroups;

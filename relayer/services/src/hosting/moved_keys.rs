@@ -72,6 +72,12 @@ fn current_move(cx: Context<'_>) -> Option<&Addresses> {
     addresses.is_moving().then_some(addresses)
 }
 
+/// Returns the addresses of a site that has had another, even if the host has ended that one.
+fn changed_addresses(cx: Context<'_>) -> Option<&Addresses> {
+    let addresses = cx.registers.addresses.get()?;
+    (addresses.is_moving() || !addresses.ended.is_empty()).then_some(addresses)
+}
+
 async fn has_moved(db: &Database, wallet: &str, origin: &str) -> Result<bool, sqlx::Error> {
     let select = sqlx::query("SELECT wallet FROM moved_keys WHERE wallet = $1 AND origin = $2");
     let select = select.bind(wallet).bind(origin);
@@ -87,11 +93,11 @@ pub async fn has_anybody_moved(db: &Database, origin: &str) -> Result<bool, sqlx
         .is_some())
 }
 
-/// Whether a seat's `wallets`, oldest first, include a usable one besides the key `own`. During a move, an older passkey
-/// counts only once it has signed in at the current address.
+/// Whether a seat's `wallets`, oldest first, include a usable one besides the key `own`. After a change of address,
+/// an older passkey counts only once it has signed in at the current address.
 pub async fn has_spare_key(cx: Context<'_>, wallets: &[Wallet], own: &str) -> Result<bool, Error> {
     let is_newest = wallets.last().is_some_and(|newest| newest.key() == own);
-    let Some(addresses) = current_move(cx).filter(|_| is_newest) else {
+    let Some(addresses) = changed_addresses(cx).filter(|_| is_newest) else {
         return Ok(wallets.len() > 1);
     };
     for other in wallets {
@@ -106,9 +112,10 @@ pub async fn has_spare_key(cx: Context<'_>, wallets: &[Wallet], own: &str) -> Re
     Ok(false)
 }
 
-/// Records that the caller is signed in at the current address. It does nothing for a stranger, or outside a move.
+/// Records that the caller is signed in at the current address. It does nothing for a stranger, or if the site has
+/// never moved.
 pub async fn record_visit(cx: Context<'_>) -> Result<(), Error> {
-    let Some((addresses, wallet)) = current_move(cx).zip(cx.caller.wallet()) else {
+    let Some((addresses, wallet)) = changed_addresses(cx).zip(cx.caller.wallet()) else {
         return Ok(());
     };
     let is_member = cx.chain.seats_of(wallet).next().is_some();
@@ -119,7 +126,10 @@ pub async fn record_visit(cx: Context<'_>) -> Result<(), Error> {
         let insert = insert.bind(wallet).bind(addresses.current.as_str());
         insert.execute(cx.db.writer()).await?;
     }
-    take_over_mail(cx, wallet, &addresses.current).await
+    if addresses.is_moving() {
+        take_over_mail(cx, wallet, &addresses.current).await?;
+    }
+    Ok(())
 }
 
 /// Moves a subscription from a passkey that the member can no longer sign in with, so that they can still change it.
@@ -159,12 +169,6 @@ fn replaced_passkeys<'m>(chain: &'m Model, wallet: &str) -> Vec<&'m str> {
     };
     keys.retain(|key| *key != wallet && held_seats(chain, key).all(|(_, seat)| signs_alone(seat)));
     keys
-}
-
-/// Deletes the record of who has moved, once no former address is left.
-pub async fn forget_move(db: &Database) -> Result<(), sqlx::Error> {
-    let delete = sqlx::query("DELETE FROM moved_keys");
-    delete.execute(db.writer()).await.map(drop)
 }
 
 /// Returns the task of moving a passkey. It reaches the member by mail, because they can't sign in yet.

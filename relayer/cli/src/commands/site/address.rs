@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_services::hosting::{NotMoved, forget_move, has_anybody_moved};
+use folkmoot_services::hosting::{NotMoved, has_anybody_moved};
 use folkmoot_site::{Settings, SiteHome};
 use folkmoot_words::say;
 use serde::Serialize;
@@ -81,7 +81,6 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
         check_everybody_moved(&not_moved, args.force)?;
         settings.end_former_addresses();
         settings.write(&home)?;
-        forget_move(&site.db).await.map_err(database_failed)?;
     } else if args.url.is_some() {
         settings.write(&home)?;
         wait_until_applied(&home, &url).await?;
@@ -102,7 +101,7 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
 /// Returns the current address, unless a member may have a passkey that works only there.
 async fn unused_address(site: &LocalSite, settings: &Settings) -> Result<String, CliError> {
     let url = settings.public_url.clone().unwrap_or_default();
-    // Visits are recorded only during a move.
+    // Outside a move, the record of visits may be incomplete.
     let may_be_used = settings.former_urls.is_empty()
         || has_anybody_moved(&site.db, &url)
             .await

@@ -353,9 +353,16 @@ test('after a change of host name, members are back with a passkey that they add
   const [newTab, shortCode] = [nia.page.url(), await nia.page.locator('#short-code').innerText()];
   assert.equal(await nia.control('Confirm my new passkey').count(), 0);
   // The virtual authenticator belongs to one tab, so the link opens in this one.
-  await nia.open(await nia.control('Approve at localhost').getAttribute('href'));
-  await nia.sees(shortCode, GROUP);
+  const approval = await nia.control('Approve at localhost').getAttribute('href');
+  assert.equal((await nia.open(approval)).status(), 403);
+  await nia.open('/account');
+  await nia.press('My group is moving');
+  await nia.sees('You can now approve your new passkey');
+  await nia.open(approval);
+  await nia.sees(GROUP);
+  assert.ok(!(await nia.page.content()).includes(shortCode));
   await audit(nia, { 'new-address': '/new-address', 'new-address-approve': nia.path });
+  await nia.fill({ 'short-code': shortCode });
   await nia.press('Approve my new passkey');
   await nia.signs();
   await nia.press('Continue');

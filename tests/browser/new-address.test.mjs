@@ -60,12 +60,18 @@ step('one command changes the address', async () => {
 step('a member who is signed out moves her passkey, and can do nothing else at the former address', async () => {
   await nia.page.context().clearCookies();
   await startMoving(nia);
+  const code = await nia.page.locator('#short-code').innerText();
   await nia.press('Approve at localhost', /^Sign in$/, 'Sign in with a passkey');
   const approval = nia.page.url();
   assert.equal((await nia.open(`${group}/seats`)).status(), 403);
   assert.equal(nia.page.url(), `${renamed}${group}/seats`);
 
   await nia.open(approval);
+  await nia.fill({ 'short-code': '0000-0000-0000' });
+  await nia.press('Approve my new passkey');
+  await nia.sees("This isn't the new passkey's code");
+  assert.ok(!(await nia.page.content()).includes(code));
+  await nia.fill({ 'short-code': code });
   await nia.press('Approve my new passkey');
   await nia.signs();
   await nia.press('Continue', 'Continue at new.localhost', 'Confirm my new passkey');
@@ -106,4 +112,9 @@ step('an absent member gets a mail, and the former address ends only by force', 
   await host.start();
   await omar.press('Approve at localhost');
   await omar.sees('Passkeys can no longer be moved from this address', `${renamed}/recover`);
+});
+
+step('a passkey for the ended address is no backup', async () => {
+  await nia.open('/account');
+  await nia.sees("Your passkey isn't backed up", 'No backup');
 });

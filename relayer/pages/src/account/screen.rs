@@ -2,9 +2,11 @@
 
 use askama::Template;
 use folkmoot_api::wallet::Holder;
+use folkmoot_services::hosting::has_spare_key;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
+use crate::recovery::moving;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::site::sessions::{CARD_LIFETIME, SESSION_LIFETIME, Session};
 use crate::site::token::id_of;
@@ -72,6 +74,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }
         return Ok(Answer::redirect(PATH));
     }
+    if signed_in.is_some() && req.form_value("form") == "group-moving" {
+        moving::choose(req).await?;
+        return Ok(Answer::redirect(PATH));
+    }
+    if moving::is_chosen(req).await? {
+        page.success(req.t("moving-chosen"));
+    }
     let (words, seats) = (&req.words, req.seats());
     let lifetime = match req.has_card_session() {
         true => say!(words, "devices-about", time = words.time(CARD_LIFETIME)),
@@ -89,7 +98,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
                 words.foreign(&seat.name),
             )
         }),
-        groups: memberships(req),
+        groups: memberships(req, wallet.key()).await?,
         devices,
         lifetime,
         key: wallet.key(),
@@ -98,22 +107,32 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn memberships(req: &RequestContext) -> Vec<Membership> {
-    let (words, seats) = (&req.words, req.seats().into_iter());
-    let all = seats.map(|(group, seat)| {
+async fn memberships(req: &RequestContext, own_key: &str) -> Result<Vec<Membership>, Refusal> {
+    let words = &req.words;
+    let mut all = Vec::new();
+    for (group, seat) in req.seats() {
         let (name, day) = (words.foreign(&seat.name), words.day(seat.since, req.now()));
         let keys = seat.holder.keys().len();
-        Membership {
+        let has_backup = match &seat.holder {
+            Holder::Keys {
+                wallets,
+                signatures,
+            } if keys > usize::from(*signatures) => {
+                has_spare_key(req.services(), wallets, own_key).await?
+            }
+            _ => false,
+        };
+        all.push(Membership {
             avatar: req.group_avatar(group),
             group: words.foreign(group.name()),
             address: group.address().to_owned(),
             seat_path: paths::seat(group.address(), seat.seat),
             details: say!(words, "account-member-since", name = name, day = day),
             keys,
-            has_backup: matches!(seat.holder, Holder::Keys { signatures, .. } if keys > usize::from(signatures)),
-        }
-    });
-    all.collect()
+            has_backup,
+        });
+    }
+    Ok(all)
 }
 
 /// Lists only this wallet's devices, and not those of its seats' other wallets: a founder can put anyone's wallet in a

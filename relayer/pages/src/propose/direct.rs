@@ -34,7 +34,7 @@ pub(super) const ORDERS: &[Kind] = &[
     ("spend-allowance", spend_allowance),
     ("pledge", |form, group| Some(Act::Pledge { amount: form.coin(group)? })),
     ("take-stake", |form, group| Some(Act::TakeStake { amount: form.coin(group)? })),
-    ("pay-out", |form, group| Some(Act::NamePayOut { address: form.payee("to", group)? })),
+    ("pay-out", pay_out),
     ("keep-pay-out", |_, _| Some(Act::KeepPayOut {})),
     ("add-wallet", |form, _| Some(Act::AddWallet { wallet: form.new_key()? })),
     ("confirm-wallet", |form, group| Some(Act::ConfirmWallet { seat: form.seat(group, |seat| !seat.offered.is_empty())? })),
@@ -61,6 +61,12 @@ fn own_turn(form: &mut Form<'_>, group: &Group) -> Option<String> {
     let roles = group.state.about.roles.iter();
     let own_turns = roles.filter(|view| view.next.is_some() && view.next == own);
     form.name_among("role", own_turns.map(|view| view.role.name.as_str()))
+}
+
+fn pay_out(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    form.never_prefill("to");
+    let address = form.payee("to", group)?;
+    Some(Act::NamePayOut { address })
 }
 
 fn withdraw_joint(form: &mut Form<'_>, own: &Group) -> Option<Act> {

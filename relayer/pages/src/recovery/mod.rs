@@ -3,6 +3,7 @@
 pub(crate) mod backup;
 pub(crate) mod code;
 pub(crate) mod lost;
+pub(crate) mod moving;
 pub(crate) mod new_address;
 pub(crate) mod progress;
 pub(crate) mod reminder;

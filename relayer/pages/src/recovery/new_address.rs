@@ -2,6 +2,9 @@
 //!
 //! The member creates the passkey at the new name, approves it at the old name with their old passkey, and confirms it
 //! at the new name. The steps at the new name need no sign-in, so they also work before a group moves to another site.
+//!
+//! Anybody can write a link to these pages. So the member must type the passkey's code to approve it, and only the
+//! browser that created the passkey shows that code.
 
 use askama::Template;
 use axum::http::header;
@@ -12,9 +15,11 @@ use folkmoot_words::say;
 use serde_json::json;
 use url::Url;
 
-use super::short_code;
+use super::moving;
+use super::short_code::{normalised, short_code};
+use crate::error::Refusal;
 use crate::paths::{self, NEW_ADDRESS};
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::{Answer, NEW_PASSKEY_COOKIE, Reply, RequestContext};
 use crate::signing;
 use crate::ui::{Buttons, Control, Form, FormScreen, Link, Notice, Page};
 
@@ -22,15 +27,41 @@ use crate::ui::{Buttons, Control, Form, FormScreen, Link, Notice, Page};
 #[template(path = "screens/new_address.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    /// Lets the member check that both tabs are about the same passkey.
-    code: String,
-    /// Leads to the old address. `None` on the page at the old address.
-    approve: Option<Link>,
+    intro: Intro,
     /// Whether the old address is this site's own, so that its page links back here.
     is_own_move: bool,
     groups: Vec<(String, Step<'a>)>,
     /// Set once a step at this address is complete.
     next: Option<Link>,
+}
+
+/// What the page shows above the groups.
+enum Intro {
+    /// The passkey's code, and the link to the old address.
+    Code(String, Link),
+    /// A link has named a passkey that this browser didn't create.
+    OtherBrowser,
+    /// The warning at the old address.
+    Approval,
+}
+
+impl Intro {
+    fn at_new_address(req: &RequestContext, new: &Wallet, old: &Url) -> Self {
+        if req.cookie(NEW_PASSKEY_COOKIE) != new.key() && req.signed_in() != Some(new.key()) {
+            return Self::OtherBrowser;
+        }
+        let host = old.host_str().unwrap_or_default();
+        let path = paths::with(NEW_ADDRESS, &[("approve", new.key())]);
+        let link = Link {
+            label: say!(req.words, "new-address-open-old", host = host),
+            href: old.origin().ascii_serialization() + &path,
+        };
+        Self::Code(short_code(new), link)
+    }
+
+    const fn is_at_new_address(&self) -> bool {
+        !matches!(self, Self::Approval)
+    }
 }
 
 /// What is left to do in one group.
@@ -58,7 +89,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "new-address");
     let key = |name| req.read_wallet(req.query_param(name)).ok();
     if let Some(new) = key("approve") {
-        approve(&mut page, &new).await;
+        approve(&mut page, &new).await?;
     } else if let Some((new, old)) = key("passkey").zip(site_url(req.query_param("old-address"))) {
         confirm(&mut page, &new, &old).await;
     } else {
@@ -94,6 +125,7 @@ fn warn_if_ended(page: &mut Page<'_>) {
 fn create(page: &mut Page<'_>) {
     let req = page.req;
     let mut form = Form::new(req, "new-address").prefilled();
+    form.never_prefill("wallet");
     let former = req.site.former_addresses().first();
     form.preset("old-address", former.unwrap_or(&req.site.settings.origin));
     let here = (req.headers.get(header::HOST)).and_then(|host| site_url(host.to_str().ok()?));
@@ -117,7 +149,9 @@ fn create(page: &mut Page<'_>) {
     }
     if let Some((old, new)) = form.submitted(old.zip(new)) {
         let query = [("passkey", new.key()), ("old-address", &old)];
-        page.attempt(Ok(Answer::redirect(paths::with(NEW_ADDRESS, &query))));
+        let next = paths::with(NEW_ADDRESS, &query);
+        let cookies = vec![(NEW_PASSKEY_COOKIE, new.key().to_owned())];
+        page.attempt(Ok(Answer::Redirect(next, cookies)));
     }
     let setup = json!({ "wallets": [], "say": { "created": req.t("new-address-created") } });
     let hint = match existing {
@@ -129,27 +163,45 @@ fn create(page: &mut Page<'_>) {
     screen.show_on(page);
 }
 
+/// Adds the field for a passkey's code. Returns the code if the member has typed it.
+fn read_code(form: &mut Form<'_>, new: &Wallet) -> Option<String> {
+    let req = form.req;
+    let code = short_code(new);
+    let read = form.field("short-code", Control::Line(Vec::new()), |typed| {
+        match normalised(typed) == normalised(&code) {
+            true => Ok(code),
+            false => Err(req.t("fault-new-passkey-code")),
+        }
+    });
+    form.describe_as("new-passkey-code");
+    read
+}
+
 /// The step at the old address, which offers the new passkey each of the member's seats.
-async fn approve(page: &mut Page<'_>, new: &Wallet) {
+async fn approve(page: &mut Page<'_>, new: &Wallet) -> Result<(), Refusal> {
     let req = page.req;
     let Some(wallet) = signing::require_sign_in(page)
         .await
         .and(req.wallet.as_ref())
     else {
-        return;
+        return Ok(());
     };
     let former = req.site.former_address(&req.headers);
-    let (code, mut groups) = (short_code(new), Vec::new());
+    if former.is_none() && !moving::is_chosen(req).await? {
+        page.refusal(&Refusal::forbidden("not-moving"));
+        return Ok(());
+    }
+    let mut groups = Vec::new();
     for (group, seat) in req.seats() {
-        let form = Form::about(req, "approve-passkey", group.address());
-        if form.is_sent() {
+        let mut form = Form::about(req, "approve-passkey", group.address());
+        let code = read_code(&mut form, new);
+        page.check(&form);
+        if let Some(code) = form.submitted(code) {
             let act = ExecuteMsg::AddWallet {
                 wallet: new.clone(),
             };
-            let (name, summary) = (
-                "submit-approve-passkey".to_owned(),
-                vec![("short-code", code.clone())],
-            );
+            let name = "submit-approve-passkey".to_owned();
+            let summary = vec![("short-code", code)];
             page.attempt(signing::order(req, group, wallet, act, name, summary).await);
         }
         let step = match seat.offered.contains(new) {
@@ -161,7 +213,8 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
         groups.push((req.words.foreign(group.name()), step));
     }
     if groups.is_empty() {
-        return signing::ask_for_wallet(page);
+        signing::ask_for_wallet(page);
+        return Ok(());
     }
     let next = former.filter(|_| has_finished_step(&groups)).map(|former| {
         let origin = &req.site.settings.origin;
@@ -173,12 +226,12 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
     });
     page.screen(&Screen {
         req,
-        code,
-        approve: None,
+        intro: Intro::Approval,
         is_own_move: former.is_some(),
         next,
         groups,
     });
+    Ok(())
 }
 
 /// The step at the new address. It shows only what the chain shows anybody.
@@ -223,18 +276,9 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
     if is_own_move && has_finished_step(&groups) {
         page.return_to = Some("/".to_owned());
     }
-    let approve = Some(Link {
-        label: say!(
-            req.words,
-            "new-address-open-old",
-            host = old.host_str().unwrap_or_default()
-        ),
-        href: origin + &paths::with(NEW_ADDRESS, &[("approve", new.key())]),
-    });
     page.screen(&Screen {
         req,
-        code: short_code(new),
-        approve,
+        intro: Intro::at_new_address(req, new, old),
         is_own_move,
         next: (is_own_move && has_finished_step(&groups)).then(|| {
             match req.signed_in() == Some(new.key()) {

@@ -16,6 +16,8 @@ const PREFERENCE_LIFETIME: Seconds = Seconds::days(365);
 pub(crate) const SEED_COOKIE: &str = "invitation-seed";
 /// Holds the new group's address, followed by the path of the invitation. That path has a secret, so it isn't stored.
 pub(crate) const RETURN_COOKIE: &str = "founded-for";
+/// Holds the public key of the passkey that this browser last created for a new address.
+pub(crate) const NEW_PASSKEY_COOKIE: &str = "new-passkey";
 
 impl Site {
     fn is_secure(&self, headers: &HeaderMap) -> bool {
@@ -45,7 +47,7 @@ impl Site {
             "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
             _ if is_for_card => CARD_LIFETIME,
             "session" => SESSION_LIFETIME,
-            SEED_COOKIE | RETURN_COOKIE => Seconds::days(1),
+            SEED_COOKIE | RETURN_COOKIE | NEW_PASSKEY_COOKIE => Seconds::days(1),
             _ => PREFERENCE_LIFETIME,
         };
         Cookie::build((format!("{}{name}", self.cookie_prefix(headers)), value))

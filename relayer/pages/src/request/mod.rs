@@ -16,5 +16,5 @@ pub(crate) use answer::{Answer, Reply};
 pub(crate) use bearer::bearer_of;
 pub(crate) use compression::{accepts_gzip, gzip};
 pub(crate) use context::{FILE, RequestContext};
-pub(crate) use cookies::{RETURN_COOKIE, SEED_COOKIE};
+pub(crate) use cookies::{NEW_PASSKEY_COOKIE, RETURN_COOKIE, SEED_COOKIE};
 pub(crate) use values::{Submission, Values, value};

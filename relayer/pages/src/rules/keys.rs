@@ -39,6 +39,7 @@ pub(crate) fn caution(req: &RequestContext, group: &Group, kind: &str) -> Option
 /// Adds a spare key, removes a key, or both. The rules always end up with this site's own key.
 pub(crate) fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let req = form.req;
+    form.never_prefill("spare-key");
     let spare = form.optional(|form| {
         form.field("spare-key", Control::Line(Vec::new()), |typed| {
             req.read_address(typed)

@@ -159,6 +159,13 @@ impl<'v> Form<'v> {
         self
     }
 
+    /// Keeps a link from filling in a field. A stranger could otherwise send a link with his own key.
+    pub(crate) fn never_prefill(&mut self, name: &str) {
+        if !self.is_restored() {
+            self.presets.remove(name);
+        }
+    }
+
     /// Whether the form starts with the values that the visitor posted before they signed in.
     pub(crate) fn is_restored(&self) -> bool {
         value(&self.req.unsent, FORM_ID) == self.id
@@ -286,12 +293,30 @@ impl<'v> Form<'v> {
         control: Control,
         read: impl FnOnce(&str) -> Result<T, String>,
     ) -> Option<T> {
-        let (words, value) = (&self.req.words, self.text(name));
-        let read = match value.as_str() {
-            "" if self.is_optional => Err(String::new()),
-            "" => Err(say!(words, "fault-empty")),
+        let value = self.text(name);
+        let parsed = match value.as_str() {
+            "" => Err(self.empty_field_error()),
             value => read(value),
         };
+        let error = match &parsed {
+            Ok(_) => "",
+            Err(error) => error,
+        };
+        self.push_field(name, control, value, error);
+        parsed.ok()
+    }
+
+    fn empty_field_error(&self) -> String {
+        if self.is_optional {
+            return String::new();
+        }
+        say!(self.req.words, "fault-empty")
+    }
+
+    /// Separate from [`Self::field`], which is compiled again for each of its callers.
+    fn push_field(&mut self, name: &'static str, control: Control, value: String, error: &str) {
+        let words = &self.req.words;
+        let error = if self.is_filled_in() { error } else { "" };
         let (label, hint) = (words.term("field", name), format!("hint-{name}"));
         let hint = self.req.key_for(self.req.segment("group"), &hint);
         self.fields.push(Field {
@@ -310,14 +335,8 @@ impl<'v> Form<'v> {
             value,
             is_required: !self.is_optional,
             layout: Layout::Plain,
-            error: read
-                .as_ref()
-                .err()
-                .filter(|_| self.is_filled_in())
-                .cloned()
-                .unwrap_or_default(),
+            error: error.to_owned(),
         });
-        read.ok()
     }
 
     /// Adds an error to a field that has none yet. Use this for checks that involve several fields.

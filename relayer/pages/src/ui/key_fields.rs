@@ -24,6 +24,7 @@ impl Form<'_> {
     /// Reads the key of a passkey that the page's script creates.
     pub(crate) fn new_key(&mut self) -> Option<Wallet> {
         let req = self.req;
+        self.never_prefill(FIELD);
         let wallet = self.wallet();
         self.lay_out(Layout::Folded(req.t("verify-new-key")));
         if self.raw(FIELD).is_empty() {

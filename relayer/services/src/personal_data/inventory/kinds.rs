@@ -105,7 +105,7 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
         only_in_backups("it has only public keys and hashes, and expires"),
     ),
     (
-        &["joined-notice", "mailing", "edited-groups"],
+        &["joined-notice", "mailing", "edited-groups", "group-moving"],
         only_in_backups("it names no person or address, and expires"),
     ),
 ];

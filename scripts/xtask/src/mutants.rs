@@ -18,7 +18,8 @@ const MIN_CAUGHT_PERCENT: usize = 95;
 const COMPLETED: [i32; 3] = [0, 2, 3];
 
 /// Keeps runs repeatable: few cases from the tests' own seeds, and no failures saved from an earlier mutant.
-const REPEATABLE: [(&str, &str); 3] = [
+const REPEATABLE: [(&str, &str); 4] = [
+    ("FOLKMOOT_THOROUGH", "1"),
     ("PROPTEST_CASES", "64"),
     ("PROPTEST_DISABLE_FAILURE_PERSISTENCE", "1"),
     ("PROPTEST_MAX_SHRINK_ITERS", "0"),

@@ -1,6 +1,7 @@
 //! A few chaos runs with fixed seeds. Use `cargo xtask chaos` to run more.
 
 use chaos::{Plan, Stage, play};
+use test_support::effort::cases;
 
 #[tokio::test]
 async fn nothing_is_lost_doubled_wrong_or_late() {
@@ -9,7 +10,7 @@ async fn nothing_is_lost_doubled_wrong_or_late() {
         real: None,
         logs: None,
     };
-    for seed in [2, 3, 6] {
+    for seed in cases(vec![2], vec![2, 3, 6]) {
         let plan = Plan::draw(seed);
         let played = play(&stage, &plan).await;
         played

@@ -4,18 +4,20 @@ use folkmoot_rules::ReviewMode;
 use model::joint::Joint;
 use model::referred::Referred;
 use model::search::{Bounds, search};
+use test_support::effort::cases;
 
-fn smallest(starving: bool) -> Joint {
+/// Only a thorough run acts on every day that matters, because each day multiplies the states.
+fn smallest(starving: bool, quick_days: &[u64]) -> Joint {
     Joint {
         members: [1, 1],
         starving,
-        days: Joint::TURNS.to_vec(),
+        days: cases(quick_days, &Joint::TURNS).to_vec(),
     }
 }
 
 #[test]
 fn the_smallest_joint_decision_holds_in_every_order() {
-    let found = search(smallest(false), Bounds::default());
+    let found = search(smallest(false, &[0, 3, 7]), Bounds::default());
     println!("{found}");
     assert_eq!(found.broken, Vec::<String>::new());
     assert!(found.complete);
@@ -24,7 +26,7 @@ fn the_smallest_joint_decision_holds_in_every_order() {
 /// A fan-out that runs out of gas can be repeated, and loses no votes.
 #[test]
 fn a_joint_decision_with_starved_calls_holds_in_every_order() {
-    let found = search(smallest(true), Bounds::default());
+    let found = search(smallest(true, &[0, 7]), Bounds::default());
     println!("{found}");
     assert_eq!(found.broken, Vec::<String>::new());
     assert!(found.complete);

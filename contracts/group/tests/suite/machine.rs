@@ -33,7 +33,7 @@ const PLAYS: Plays = Plays {
 
 #[test]
 fn random_stories_keep_every_invariant() {
-    let plays = PLAYS.or_as_chosen();
+    let plays = PLAYS.or_first(10).or_as_chosen();
     let story = (setup(), vec(step(), STEPS));
     let tale = plays.play(&story, |(setup, steps)| live_through(&setup, &steps));
     // The property proves nothing unless the scenarios reach each of these cases.

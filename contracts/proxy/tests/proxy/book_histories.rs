@@ -12,6 +12,7 @@ use folkmoot_proxy::msg::ProxyMsg;
 use folkmoot_proxy::statement::Refusal;
 use folkmoot_rules::{SeatId, Seconds};
 use test_support::dice::Dice;
+use test_support::effort::{cases, is_thorough};
 
 use crate::books::{EUR, balance, books, entry, forming, joining, share};
 use crate::seeds::dice_for_histories;
@@ -313,7 +314,7 @@ impl History {
 #[test]
 fn no_cent_is_created_or_lost_across_sites_and_no_partner_confirms_its_own_entry() {
     let mut reached = BTreeSet::new();
-    for dice in dice_for_histories(12) {
+    for dice in dice_for_histories(cases(3, 12)) {
         let mut history = History::new(dice);
         for number in 0..STEPS {
             history.step(number);
@@ -343,6 +344,9 @@ fn no_cent_is_created_or_lost_across_sites_and_no_partner_confirms_its_own_entry
         "account_holder_changed",
         "own entry refused",
     ] {
-        assert!(reached.contains(case), "no {case} in {reached:?}");
+        assert!(
+            !is_thorough() || reached.contains(case),
+            "no {case} in {reached:?}"
+        );
     }
 }

@@ -8,6 +8,7 @@ use proptest::{
     prelude::*,
     test_runner::{Config, RngSeed},
 };
+use test_support::effort;
 
 use crate::model::{Did, Seat, answers, completions, early_outcome, ends, outcome, rules, tally};
 
@@ -18,7 +19,7 @@ pub fn config(cases: u32) -> Config {
         config.rng_seed = RngSeed::Fixed(1);
     }
     if std::env::var_os("PROPTEST_CASES").is_none() {
-        config.cases = cases;
+        config.cases = effort::cases(cases / 4, cases);
     }
     config
 }
@@ -59,6 +60,7 @@ fn seat() -> impl Strategy<Value = Seat> {
 }
 
 /// Covers every electorate of up to three seats with weights of 1 or 2, in every state, under every kind of rule.
+/// A quick run stops at two seats.
 #[test]
 fn all_small_electorates_agree_with_the_model() {
     let ratios =
@@ -74,7 +76,7 @@ fn all_small_electorates_agree_with_the_model() {
         Did::Carried(Choice::Abstain),
     ];
     let mut checked = 0_u32;
-    for size in 0..=3_u32 {
+    for size in 0..=effort::cases(2, 3) {
         for code in 0..16_usize.pow(size) {
             let seats: Vec<Seat> = (0..size)
                 .map(|at| code / 16_usize.pow(at) % 16)
@@ -95,7 +97,8 @@ fn all_small_electorates_agree_with_the_model() {
             }
         }
     }
-    assert_eq!(checked, (1 + 16 + 256 + 4_096) * 6 * (5 * 12 + 6));
+    let electorates = 1 + 16 + 256 + effort::cases(0, 4_096);
+    assert_eq!(checked, electorates * 6 * (5 * 12 + 6));
 }
 
 proptest! {

@@ -8,6 +8,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
 use serde_json::{Value, json};
+use test_support::effort::cases;
 
 use crate::counts::open_election;
 use crate::keys::code;
@@ -50,6 +51,8 @@ fn mutate(mut json: Value, (place, how): (Index, Index)) -> Vec<u8> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(cases(64, 256)))]
+
     #[test]
     fn arbitrary_bytes_are_refused(bytes in vec(any::<u8>(), 0..200)) {
         prop_assert!(Record::from_json(&bytes).is_err());
@@ -95,7 +98,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(32))]
+    #![proptest_config(ProptestConfig::with_cases(cases(8, 32)))]
 
     #[test]
     fn the_booth_and_the_box_agree_on_the_winners(

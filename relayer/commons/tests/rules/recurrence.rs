@@ -5,6 +5,7 @@ use folkmoot_commons::{Period, Recurrence, Refusal, Resource, decide};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use serde_json::{Value, json};
+use test_support::effort::cases;
 
 use super::fixture::{Scene, hours};
 
@@ -178,7 +179,7 @@ fn any_rule() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(64))]
+    #![proptest_config(ProptestConfig::with_cases(cases(8, 64)))]
 
     /// The library lists every date from the start. The commons evaluate only the year asked for.
     #[test]

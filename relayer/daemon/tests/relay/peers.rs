@@ -19,6 +19,7 @@ use futures::future::BoxFuture;
 use harness::builders::{account, charter, member, signer};
 use harness::world::{DAY, DENOM, World};
 use serde_json::json;
+use test_support::effort::cases;
 
 use super::orders;
 use super::polling::{eventually, pause};
@@ -192,7 +193,7 @@ async fn a_ballot_survives_the_loss_of_the_receiving_relayers_disk() {
     // With an empty database, the relayer asks its peer about receipts that it doesn't know.
     let first = pair.start(0, "another.db", Arc::new(NoFaults)).await;
     // Drop pooled connections, which the old relayer would still answer in this process.
-    pair.world.http = reqwest::Client::new();
+    pair.world.http = harness::http::client();
     let found = pair.world.receipt(&first, &receipt).await;
     assert_eq!(found["state"], "carried", "{found}");
     let unknown = format!("/api/v1/receipts/{}", "0".repeat(64));
@@ -318,7 +319,7 @@ async fn with_slow_blocks<T>(world: &World, relays: &[&Relay], act: impl Future<
 
 /// Returns the total fees that this many relayers pay for a series of decisions, each with one signed ballot to submit.
 async fn fees(relayers: usize) -> u128 {
-    const DECISIONS: usize = 25;
+    let decisions = cases(6, 25);
     let world = World::with_blocks(&NAMES, BlockMode::Interval(Duration::from_secs(DAY))).await;
     let north = with_slow_blocks(&world, &[], create_group(&world)).await;
     let pair = Pair::of(world, north);
@@ -334,7 +335,7 @@ async fn fees(relayers: usize) -> u128 {
     let payer = world.address("north's relayer");
     let before = world.balance(&payer).await;
     idle(&relays).await;
-    for nth in 0..DECISIONS {
+    for nth in 0..decisions {
         let id = with_slow_blocks(world, &relays, pair.decided()).await;
         // A final ballot, which is counted although it can't change the result.
         let relay = relays[nth % relayers];

@@ -12,6 +12,7 @@ use folkmoot_rules::{Choice, Status};
 use futures::future::BoxFuture;
 use harness::builders::spend;
 use harness::world::World;
+use test_support::effort::cases;
 use tokio::sync::Notify;
 
 use super::venture::Venture;
@@ -204,13 +205,14 @@ async fn play(point: Point, nth: u32, memory: Database) -> u32 {
 
 /// Crashes at each of the first few times that `point` is reached, with and without losing the database.
 async fn survives(point: Point) {
-    for (nth, memory) in [
+    let crashes = [
         (1, Database::Kept),
+        (2, Database::Lost),
         (1, Database::Lost),
         (2, Database::Kept),
-        (2, Database::Lost),
         (4, Database::Kept),
-    ] {
+    ];
+    for &(nth, memory) in cases(&crashes[..2], &crashes) {
         let deaths = play(point, nth, memory).await;
         assert!(
             deaths == 1 || nth > 2,

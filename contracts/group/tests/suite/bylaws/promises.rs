@@ -24,15 +24,35 @@ use folkmoot_presets::Preset;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy, any};
 use test_support::dice::Dice;
+use test_support::effort;
 
 use crate::world::{Plays, Tale};
 
 /// Plays attacks on each preset, and checks that they reached the events in `expected`, so that a search in which every
-/// move is refused doesn't pass. The presets with bylaws have more rules that can interact, and get more attacks.
+/// move is refused doesn't pass. A run with fewer than `cases` needs to reach only one of the events.
 fn search(
     presets: impl Iterator<Item = Preset>,
     cases: u32,
     expected: &[&str],
+    attack: impl Fn(Preset, &Dice, &[u64]) -> Tale<String> + Sync,
+) {
+    let played = effort::cases(1, cases);
+    let reached = play_attacks(presets, played, attack);
+    let mut missed = expected.to_vec();
+    missed.retain(|event| !reached.contains_key(*event));
+    let tolerated = if played < cases {
+        expected.len() - 1
+    } else {
+        0
+    };
+    assert!(missed.len() <= tolerated, "no attack reached {missed:?}");
+}
+
+/// Returns the events that the attacks reached. The presets with bylaws have more rules that can interact, and get more
+/// attacks.
+fn play_attacks(
+    presets: impl Iterator<Item = Preset>,
+    cases: u32,
     attack: impl Fn(Preset, &Dice, &[u64]) -> Tale<String> + Sync,
 ) -> Tale<String> {
     let plays = Plays {
@@ -54,9 +74,6 @@ fn search(
         reached.extend(plays.play(&attacks, |(_, setup, moves)| {
             attack(preset, &Dice::new(setup), &moves)
         }));
-    }
-    for event in expected {
-        assert!(reached.contains_key(*event), "no attack reached {event}");
     }
     reached
 }

@@ -330,7 +330,7 @@ impl History {
 
 #[test]
 fn the_books_equal_the_bank_and_two_members_gain_nothing() {
-    let plays = PLAYS.or_as_chosen();
+    let plays = PLAYS.or_first(4).or_as_chosen();
     let steps = vec((step(), 0..12_usize, 1..20_000_u128), 50);
     let tale = plays.play(&(0..3_u8, steps), |(weighting, steps)| {
         let mut history = History::new(weighting == 0);

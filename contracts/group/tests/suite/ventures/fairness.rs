@@ -288,7 +288,7 @@ fn check_properties(history: &mut History, roll: usize, cents: u128) {
 
 #[test]
 fn the_books_equal_the_banks_and_nobody_gains_by_timing() {
-    let plays = PLAYS.or_as_chosen();
+    let plays = PLAYS.or_first(4).or_as_chosen();
     let sizes = select(vec![
         vec![0_u128],
         vec![30_000],

@@ -14,6 +14,7 @@ use std::thread;
 
 use proptest::strategy::Strategy;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
+use test_support::effort;
 
 /// How often each event happened.
 pub type Tale<K> = BTreeMap<K, u32>;
@@ -31,6 +32,14 @@ pub struct Plays {
 }
 
 impl Plays {
+    /// Plays only the first `quick` scenarios, unless the run is thorough.
+    pub fn or_first(self, quick: u32) -> Self {
+        Self {
+            cases: effort::cases(quick, self.cases),
+            ..self
+        }
+    }
+
     /// Applies `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` if they are set, and prints the result.
     pub fn or_as_chosen(self) -> Self {
         let Self { cases, seed, .. } = self;

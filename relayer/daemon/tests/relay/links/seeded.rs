@@ -9,6 +9,7 @@ use folkmoot_group::msg::{Cast, ProposalView, Verdict};
 use folkmoot_rules::{Choice, Signal, Status, UpstreamBallot};
 use futures::StreamExt;
 use test_support::dice::Dice;
+use test_support::effort::cases;
 
 use super::gate::Mode;
 use super::sites::{Backup, Site, describe, settle, sync, until, wait};
@@ -277,7 +278,7 @@ async fn run_batch(seeds: Range<u64>) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
-    Box::pin(run_batch(0..2)).await;
+    Box::pin(run_batch(0..cases(1, 2))).await;
 }
 
 /// `FOLKMOOT_LINK_SEEDS=40..60` picks other seeds.

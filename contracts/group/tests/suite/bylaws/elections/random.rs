@@ -101,7 +101,7 @@ fn hold(
 
 #[test]
 fn random_elections_seat_the_winners_of_a_plain_count() {
-    let plays = PLAYS.or_as_chosen();
+    let plays = PLAYS.or_first(12).or_as_chosen();
     let ballot = (1..=MEMBERS, subsequence(CANDIDATES.to_vec(), 0..=4));
     let tellers = subsequence(vec![1, 2, 3, 4, 5], 2..=3);
     let story = (

@@ -8,7 +8,7 @@ use folkmoot_rules::Status;
 
 use super::arena::Arena;
 use super::cooperative::Defence;
-use super::{board, cooperative, founder, meetings, minority, moves, search, theft};
+use super::{board, cooperative, founder, meetings, minority, moves, play_attacks, theft};
 use crate::world::Tale;
 
 /// The kinds that can't succeed during an attack, each with the reason.
@@ -32,15 +32,14 @@ const NEVER: &[(&str, &str)] = &[
 fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
     let mut reached = Tale::new();
     for defence in [Defence::Majority, Defence::TwoThirds, Defence::Veto] {
-        reached.extend(search(
+        reached.extend(play_attacks(
             cooperative::presets(),
             100,
-            &[],
             cooperative::against(defence),
         ));
     }
-    reached.extend(search(Preset::all(), 100, &[], minority::attack));
-    reached.extend(search(board::presets(), 100, &[], board::attack));
+    reached.extend(play_attacks(Preset::all(), 100, minority::attack));
+    reached.extend(play_attacks(board::presets(), 100, board::attack));
     for attack in [
         meetings::attack,
         founder::attack,
@@ -48,7 +47,7 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
         theft::stolen_wallet,
         theft::hostile_majority,
     ] {
-        reached.extend(search(theft::presets(), 100, &[], attack));
+        reached.extend(play_attacks(theft::presets(), 100, attack));
     }
 
     let is_excused = |kind: &String| NEVER.iter().any(|(listed, _)| listed == kind);

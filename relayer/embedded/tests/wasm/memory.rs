@@ -1,14 +1,6 @@
 //! The group's wasm never frees memory, and wasmd gives a call 32 MiB. A relayer can split a batch, but not the calls in
 //! these tests, so each must stay below half of that limit. All groups here have a charter of nearly the largest size.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "test helpers are not marked as tests themselves"
-)]
-
-#[path = "../src/interpreter/mod.rs"]
-mod interpreter;
-
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -21,7 +13,7 @@ use folkmoot_group::limits::*;
 use folkmoot_rules::{Rule, Seconds};
 use serde_json::{Value, json};
 
-use interpreter::Interpreted;
+use crate::interpreter::Interpreted;
 
 const MIB: usize = 1 << 20;
 const PERIOD: Seconds = Seconds::days(30);
@@ -147,7 +139,6 @@ impl Scene {
         self.check(what);
     }
 
-    #[expect(clippy::print_stdout, reason = "the manual quotes the highest figure")]
     fn check(&self, what: &str) {
         let peak = self.peak_bytes.take();
         println!("{:5.1} MiB to {what}", peak as f64 / MIB as f64);

@@ -1,10 +1,5 @@
 //! An election that the released wasm of 0.1.1 began keeps its rules when a site upgrades, and the next one gets today's.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "test helpers are not marked as tests themselves"
-)]
-
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{Addr, Api, Order, Storage};
 use cw_multi_test::{App, ContractWrapper, Executor, next_block};

@@ -1,54 +1,22 @@
-//! The host functions that contracts call, with a cache of signature checks.
+//! The host functions that contracts call, with the cached signature checks of `folkmoot-ecdsa`.
 //!
 //! A client simulates a transaction and then sends it, so each signature in it is checked twice. For a batch of signed
 //! ballots, those checks are most of the work.
-
-use std::cell::RefCell;
-use std::collections::HashMap;
 
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{
     Addr, Api, CanonicalAddr, HashFunction, RecoverPubkeyError, StdResult, VerificationError,
 };
-use sha2::{Digest, Sha256};
-
-/// Enough for several of the largest batches. A full cache is emptied.
-const CAPACITY: usize = 8_192;
 
 pub struct CachingApi {
     inner: MockApi,
-    /// The output of each successful call, by a hash of its function and arguments.
-    results: RefCell<HashMap<[u8; 32], Vec<u8>>>,
 }
 
 impl CachingApi {
     pub fn new(prefix: &'static str) -> Self {
         Self {
             inner: MockApi::default().with_prefix(prefix),
-            results: RefCell::default(),
         }
-    }
-
-    fn cached<E>(
-        &self,
-        call: [&[u8]; 4],
-        compute: impl FnOnce() -> Result<Vec<u8>, E>,
-    ) -> Result<Vec<u8>, E> {
-        let mut key = Sha256::new();
-        for part in call {
-            key.update(part.len().to_le_bytes());
-            key.update(part);
-        }
-        let (key, mut results) = (key.finalize().into(), self.results.borrow_mut());
-        if let Some(known) = results.get(&key) {
-            return Ok(known.clone());
-        }
-        let result = compute()?;
-        if results.len() >= CAPACITY {
-            results.clear();
-        }
-        results.insert(key, result.clone());
-        Ok(result)
     }
 }
 
@@ -66,20 +34,20 @@ type Recovered = Result<Vec<u8>, RecoverPubkeyError>;
 impl Api for CachingApi {
     fn secp256k1_verify(&self, hash: &[u8], signature: &[u8], key: &[u8]) -> Verified {
         // After a failure, the slower check supplies the error that a chain gives.
-        let verify = || match folkmoot_ecdsa::verify(hash, signature, key) {
-            true => Ok(as_bytes(true)),
-            false => (self.inner.secp256k1_verify(hash, signature, key)).map(as_bytes),
-        };
-        Ok(self.cached([b"k1 verify", hash, signature, key], verify)? == as_bytes(true))
+        match folkmoot_ecdsa::verify(hash, signature, key) {
+            true => Ok(true),
+            false => self.inner.secp256k1_verify(hash, signature, key),
+        }
     }
 
     fn secp256r1_verify(&self, hash: &[u8], signature: &[u8], key: &[u8]) -> Verified {
-        let verify = || (self.inner.secp256r1_verify(hash, signature, key)).map(as_bytes);
-        Ok(self.cached([b"r1 verify", hash, signature, key], verify)? == as_bytes(true))
+        match folkmoot_ecdsa::verify_p256(hash, signature, key) {
+            Some(is_valid) => Ok(is_valid),
+            None => self.inner.secp256r1_verify(hash, signature, key),
+        }
     }
 
     fn secp256k1_recover_pubkey(&self, hash: &[u8], signature: &[u8], parity: u8) -> Recovered {
-        // `recover` has its own cache.
         match folkmoot_ecdsa::recover(hash, signature, parity) {
             Some(key) => Ok(key),
             None => self.inner.secp256k1_recover_pubkey(hash, signature, parity),
@@ -100,10 +68,6 @@ impl Api for CachingApi {
         bls12_381_hash_to_g2(function: HashFunction, message: &[u8], tag: &[u8]) -> Verified<[u8; 96]>;
         debug(message: &str) -> ();
     }
-}
-
-fn as_bytes(is_valid: bool) -> Vec<u8> {
-    vec![is_valid.into()]
 }
 
 #[cfg(test)]

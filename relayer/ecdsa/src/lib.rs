@@ -1,4 +1,5 @@
-//! Checks secp256k1 signatures with libsecp256k1, which is several times faster than `k256`.
+//! Checks secp256k1 signatures with libsecp256k1, which is several times faster than `k256`, and caches the checks of
+//! secp256k1 and P-256 signatures.
 //!
 //! Signature checks limit how many votes a site can count. A signature is 64 bytes, `r` and then `s`, over a 32-byte hash.
 
@@ -15,6 +16,30 @@ type Signed = (Message, [u8; 64], u8);
 
 /// A site recovers each ballot's key three times: on arrival, in a simulation and in a block.
 static RECOVERED: Mutex<BTreeMap<Signed, PublicKey>> = Mutex::new(BTreeMap::new());
+
+/// The recent verdicts on one curve, by hash, signature and key.
+struct Verdicts(Mutex<BTreeMap<[Vec<u8>; 3], bool>>);
+
+static SECP256K1_VERDICTS: Verdicts = Verdicts(Mutex::new(BTreeMap::new()));
+static P256_VERDICTS: Verdicts = Verdicts(Mutex::new(BTreeMap::new()));
+
+impl Verdicts {
+    /// `verify` must return `None` for malformed input, which can have any length and so is never stored.
+    fn check(&self, signed: [&[u8]; 3], verify: impl FnOnce() -> Option<bool>) -> Option<bool> {
+        let cache = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let signed = signed.map(<[u8]>::to_vec);
+        if let Some(is_valid) = cache().get(&signed) {
+            return Some(*is_valid);
+        }
+        let is_valid = verify()?;
+        let mut cache = cache();
+        if cache.len() >= CACHED_KEYS {
+            cache.clear();
+        }
+        cache.insert(signed, is_valid);
+        Some(is_valid)
+    }
+}
 
 /// Returns the signer's uncompressed key, like a contract's `secp256k1_recover_pubkey`. The parity is 0 or 1.
 pub fn recover(hash: &[u8], signature: &[u8], parity: u8) -> Option<Vec<u8>> {
@@ -36,9 +61,19 @@ pub fn recover(hash: &[u8], signature: &[u8], parity: u8) -> Option<Vec<u8>> {
 
 /// Checks a signature like a contract's `secp256k1_verify`, which accepts both `s` and `-s`.
 pub fn verify(hash: &[u8], signature: &[u8], key: &[u8]) -> bool {
-    Signature::from_compact(signature).is_ok_and(|mut signature| {
+    let verdict = SECP256K1_VERDICTS.check([hash, signature, key], || {
+        let mut signature = Signature::from_compact(signature).ok()?;
         signature.normalize_s();
-        verify_low_s(hash, &signature.serialize_compact(), key)
+        verify_low_s(hash, &signature.serialize_compact(), key).then_some(true)
+    });
+    verdict == Some(true)
+}
+
+/// Internal. Checks a passkey's signature like a contract's `secp256r1_verify`. Returns `None` for malformed input.
+#[doc(hidden)]
+pub fn verify_p256(hash: &[u8], signature: &[u8], key: &[u8]) -> Option<bool> {
+    P256_VERDICTS.check([hash, signature, key], || {
+        cosmwasm_crypto::secp256r1_verify(hash, signature, key).ok()
     })
 }
 
@@ -70,6 +105,29 @@ mod tests {
     use sha2::{Digest, Sha256};
 
     use super::*;
+
+    #[test]
+    fn a_cached_passkey_signature_is_good_only_for_its_own_message_key_and_curve() {
+        use p256::ecdsa::signature::hazmat::PrehashSigner;
+
+        let signer = |seed: u8| p256::ecdsa::SigningKey::from_slice(&[seed; 32]).unwrap();
+        let key = |seed: u8| {
+            signer(seed)
+                .verifying_key()
+                .to_encoded_point(true)
+                .to_bytes()
+        };
+        let signature: p256::ecdsa::Signature = signer(7).sign_prehash(&[1; 32]).unwrap();
+        let signature = signature.to_vec();
+        for _ in 0..2 {
+            assert_eq!(verify_p256(&[1; 32], &signature, &key(7)), Some(true));
+            assert_eq!(verify_p256(&[2; 32], &signature, &key(7)), Some(false));
+            assert_eq!(verify_p256(&[1; 32], &[1; 64], &key(7)), Some(false));
+            assert_eq!(verify_p256(&[1; 32], &signature, &key(8)), Some(false));
+            assert_eq!(verify_p256(&[1; 31], &signature, &key(7)), None);
+            assert!(!verify(&[1; 32], &signature, &key(7)));
+        }
+    }
 
     #[test]
     fn good_and_damaged_signatures_get_the_verdicts_of_a_chain() {

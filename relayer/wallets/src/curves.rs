@@ -1,6 +1,5 @@
 //! Elliptic curve operations with the same results as a chain's.
 
-use cosmwasm_crypto::secp256r1_verify;
 use folkmoot_rules::Curves;
 
 /// The off-chain implementation of [`Curves`].
@@ -17,6 +16,6 @@ impl Curves for NativeCurves {
     }
 
     fn verify_secp256r1(&self, hash: &[u8; 32], rs: &[u8], key: &[u8]) -> bool {
-        secp256r1_verify(hash, rs, key).unwrap_or(false)
+        folkmoot_ecdsa::verify_p256(hash, rs, key).unwrap_or(false)
     }
 }

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use flate2::Compression;
 use sha2::{Digest, Sha256};
 
 use crate::request::{accepts_gzip, gzip};
@@ -107,7 +108,9 @@ const ASSETS: &[Asset] = &[
 /// The plain and the compressed content of each asset.
 static CONTENTS: LazyLock<Vec<(Vec<u8>, Vec<u8>)>> = LazyLock::new(|| {
     let plain = ASSETS.iter().map(Asset::embedded);
-    plain.map(|plain| (plain.clone(), gzip(&plain))).collect()
+    plain
+        .map(|plain| (plain.clone(), gzip(&plain, Compression::default())))
+        .collect()
 });
 
 /// The URL prefix of the assets. It changes whenever any of them does.
@@ -132,6 +135,12 @@ impl Asset {
     }
 }
 
+/// Returns the name of each asset, and its compressed size in bytes.
+pub fn gzipped_sizes() -> impl Iterator<Item = (&'static str, usize)> {
+    let all = ASSETS.iter().zip(&*CONTENTS);
+    all.map(|(asset, (_, gzipped))| (asset.name, gzipped.len()))
+}
+
 pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Response {
     let mut all = ASSETS.iter().zip(&*CONTENTS);
     let Some((asset, (plain, gzipped))) = all.find(|(asset, _)| asset.name == name) else {
@@ -154,23 +163,4 @@ pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Respo
         return (head, encoding, gzipped.as_slice()).into_response();
     }
     (head, plain.as_slice()).into_response()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// A first visit may take 150 kB, of which the page itself may take 30. The booth and the code for voting
-    /// cards are loaded only when they are used.
-    #[test]
-    fn all_assets_together_fit_a_first_visit() {
-        let all = ASSETS.iter().zip(&*CONTENTS);
-        let eager = all.filter(|(asset, _)| {
-            !["booth.", "card-", "qr."]
-                .iter()
-                .any(|lazy| asset.name.starts_with(lazy))
-        });
-        let total: usize = eager.map(|(_, (_, gzipped))| gzipped.len()).sum();
-        assert!(total <= 120_000, "{total} bytes");
-    }
 }

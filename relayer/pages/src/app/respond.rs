@@ -3,6 +3,7 @@
 use axum::Extension;
 use axum::http::{HeaderName, StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
+use flate2::Compression;
 use folkmoot_http::{ApiError, PROBLEM_JSON};
 use folkmoot_words::say;
 
@@ -27,6 +28,9 @@ const HEADERS: [(&str, &str); 4] = [
     ("x-content-type-options", "nosniff"),
     ("vary", "accept-encoding, accept-language, cookie"),
 ];
+
+/// Takes half the time of the default level, for a page that is a tenth larger.
+const PAGE_COMPRESSION: Compression = Compression::new(2);
 
 impl RequestContext {
     pub(crate) fn wants_problem_details(&self) -> bool {
@@ -138,7 +142,12 @@ impl RequestContext {
                 .get("sec-fetch-site")
                 .is_some_and(|site| site == "cross-site");
         match accepts_gzip(&self.headers) && !is_steered {
-            true => (kind, [(header::CONTENT_ENCODING, "gzip")], gzip(&bytes)).into_response(),
+            true => (
+                kind,
+                [(header::CONTENT_ENCODING, "gzip")],
+                gzip(&bytes, PAGE_COMPRESSION),
+            )
+                .into_response(),
             false => (kind, bytes).into_response(),
         }
     }

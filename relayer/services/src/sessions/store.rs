@@ -20,8 +20,10 @@ const CAPACITY: i64 = 32 << 20;
 /// The least that a value counts for, which limits a quota to 16,384 values.
 const MIN_BYTES: i64 = 2_048;
 
-/// Deletes the oldest value of the client that uses most of quota `$1`, if that quota exceeds `$2` bytes.
-const EVICT: &str = "DELETE FROM tokens WHERE (SELECT sum(bytes) FROM tokens WHERE quota = $1) > $2 AND id = \
+/// Returns the bytes in use of quota `$1`.
+const USED: &str = "SELECT CAST(coalesce(sum(bytes), 0) AS BIGINT) FROM tokens WHERE quota = $1";
+/// Deletes the oldest value of the client that uses most of quota `$1`.
+const EVICT: &str = "DELETE FROM tokens WHERE id = \
     (SELECT id FROM tokens WHERE quota = $1 AND client = \
         (SELECT client FROM tokens WHERE quota = $1 GROUP BY client ORDER BY sum(bytes) DESC, min(started_at) LIMIT 1) \
     ORDER BY started_at LIMIT 1)";
@@ -124,13 +126,11 @@ impl TokenStore {
         .bind(value.lifetime().after(now).cast_signed())
         .execute(transaction.connection())
         .await?;
-        let evict = || sqlx::query(EVICT).bind(value.quota()).bind(CAPACITY);
-        while evict()
-            .execute(transaction.connection())
-            .await?
-            .rows_affected()
-            > 0
-        {}
+        let used = || sqlx::query_scalar::<_, i64>(USED).bind(value.quota());
+        while used().fetch_one(transaction.connection()).await? > CAPACITY {
+            let evict = sqlx::query(EVICT).bind(value.quota());
+            evict.execute(transaction.connection()).await?;
+        }
         Ok(transaction.commit().await?)
     }
 

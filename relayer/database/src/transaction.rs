@@ -37,7 +37,10 @@ impl Transaction {
     ///
     /// # Errors
     /// The commit failed, and the transaction was rolled back.
-    pub async fn commit(self) -> Result<(), sqlx::Error> {
+    pub async fn commit(mut self) -> Result<(), sqlx::Error> {
+        if self.connection().backend_name() == <sqlx::Sqlite as sqlx::Database>::NAME {
+            return self.end("COMMIT").await;
+        }
         // After a failed statement, PostgreSQL would accept a plain COMMIT and roll back instead.
         self.end("SELECT 1; COMMIT").await
     }

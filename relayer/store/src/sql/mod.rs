@@ -11,6 +11,7 @@ mod listing;
 mod order;
 mod payment;
 mod skip;
+mod writer_settings;
 
 use std::path::Path;
 
@@ -20,6 +21,7 @@ use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
 #[doc(hidden)]
 pub use self::link::{LinkRecord, LinkStore};
+use self::writer_settings::WriterSettings;
 use crate::{
     BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
@@ -72,6 +74,7 @@ pub fn schema() -> Schema {
 #[derive(Debug, Clone)]
 pub struct SqlStore {
     database: Database,
+    writer_settings: WriterSettings,
 }
 
 impl SqlStore {
@@ -82,7 +85,10 @@ impl SqlStore {
     pub async fn connect(source: Source) -> Result<Self, StoreError> {
         let path = source.name().to_owned();
         match Database::open(source, &schema()).await {
-            Ok(database) => Ok(Self { database }),
+            Ok(database) => Ok(Self {
+                database,
+                writer_settings: WriterSettings::default(),
+            }),
             Err(sqlx::Error::Migrate(source)) => Err(StoreError::Migrate {
                 path,
                 source: *source,
@@ -149,10 +155,14 @@ impl SqlStore {
         sqlite: &str,
         postgres: &str,
     ) -> Result<Box<dyn Repository>, StoreError> {
+        if matches!(self.database.source(), Source::Postgres(_)) {
+            return Ok(self.repository(self.database.begin_write_with(postgres).await?));
+        }
         let pages = disk::checkpoint_pages(self.database.source());
-        let sqlite = format!("PRAGMA synchronous = {sqlite}; PRAGMA wal_autocheckpoint = {pages};");
-        let settings = self.database.dialect().pick(sqlite.as_str(), postgres);
-        Ok(self.repository(self.database.begin_write_with(settings).await?))
+        let pragmas =
+            format!("PRAGMA synchronous = {sqlite}; PRAGMA wal_autocheckpoint = {pages};");
+        let transaction = self.writer_settings.begin(&self.database, pragmas).await?;
+        Ok(self.repository(transaction))
     }
 
     fn repository(&self, transaction: Transaction) -> Box<dyn Repository> {

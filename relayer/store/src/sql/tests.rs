@@ -25,6 +25,25 @@ async fn spoil(store: &SqlStore) {
 }
 
 #[tokio::test]
+async fn only_a_light_transaction_skips_the_sync_whatever_came_before_it() {
+    const NORMAL: i64 = 1;
+    const FULL: i64 = 2;
+    let folder = tempfile::tempdir().unwrap();
+    let store = store(folder.path()).await;
+    let clone = store.clone();
+    for expected in [FULL, FULL, NORMAL, NORMAL, FULL, NORMAL, FULL] {
+        let transaction = match expected {
+            FULL => store.begin().await,
+            _ => clone.begin_light().await,
+        };
+        transaction.unwrap().save().await.unwrap();
+        let setting = sqlx::query_scalar::<_, i64>("PRAGMA synchronous");
+        let setting = setting.fetch_one(store.database.writer()).await.unwrap();
+        assert_eq!(setting, expected);
+    }
+}
+
+#[tokio::test]
 async fn a_commit_that_fails_leaves_no_transaction_behind() {
     let folder = tempfile::tempdir().unwrap();
     let store = store(folder.path()).await;

@@ -8,5 +8,6 @@ mod backup {
     mod postgres;
     mod round_trip;
     mod site;
+    mod stamps;
     mod units;
 }

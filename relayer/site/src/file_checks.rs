@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::time::{Duration, Instant};
 
 use folkmoot_backup::Layout;
-use folkmoot_backup::inspection::{Depth, Fault, Item, Problem, inspect};
+use folkmoot_backup::inspection::{Depth, Fault, FileStamps, Item, Problem, inspect};
 use folkmoot_services::health::{Check, Checks};
 use folkmoot_words::{Words, say};
 use tracing::{debug, error, warn};
@@ -12,6 +12,8 @@ use tracing::{debug, error, warn};
 use crate::SiteError;
 
 const QUICK_INTERVAL: Duration = Duration::from_secs(10);
+/// The longest time between inspections, while no file changes.
+const IDLE_INTERVAL: Duration = Duration::from_secs(5 * 60);
 const FULL_INTERVAL: Duration = Duration::from_secs(24 * 60 * 60);
 /// How long to wait for a database that is unreachable at the start.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
@@ -72,7 +74,9 @@ impl FileChecks {
     /// The first inspection reads every page, including those of the large files that the start skipped.
     pub(crate) async fn watch(&self) -> Infallible {
         let mut last_full: Option<Instant> = None;
-        let mut reported = None;
+        let mut reported: Option<Problem> = None;
+        let mut inspected_at = Instant::now();
+        let mut inspected_stamps = None;
         loop {
             tokio::time::sleep(QUICK_INTERVAL).await;
             let mut depth = Depth::Quick;
@@ -80,6 +84,15 @@ impl FileChecks {
                 depth = Depth::Full;
                 last_full = Some(Instant::now());
             }
+            let stamps = FileStamps::read(&self.layout);
+            let is_unchanged = stamps.is_some() && stamps == inspected_stamps;
+            let is_due = depth == Depth::Full || inspected_at.elapsed() >= IDLE_INTERVAL;
+            if is_unchanged && !is_due && reported.is_none() {
+                self.checks.set(disk_check(self.layout.free_bytes()));
+                continue;
+            }
+            inspected_at = Instant::now();
+            inspected_stamps = stamps;
             let worst = self.run(depth).await;
             if let Some(problem) = worst.as_ref().filter(|_| worst != reported) {
                 error!(%problem, "a file of the site needs attention");

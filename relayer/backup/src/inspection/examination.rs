@@ -12,7 +12,7 @@ use crate::layout::moved_at_height;
 use crate::manifest::{LOCKED_KEYS, SITE};
 use crate::{BackupError, Layout, blocking, files};
 
-const KEY_FILES: [&str; 4] = [
+pub(super) const KEY_FILES: [&str; 4] = [
     "operator.age",
     "operator.json",
     "relayer.age",

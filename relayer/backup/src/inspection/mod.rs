@@ -7,8 +7,10 @@ mod examination;
 mod problem;
 mod rebuild;
 mod record;
+mod stamps;
 
 pub use databases::Depth;
 pub use examination::{Inspection, inspect};
 pub use problem::{Fault, Item, Problem};
 pub use rebuild::{Rebuilt, rebuild};
+pub use stamps::FileStamps;

@@ -1,10 +1,13 @@
 //! A migrated database and its connections.
 
+use std::pin::Pin;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use sqlx::AnyPool;
 
 use crate::dialect::Dialect;
+use crate::read_cache::ReadCache;
 use crate::schema::Schema;
 use crate::scrubber::Scrubber;
 use crate::source::Source;
@@ -16,6 +19,8 @@ const READERS: u32 = 4;
 const POSTGRES_SETUP: &str =
     "SET lock_timeout = '10s'; SET idle_in_transaction_session_timeout = '30s'; SET jit = off";
 
+type Read<'a, T> = Pin<Box<dyn Future<Output = Result<T, sqlx::Error>> + Send + 'a>>;
+
 /// One component's connections. Clones share them.
 #[derive(Debug, Clone)]
 pub struct Database {
@@ -25,6 +30,9 @@ pub struct Database {
     readers: AnyPool,
     lock_table: &'static str,
     scrubber: Arc<Scrubber>,
+    /// How many writes this process has begun.
+    writes: Arc<AtomicU64>,
+    read_cache: Option<Arc<ReadCache>>,
 }
 
 impl Database {
@@ -57,6 +65,8 @@ impl Database {
             writer,
             readers,
             lock_table: schema.lock_table,
+            writes: Arc::default(),
+            read_cache: None,
         })
     }
 
@@ -72,12 +82,48 @@ impl Database {
 
     /// Returns the pool for a single statement that writes.
     pub fn writer(&self) -> &AnyPool {
+        self.writes.fetch_add(1, Ordering::SeqCst);
         &self.writer
     }
 
     /// Returns the pool for a single statement that only reads.
     pub fn readers(&self) -> &AnyPool {
         &self.readers
+    }
+
+    /// Internal. Returns a handle whose [`Self::cached`] repeats a query only after this process has begun a write.
+    ///
+    /// Keep it briefly. It misses the writes of other processes, and those that were under way during a query.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_read_cache(&self) -> Self {
+        Self {
+            read_cache: Some(Arc::default()),
+            ..self.clone()
+        }
+    }
+
+    /// Internal. Runs `read`, unless this handle [has a cache](Self::with_read_cache) with its result. `key` must name the
+    /// query and all of its parameters.
+    ///
+    /// # Errors
+    /// The query failed. Errors aren't cached.
+    #[doc(hidden)]
+    pub async fn cached<T: Clone + Send + 'static>(
+        &self,
+        key: String,
+        read: Read<'_, T>,
+    ) -> Result<T, sqlx::Error> {
+        let Some(cache) = &self.read_cache else {
+            return read.await;
+        };
+        let writes = self.writes.load(Ordering::SeqCst);
+        if let Some(known) = cache.get::<T>(&key, writes) {
+            return Ok(known);
+        }
+        let value = read.await?;
+        cache.insert(key, writes, Box::new(value.clone()));
+        Ok(value)
     }
 
     /// Begins a write transaction. It takes the write lock now, so nothing that it reads can change before it commits.
@@ -99,7 +145,7 @@ impl Database {
             Dialect::Sqlite => format!("{settings} BEGIN IMMEDIATE"),
             Dialect::Postgres => format!("BEGIN; {settings} LOCK TABLE {table} IN EXCLUSIVE MODE"),
         };
-        Transaction::begin(&self.writer, &begin).await
+        Transaction::begin(self.writer(), &begin).await
     }
 
     /// Begins a read-only transaction on a snapshot of the committed data.

@@ -12,6 +12,7 @@ mod error;
 pub mod internal;
 mod lock;
 mod pooler_check;
+mod read_cache;
 mod schema;
 mod scrubber;
 mod source;

@@ -22,6 +22,37 @@ async fn notes(database: &Database) -> i64 {
     count.fetch_one(database.writer()).await.unwrap()
 }
 
+async fn cached_notes(database: &Database, key: &str) -> i64 {
+    let count = sqlx::query_scalar::<_, i64>("SELECT count(*) FROM notes");
+    let read = Box::pin(count.fetch_one(database.readers()));
+    database.cached(key.to_owned(), read).await.unwrap()
+}
+
+#[tokio::test]
+async fn a_cached_read_is_repeated_only_after_a_write_of_this_process() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("db");
+    let database = open(&path).await.unwrap();
+    let other_process = open(&path).await.unwrap();
+    let with_cache = database.with_read_cache();
+    let insert = || sqlx::query("INSERT INTO notes VALUES ('a')");
+    assert_eq!(cached_notes(&database, "notes").await, 0);
+    assert_eq!(cached_notes(&with_cache, "notes").await, 0);
+
+    insert().execute(other_process.writer()).await.unwrap();
+    assert_eq!(cached_notes(&with_cache, "notes").await, 0);
+    assert_eq!(cached_notes(&with_cache, "another key").await, 1);
+    assert_eq!(cached_notes(&database, "notes").await, 1);
+
+    insert().execute(database.writer()).await.unwrap();
+    assert_eq!(cached_notes(&with_cache, "notes").await, 2);
+
+    let mut transaction = database.begin_write().await.unwrap();
+    insert().execute(transaction.connection()).await.unwrap();
+    transaction.commit().await.unwrap();
+    assert_eq!(cached_notes(&with_cache, "notes").await, 3);
+}
+
 #[tokio::test]
 async fn dropping_a_transaction_rolls_it_back() {
     let folder = tempfile::tempdir().unwrap();

@@ -3,6 +3,7 @@
 //! A mail is retried until a server accepts it, always with the same Message-ID so that mail clients can detect duplicates.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use folkmoot_protocol::intake::Problem;
@@ -29,6 +30,7 @@ pub struct Mailer {
     pub edited_groups: EditedGroups,
     /// Locked for a whole round, so that rounds never overlap.
     up_to_date: Mutex<UpToDate>,
+    visits: AtomicU64,
 }
 
 /// A step that fails must not keep other members from their mail. The next round tries it again.
@@ -48,6 +50,11 @@ fn logged<T>(step: Result<T, impl Into<Problem>>) -> Option<T> {
 }
 
 impl Mailer {
+    /// Returns how often the rounds so far have worked out a subscriber's notices.
+    pub fn visits(&self) -> u64 {
+        self.visits.load(Ordering::Relaxed)
+    }
+
     /// Sends all mail that is due. Errors are logged.
     pub async fn send_due(&self, site: Arc<dyn Site>) {
         let mut up_to_date = self.up_to_date.lock().await;
@@ -77,6 +84,7 @@ impl Mailer {
                 logged(recovery::warn(&*site, &mut round).await);
                 warned_at = Instant::now();
             }
+            self.visits.fetch_add(1, Ordering::Relaxed);
             if let Some(Visit::Done { next_deadline }) = logged(visit(&site, &to, &mut round).await)
             {
                 up_to_date.insert(to, next_deadline);
@@ -170,7 +178,7 @@ async fn visit(
     let cx = view.reader().cx;
     let now = cx.now();
     let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
-    notices.extend(view.notices().await?);
+    notices.extend(view.notices(round.begin_visit(cx.db)).await?);
     notices.extend(offers::notices(cx, to).await?);
     for notice in &mut notices {
         money_titles::hide(view.reader(), notice);

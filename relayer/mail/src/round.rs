@@ -8,10 +8,15 @@ use crate::letter::Letter;
 use crate::outbox::Outbox;
 use crate::schedule::{Failure, Priority};
 
-/// Counts the notices that a pause holds up.
+/// Limits how long a long round can miss a change, such as a thread that was deleted through another process.
+const VISITS_PER_CACHE: usize = 100;
+
+/// Counts the notices that a pause holds up, and shares the groups' data between visits.
 pub(crate) struct Round<'a> {
     outbox: &'a Outbox,
     held: usize,
+    visits: usize,
+    cached_db: Option<Database>,
     /// The recipients whose address the server has refused permanently.
     pub(crate) rejected: Vec<String>,
 }
@@ -21,8 +26,20 @@ impl<'a> Round<'a> {
         Self {
             outbox,
             held: 0,
+            visits: 0,
+            cached_db: None,
             rejected: Vec::new(),
         }
+    }
+
+    /// Returns the handle through which the next visit reads its groups' data.
+    pub(crate) fn begin_visit(&mut self, db: &Database) -> &Database {
+        if self.visits == VISITS_PER_CACHE {
+            self.visits = 0;
+            self.cached_db = None;
+        }
+        self.visits += 1;
+        self.cached_db.get_or_insert_with(|| db.with_read_cache())
     }
 
     /// Whether a notice to this address can be tried now. If not, it must be offered again in the next round.

@@ -28,6 +28,12 @@ impl Pages {
         self.0.mailer.send_due(self.0.clone()).await;
     }
 
+    /// Internal. Returns how often [`Self::send_mail`] has worked out a subscriber's notices.
+    #[doc(hidden)]
+    pub fn mail_visits(&self) -> u64 {
+        self.0.mailer.visits()
+    }
+
     /// Internal. A process that doesn't lead calls this instead of [`Self::send_mail`].
     #[doc(hidden)]
     pub async fn leave_mail_to_leader(&self) {
@@ -100,8 +106,8 @@ impl View for RequestContext {
         Self::reader(self)
     }
 
-    async fn notices(&self) -> Result<Vec<Notice>, Problem> {
-        Ok(inbox::all(self).await?)
+    async fn notices(&self, db: &Database) -> Result<Vec<Notice>, Problem> {
+        Ok(inbox::all_from(self, db).await?)
     }
 
     fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String> {

@@ -2,6 +2,7 @@
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, InboxItem, Proposal};
+use folkmoot_services::database::Database;
 use folkmoot_services::notices::{self, Badge, Notice, Picture, Reader, Texts};
 use folkmoot_words::Words;
 
@@ -13,7 +14,14 @@ use crate::{commons, paths, recovery};
 
 /// Returns the visitor's notices, nearest deadline first.
 pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Notice>, Refusal> {
-    let mut all = notices::all(req.reader()).await?;
+    all_from(req, &req.site.db.with_read_cache()).await
+}
+
+/// Like [`all`], and reads the groups' data through `db`, whose cache several readers can share.
+pub(super) async fn all_from(req: &RequestContext, db: &Database) -> Result<Vec<Notice>, Refusal> {
+    let mut reader = req.reader();
+    reader.cx.db = db;
+    let mut all = Box::pin(notices::all(reader)).await?;
     for (group, seat) in req.seats() {
         if req.signed_in().is_some() && recovery::reminder::is_due(req, group, seat.seat).await? {
             let cx = req.services();

@@ -15,6 +15,7 @@ use crate::permissions::{Office, Operation, acts_as_member};
 /// How long the other member of a group of two has to object.
 const SILENCE: Seconds = Seconds::days(14);
 
+#[derive(Clone)]
 struct Answer {
     seat: u32,
     objects: bool,
@@ -51,11 +52,13 @@ impl<'g> Endorsements<'g> {
         subject: &str,
         now: u64,
     ) -> sqlx::Result<Self> {
-        let query = sqlx::query_as(
+        let query = sqlx::query_as::<_, Answer>(
             "SELECT seat, objects, at, suffices_at FROM endorsements WHERE grp = $1 AND subject = $2 ORDER BY at, seat",
         );
         let query = query.bind(group.address()).bind(subject);
-        let answers: Vec<Answer> = query.fetch_all(db.readers()).await?;
+        let key = format!("endorsements/{}/{subject}", group.address());
+        let read = Box::pin(query.fetch_all(db.readers()));
+        let answers = db.cached(key, read).await?;
         Ok(Self {
             group,
             answers,

@@ -115,6 +115,25 @@ pub(super) async fn update_rows(
     Ok(query.execute(db.writer()).await?.rows_affected() > 0)
 }
 
+pub(super) async fn read_setting(
+    db: impl AnyExecutor<'_>,
+    group: &str,
+    name: &str,
+) -> sqlx::Result<Option<String>> {
+    let query = sqlx::query_scalar("SELECT value FROM books_settings WHERE grp = $1 AND name = $2");
+    query.bind(group).bind(name).fetch_optional(db).await
+}
+
+/// Like [`read_setting`], outside a transaction.
+pub(super) async fn setting(
+    db: &Database,
+    group: &str,
+    name: &str,
+) -> sqlx::Result<Option<String>> {
+    let read = Box::pin(read_setting(db.readers(), group, name));
+    db.cached(format!("setting/{group}/{name}"), read).await
+}
+
 #[derive(Clone, Copy)]
 pub(crate) enum Setting {
     /// Only release 0.1.1 wrote it.
@@ -154,10 +173,7 @@ impl Setting {
         db: &Database,
         group: &str,
     ) -> sqlx::Result<Option<T>> {
-        let query =
-            sqlx::query_scalar("SELECT value FROM books_settings WHERE grp = $1 AND name = $2");
-        let query = query.bind(group).bind(self.name());
-        let json: Option<String> = query.fetch_optional(db.readers()).await?;
+        let json = setting(db, group, self.name()).await?;
         Ok(json.and_then(|json| serde_json::from_str(&json).ok()))
     }
 

@@ -14,12 +14,13 @@ use crate::context::Context;
 
 /// Reads the rows again only after this or another process has changed one, or the books have changed.
 pub(crate) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result<Arc<Transfers>> {
-    let revision = transfers::revision_of(cx.db.readers(), payer.address()).await?;
     let cache = cx
         .ledgers
         .transfers
         .get(payer, |_| tokio::sync::Mutex::default());
     let mut cached = cache.lock().await;
+    let known_revision = cached.as_ref().map_or(0, |known| known.revision);
+    let revision = transfers::latest_revision(cx.db, payer.address(), known_revision).await?;
     if let Some(known) = cached.as_ref().filter(|known| known.revision == revision) {
         return Ok(Arc::clone(known));
     }

@@ -277,14 +277,20 @@ pub(super) async fn payers_of(db: &Database, payee: &str) -> sqlx::Result<Vec<St
 
 /// Whether a group's treasurer has ever asked to settle anything outside the site.
 pub(super) async fn has_settlements(db: &Database, bank: &str) -> sqlx::Result<bool> {
-    let query = sqlx::query(
+    let query = sqlx::query_scalar::<_, i64>(
         "SELECT seat FROM payments_made WHERE source = $1 AND kind = 'settled' LIMIT 1",
     );
-    Ok(query
-        .bind(bank)
-        .fetch_optional(db.readers())
-        .await?
-        .is_some())
+    let read = Box::pin(query.bind(bank).fetch_optional(db.readers()));
+    let seat = db.cached(format!("settlement/{bank}"), read).await?;
+    Ok(seat.is_some())
+}
+
+/// Like [`revision_of`], for a caller that has the rows up to the revision `known`.
+pub(super) async fn latest_revision(db: &Database, payer: &str, known: i64) -> sqlx::Result<i64> {
+    // With `known` in the key, a cached revision is never older than the caller's rows.
+    let key = format!("revision/{payer}/{known}");
+    db.cached(key, Box::pin(revision_of(db.readers(), payer)))
+        .await
 }
 
 /// Both sides' rows for everything that one group pays.

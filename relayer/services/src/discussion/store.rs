@@ -245,18 +245,19 @@ impl Posts<'_> {
     /// in a rollback.
     pub async fn thread(self, group: &Group, thread: &str) -> Result<Vec<Post>, Error> {
         let posts = "SELECT id, grp, thread, seat, wallet, at, text, CASE kind WHEN 'draft' THEN '' ELSE details END AS details, kind, seat_since, opening, home, joint_since FROM posts WHERE grp = $1 AND thread = $2 ORDER BY id";
-        let mut posts: Vec<Post> = sqlx::query_as(posts)
+        let posts = sqlx::query_as::<_, Post>(posts)
             .bind(group.address())
-            .bind(thread)
-            .fetch_all(self.0.readers())
-            .await?;
+            .bind(thread);
+        let key = format!("thread/{}/{thread}", group.address());
+        let read = Box::pin(posts.fetch_all(self.0.readers()));
+        let mut posts = self.0.cached(key, read).await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
     }
 
     /// Returns at most `limit` of a group's comments since a Unix time, newest first.
     pub async fn comments(self, group: &Group, since: u64, limit: i64) -> Result<Vec<Post>, Error> {
-        let posts = sqlx::query_as(
+        let posts = sqlx::query_as::<_, Post>(
             "SELECT * FROM posts WHERE grp = $1 AND thread NOT IN ('threads', 'proposed') AND kind = 'remark' AND text != '' AND at >= $2 \
              ORDER BY at DESC, id DESC LIMIT $3",
         );
@@ -264,7 +265,9 @@ impl Posts<'_> {
             .bind(group.address())
             .bind(since.cast_signed())
             .bind(limit);
-        let mut posts: Vec<Post> = posts.fetch_all(self.0.readers()).await?;
+        let key = format!("comments/{}/{since}/{limit}", group.address());
+        let read = Box::pin(posts.fetch_all(self.0.readers()));
+        let mut posts = self.0.cached(key, read).await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
     }

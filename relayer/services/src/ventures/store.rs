@@ -43,11 +43,12 @@ pub(super) async fn of_group(
     group: &str,
     since: u64,
 ) -> Result<Vec<Plan>, sqlx::Error> {
-    let query = sqlx::query_scalar(
+    let query = sqlx::query_scalar::<_, String>(
         "SELECT body FROM venture_plans JOIN venture_partners ON plan = id WHERE grp = $1 AND deadline >= $2",
     );
     let query = query.bind(group).bind(since.cast_signed());
-    let bodies: Vec<String> = query.fetch_all(db.readers()).await?;
+    let read = Box::pin(query.fetch_all(db.readers()));
+    let bodies = db.cached(format!("plans/{group}/{since}"), read).await?;
     bodies.iter().map(|body| decode(body)).collect()
 }
 

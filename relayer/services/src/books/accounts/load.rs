@@ -216,7 +216,8 @@ async fn update(cx: Context<'_>, group: &Group, purpose: Purpose) -> Result<Arc<
     }
     let mut conflicts = 0;
     while conflicts < MAX_CONFLICTS {
-        let revision = transfers::revision_of(cx.db.readers(), &store::payer(address)).await?;
+        let known = cached.ledger.revision;
+        let revision = transfers::latest_revision(cx.db, &store::payer(address), known).await?;
         if revision == 0
             && purpose == Purpose::Balances
             && !store::has_released_plan(cx.db, address).await?

@@ -7,9 +7,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::AnyConnection;
 
-use super::state::{State, read_setting, write_setting};
+use super::state::{State, write_setting};
 use crate::books::custody::bank_of;
 use crate::books::names::quoted;
+use crate::books::store::{read_setting, setting};
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
@@ -43,7 +44,7 @@ pub struct PayTo {
 
 pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::Result<Published> {
     if group.remote().is_some() {
-        let stored = read_setting(db.readers(), group.address(), RECEIVED).await?;
+        let stored = setting(db, group.address(), RECEIVED).await?;
         return Ok(parse(stored).unwrap_or_default());
     }
     let state = State::read(db, group, now).await?;

@@ -4,9 +4,10 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use sqlx::{AnyConnection, AnyExecutor};
+use sqlx::AnyConnection;
 
 use crate::books::second_member::Endorsements;
+use crate::books::store::{read_setting, setting};
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
@@ -131,14 +132,14 @@ impl State {
         let mut state = Self::read(cx.db, group, cx.now()).await?;
         cx.note_deadline(state.changes_at);
         if state.stored.is_none() {
-            state.current = from_dues(read_setting(cx.db.readers(), group.address(), DUES).await?);
+            state.current = from_dues(setting(cx.db, group.address(), DUES).await?);
         }
         Ok(state)
     }
 
     /// Like [`Self::load`], but without an account of release 0.1.1 that nobody has signed yet.
     pub(super) async fn read(db: &Database, group: &Group, now: u64) -> sqlx::Result<Self> {
-        let Some(stored) = read_setting(db.readers(), group.address(), SETTING).await? else {
+        let Some(stored) = setting(db, group.address(), SETTING).await? else {
             return Ok(Self::default());
         };
         let mut state: Self =
@@ -203,15 +204,6 @@ fn from_dues(stored: Option<String>) -> Option<Account> {
 /// Keeps a form that is saved again from looking like a change.
 pub(super) fn normalise(details: &str) -> String {
     details.trim().replace("\r\n", "\n")
-}
-
-pub(super) async fn read_setting(
-    db: impl AnyExecutor<'_>,
-    group: &str,
-    name: &str,
-) -> sqlx::Result<Option<String>> {
-    let query = sqlx::query_scalar("SELECT value FROM books_settings WHERE grp = $1 AND name = $2");
-    query.bind(group).bind(name).fetch_optional(db).await
 }
 
 pub(super) async fn write_setting(

@@ -127,12 +127,13 @@ pub async fn started_since(
 ) -> Result<Vec<Thread>, Error> {
     participant(cx, group, Operation::ReadDiscussion)?;
     let select = "SELECT * FROM posts WHERE grp = $1 AND thread = $2 AND at >= $3 AND text != '' ORDER BY id";
-    let mut posts: Vec<Post> = sqlx::query_as(select)
+    let select = sqlx::query_as::<_, Post>(select)
         .bind(group.address())
         .bind(THREADS)
-        .bind(since.cast_signed())
-        .fetch_all(cx.db.readers())
-        .await?;
+        .bind(since.cast_signed());
+    let key = format!("new-threads/{}/{since}", group.address());
+    let read = Box::pin(select.fetch_all(cx.db.readers()));
+    let mut posts = cx.db.cached(key, read).await?;
     posts.retain(|post| is_readable(cx, group, post));
     Ok(posts.into_iter().map(|post| Thread { post }).collect())
 }

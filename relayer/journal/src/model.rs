@@ -27,6 +27,7 @@ pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;
 mod terms;
+mod voters;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

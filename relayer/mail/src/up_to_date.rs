@@ -37,11 +37,18 @@ impl UpToDate {
         std::mem::replace(&mut self.day, day) != day
     }
 
-    /// Forgets the members of the groups that have changed, including former members and keys that were replaced.
+    /// Forgets new voters, and the members of the groups that have changed, including former members and replaced keys.
     pub(crate) fn follow_groups(&mut self, snapshot: Snapshot, edited: &BTreeSet<String>) {
         match &self.snapshot {
             Some(earlier) => {
-                for group in snapshot.affected_since(earlier, edited) {
+                let affected = snapshot.affected_since(earlier, edited);
+                for (group, voters) in affected.voters {
+                    self.subscriptions.retain(|to, _| {
+                        let own = group.state.seats.last_of(&to.wallet);
+                        own.is_none_or(|own| !voters.contains(&own.seat))
+                    });
+                }
+                for group in affected.groups {
                     self.waiting_groups.insert(group.address().to_owned(), 0);
                     let seats = &group.state.seats;
                     self.subscriptions.retain(|to, _| {

@@ -2,7 +2,8 @@
 //! or another signer of the seat can complete it.
 
 use cosmwasm_std::HexBinary;
-use folkmoot_api::msg::{Order, SignedBallot, WalletSignature};
+use folkmoot_api::ballot_box::Request;
+use folkmoot_api::msg::{ExecuteMsg, Order, SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
@@ -93,11 +94,23 @@ impl Expiring for SigningRequest {
     const LIFETIME: Seconds = Seconds::days(1);
 }
 
+/// Whether an order casts a ballot in an election or a secret vote.
+fn is_box_ballot(order: &Order) -> bool {
+    matches!(
+        order.act.base(),
+        Some(ExecuteMsg::BallotBox {
+            request: Request::Vote { .. } | Request::SecretVote { .. },
+            ..
+        })
+    )
+}
+
 impl SigningKind {
     /// Redirects to the page for signing, or to the receipt.
     pub(crate) fn continue_at(&self, path: String) -> Answer {
         match self {
             Self::Ballot { .. } => Answer::NextVotingStep(path),
+            Self::Order { order, .. } if is_box_ballot(order) => Answer::NextVotingStep(path),
             _ => Answer::redirect(path),
         }
     }

@@ -1,9 +1,10 @@
-//! Finds the groups whose members may have new notices, without working out any member's notices.
+//! Finds the members who may have new notices, without working out any member's notices.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 
 use folkmoot_journal::{Group, Model};
+use folkmoot_rules::SeatId;
 
 use super::silence::silent_since;
 use crate::context::Context;
@@ -18,6 +19,14 @@ pub struct Snapshot {
     facts: HashSet<(String, String)>,
     /// The groups in each current plan for a venture or for oversight. The chain doesn't link them yet.
     plans: BTreeMap<String, Vec<String>>,
+}
+
+/// The members who may have other notices than at an earlier [`Snapshot`].
+pub struct Affected<'a> {
+    /// Any of these groups' own members may.
+    pub groups: Vec<&'a Group>,
+    /// The seats that have a new ballot, in groups where the chain shows no other change.
+    pub voters: Vec<(&'a Group, BTreeSet<SeatId>)>,
 }
 
 impl Snapshot {
@@ -55,16 +64,21 @@ impl Snapshot {
         self.chain.groups.keys()
     }
 
-    /// Returns the groups whose own members may have other notices than at `earlier`. `edited` has the addresses of the
-    /// groups whose private data members have changed since then.
-    pub fn affected_since(&self, earlier: &Self, edited: &BTreeSet<String>) -> Vec<&Group> {
+    /// `edited` has the addresses of the groups whose private data members have changed since `earlier`.
+    pub fn affected_since(&self, earlier: &Self, edited: &BTreeSet<String>) -> Affected<'_> {
         let chain: &Model = &self.chain;
         let mut changed = BTreeSet::from_iter(edited);
         let facts = self.facts.symmetric_difference(&earlier.facts);
         changed.extend(facts.map(|(address, _)| address));
+        let mut voters = Vec::new();
         for (address, group) in &chain.groups {
             let before = earlier.chain.groups.get(address);
-            if !before.is_some_and(|before| Arc::ptr_eq(before, group)) {
+            if before.is_some_and(|before| Arc::ptr_eq(before, group)) {
+                continue;
+            }
+            if let Some(seats) = before.and_then(|before| only_voters(before, group)) {
+                voters.push((&**group, seats));
+            } else {
                 changed.insert(address);
             }
         }
@@ -88,8 +102,22 @@ impl Snapshot {
                 waiting.extend(seats.filter_map(|seat| group_in_seat(chain, seat)));
             }
         }
-        affected.into_values().collect()
+        Affected {
+            groups: affected.into_values().collect(),
+            voters,
+        }
     }
+}
+
+/// Returns the seats that have voted, if nobody else's notices can have changed.
+///
+/// No notice may depend on the tally of an open proposal, or on another person's ballot. A partner's vote is different,
+/// because the other partners' members are told whom a joint decision still waits for.
+fn only_voters(before: &Group, group: &Group) -> Option<BTreeSet<SeatId>> {
+    let voters = group.voters_since(before)?;
+    let mut partners = group.state.seats.of_groups();
+    let has_partner = partners.any(|partner| voters.contains(&partner.seat));
+    (!voters.is_empty() && !has_partner).then_some(voters)
 }
 
 /// Returns the groups, other than its partners, whose notices depend on a group.

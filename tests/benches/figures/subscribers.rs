@@ -1,8 +1,9 @@
 //! Measures the CPU time that mail subscribers add to an idle `folkmoot serve`.
 
+use std::path::Path;
 use std::time::{Duration, Instant};
 
-use folkmoot_group::msg::{ProposalView, QueryMsg};
+use folkmoot_group::msg::ProposalId;
 use folkmoot_group::wallet::Wallet;
 use harness::mailbox::Mailbox;
 use sqlx::{Connection, SqliteConnection};
@@ -13,15 +14,15 @@ use crate::group_size::site::{Site, Usage};
 use crate::group_size::{binary, setup};
 
 /// The site starts a round of mail this often.
-const ROUND: Duration = Duration::from_secs(60);
+pub const ROUND: Duration = Duration::from_secs(60);
 const MIN_MEMBERS: usize = 30;
 const PATIENCE: Duration = Duration::from_secs(3_600);
 
-struct Club {
-    address: String,
-    keys: Vec<String>,
-    /// The key under which the site records that it has mailed the open vote.
-    vote: String,
+pub struct Club {
+    pub address: String,
+    pub keys: Vec<String>,
+    /// The open votes, each in its first version.
+    pub proposals: Vec<ProposalId>,
 }
 
 /// Each group is members-only, and has books and an open vote, which its members have been mailed already.
@@ -31,20 +32,12 @@ pub async fn measure(groups: usize, members: usize) -> Result<(), Failure> {
     }
     let home = tempfile::tempdir()?;
     let mailbox = Mailbox::open();
-    let settings = format!(
-        "mail_server = \"{}?per_minute=100000\"\nmail_from = \"club@example.org\"\n",
-        mailbox.url
-    );
-    let site = Site::start_with(&binary()?, home.path(), &settings).await?;
+    let site = start_site(&binary()?, home.path(), &mailbox).await?;
     let clubs = found(&site, groups, members).await?;
     let without = idle_round(&site).await?;
 
-    let file = site.home.join("folkmoot.pages.sqlite");
-    let mut database = SqliteConnection::connect(&format!("sqlite:{}", file.display())).await?;
     let before = site.read()?;
-    subscribe(&mut database, &clubs).await?;
-    wait_for_visits(&mut database).await?;
-    site.settle().await?;
+    subscribe(&site, &clubs).await?;
     let first_round = site.since(&before)?.above(without).cpu;
     let mails = mailbox.new_mail().len();
     let with = idle_round(&site).await?;
@@ -78,35 +71,61 @@ async fn found(site: &Site, groups: usize, members: usize) -> Result<Vec<Club>, 
         bulk.instantiate(&template, |_| {}).await?;
         bulk.found_with_wallets(&template, wallets).await?;
         let proposal = bulk.propose(vec![Vec::new()], 0).await?;
-        let address = bulk.group.clone();
-        let query = QueryMsg::ProposalView { proposal };
-        let view: ProposalView = bulk.client.smart(&address, &query).await?;
-        let vote = format!("{address}/opened/{proposal}/{}", view.version);
         clubs.push(Club {
-            address,
+            address: bulk.group.clone(),
             keys,
-            vote,
+            proposals: vec![proposal],
         });
     }
     site.catch_up().await?;
     Ok(clubs)
 }
 
+pub async fn start_site(binary: &Path, home: &Path, mailbox: &Mailbox) -> Result<Site, Failure> {
+    let settings = format!(
+        "mail_server = \"{}?per_minute=100000\"\nmail_from = \"club@example.org\"\n",
+        mailbox.url
+    );
+    Site::start_with(binary, home, &settings).await
+}
+
+/// Subscribes all members as if they had been mailed the open votes, and waits until a round has visited them.
+pub async fn subscribe(site: &Site, clubs: &[Club]) -> Result<(), Failure> {
+    let file = site.home.join("folkmoot.pages.sqlite");
+    let mut database = SqliteConnection::connect(&format!("sqlite:{}", file.display())).await?;
+    insert_subscribers(&mut database, clubs).await?;
+    wait_for_visits(&mut database).await?;
+    site.settle().await
+}
+
 /// Also gives each group's last subscriber an expired record, which the first visit deletes.
-async fn subscribe(database: &mut SqliteConnection, clubs: &[Club]) -> Result<(), Failure> {
+async fn insert_subscribers(
+    database: &mut SqliteConnection,
+    clubs: &[Club],
+) -> Result<(), Failure> {
     let mut transaction = database.begin_with("BEGIN IMMEDIATE").await?;
     for club in clubs {
         let keys = serde_json::to_string(&club.keys)?;
         sqlx::query(
             "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, since, groups) \
-             SELECT value, value, value || '@example.org', 'en', 'UTC', 0, unixepoch(), $1 FROM json_each($2)",
+             SELECT value, value, 'member' || key || '.' || substr($1, -8) || '@example.org', 'en', 'UTC', 0, unixepoch(), $1 FROM json_each($2)",
         )
         .bind(&club.address).bind(&keys).execute(&mut *transaction).await?;
-        sqlx::query(
-            "INSERT INTO mailed (wallet, what, at) SELECT value, $1, unixepoch() FROM json_each($2) \
-             UNION ALL SELECT $3, 'expired', 1",
-        )
-        .bind(&club.vote).bind(&keys).bind(club.keys.last()).execute(&mut *transaction).await?;
+        for proposal in &club.proposals {
+            let insert = sqlx::query(
+                "INSERT INTO mailed (wallet, what, at) SELECT value, $1, unixepoch() FROM json_each($2)",
+            );
+            let vote = format!("{}/opened/{proposal}/1", club.address);
+            insert
+                .bind(vote)
+                .bind(&keys)
+                .execute(&mut *transaction)
+                .await?;
+        }
+        sqlx::query("INSERT INTO mailed (wallet, what, at) VALUES ($1, 'expired', 1)")
+            .bind(club.keys.last())
+            .execute(&mut *transaction)
+            .await?;
     }
     Ok(transaction.commit().await?)
 }

@@ -1,4 +1,5 @@
-//! Measures what a default site uses while it is idle, for one member's vote, and while many people vote at once.
+//! Measures what a default site uses while it is idle, for one member's vote with and without mail subscribers, and
+//! while many people vote at once.
 //!
 //! If `FOLKMOOT_BASELINE` names a second binary, that runs beside the first, and the report compares the two.
 
@@ -69,6 +70,10 @@ pub async fn measure(sizes: Sizes) -> Result<(), Failure> {
             say(&format!("phase: crowd, {}", run.name));
             run.vote_at_once().await?;
         }
+    }
+    if sizes.votes > 0 {
+        say("phase: mail");
+        try_join_all(runs.iter_mut().map(Run::vote_with_mail)).await?;
     }
     say("phase: done");
     report::print(&runs, sizes);

@@ -14,6 +14,7 @@ pub fn print(runs: &[Run], sizes: Sizes) {
         _ => "\n| Measurement | Current | Baseline | Ratio | Goal |\n|---|--:|--:|--:|---|",
     });
     print_votes(runs, sizes.votes);
+    print_mail(runs);
     print_crowd(runs, sizes.crowd);
     row(runs, "Idle, MB written a day", Some(0.1), |run| {
         let idle = run.idle?;
@@ -42,6 +43,16 @@ fn print_votes(runs: &[Run], votes: usize) {
     });
     row(runs, "One vote, ms until the updated page", None, |run| {
         Some(mean_ms(run.votes.as_ref()?.waited))
+    });
+}
+
+fn print_mail(runs: &[Run]) {
+    let label = "One vote and the minute after it, with a round of mail, CPU ms";
+    row(runs, label, None, |run| {
+        Some(1e3 * run.with_mail?.cpu.as_secs_f64())
+    });
+    row(runs, "The same, less an idle site's CPU", None, |run| {
+        Some(1e3 * run.with_mail?.above(run.idle?).cpu.as_secs_f64())
     });
 }
 

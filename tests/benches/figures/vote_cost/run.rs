@@ -4,6 +4,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use folkmoot_group::msg::{ProposalId, ProposalView, QueryMsg};
+use harness::mailbox::Mailbox;
 use tokio::task::JoinSet;
 
 use super::Sizes;
@@ -12,6 +13,7 @@ use crate::common::{Failure, say};
 use crate::group_size::bulk::Bulk;
 use crate::group_size::site::{Site, Usage, total_cpu};
 use crate::group_size::{member, setup};
+use crate::subscribers::{self, Club, ROUND};
 
 /// The voters in the group whose members vote in turn. Further votes go to further proposals.
 const VOTERS_IN_TURN: usize = 100;
@@ -45,10 +47,14 @@ pub struct Run {
     pub idle: Option<Usage>,
     pub votes: Option<Votes>,
     pub crowd: Option<Crowd>,
+    /// A lone vote in a group of subscribers, and the minute after it.
+    pub with_mail: Option<Usage>,
     site: Site,
+    mailbox: Mailbox,
     voters_in_turn: Vec<Voter>,
     voters_at_once: Vec<Voter>,
-    proposals: Vec<(String, ProposalId)>,
+    /// The members of the first one vote in turn.
+    clubs: Vec<Club>,
     ballots: usize,
 }
 
@@ -59,7 +65,8 @@ impl Run {
         folder: &Path,
         sizes: Sizes,
     ) -> Result<Self, Failure> {
-        let site = Site::start(binary, &folder.join(name)).await?;
+        let mailbox = Mailbox::open();
+        let site = subscribers::start_site(binary, &folder.join(name), &mailbox).await?;
         say(&format!(
             "{name}: pid {}, folder {}",
             site.pid(),
@@ -72,13 +79,16 @@ impl Run {
             idle: None,
             votes: None,
             crowd: None,
+            with_mail: None,
             site,
+            mailbox,
             voters_in_turn: Vec::new(),
             voters_at_once: Vec::new(),
-            proposals: Vec::new(),
+            clubs: Vec::new(),
             ballots: 0,
         };
-        let proposals = sizes.votes.div_ceil(VOTERS_IN_TURN).max(1);
+        // The last proposal is for the vote with mail.
+        let proposals = sizes.votes.div_ceil(VOTERS_IN_TURN) + 1;
         run.voters_in_turn = run
             .add_group(&mut bulk, &template, VOTERS_IN_TURN, proposals)
             .await?;
@@ -112,10 +122,19 @@ impl Run {
         let mut members = Vec::from_iter(members);
         bulk.found_with_wallets(template, members.iter().map(Voter::wallet).collect())
             .await?;
+        let keys = members
+            .iter()
+            .map(|member| member.wallet().key().to_owned());
+        let mut club = Club {
+            address: bulk.group.clone(),
+            keys: keys.collect(),
+            proposals: Vec::new(),
+        };
         for _ in 0..proposals {
-            let proposal = bulk.propose(vec![Vec::new()], 0).await?;
-            self.proposals.push((bulk.group.clone(), proposal));
+            club.proposals
+                .push(bulk.propose(vec![Vec::new()], 0).await?);
         }
+        self.clubs.push(club);
         // The first members also have accounts.
         Ok(members.split_off(voters))
     }
@@ -174,17 +193,39 @@ impl Run {
         self.check_tallies().await
     }
 
+    /// Votes that share a round of mail also share its cost, so this casts only one.
+    pub async fn vote_with_mail(&mut self) -> Result<(), Failure> {
+        subscribers::subscribe(&self.site, &self.clubs[..1]).await?;
+        self.mailbox.new_mail();
+        let http = voter::http_client()?;
+        let voter = &self.voters_in_turn[0];
+        let proposal = *self.clubs[0].proposals.last().ok_or("no proposal")?;
+        let before = self.site.read()?;
+        let receipt = voter.vote(&http, proposal, SCRIPT_POLL).await?;
+        voter.see_own_vote(&http, proposal, &receipt).await?;
+        tokio::time::sleep(ROUND).await;
+        self.site.settle().await?;
+        self.with_mail = Some(self.site.since(&before)?);
+        if !self.mailbox.new_mail().is_empty() {
+            return Err("a vote that decided nothing caused mail".into());
+        }
+        self.ballots += 1;
+        self.check_tallies().await
+    }
+
     /// Fails unless the chain has counted as many ballots as were cast.
     async fn check_tallies(&self) -> Result<(), Failure> {
         let client = self.site.client().await?;
         let mut counted = 0;
-        for (group, proposal) in &self.proposals {
-            let query = QueryMsg::ProposalView {
-                proposal: *proposal,
-            };
-            let view: ProposalView = client.smart(group, &query).await?;
-            let seats = view.tally.seats;
-            counted += seats.yes + seats.no + seats.abstain;
+        for club in &self.clubs {
+            for proposal in &club.proposals {
+                let query = QueryMsg::ProposalView {
+                    proposal: *proposal,
+                };
+                let view: ProposalView = client.smart(&club.address, &query).await?;
+                let seats = view.tally.seats;
+                counted += seats.yes + seats.no + seats.abstain;
+            }
         }
         if counted != self.ballots as u128 {
             return Err(format!("the chain counted {counted} of {} ballots", self.ballots).into());

@@ -1,12 +1,15 @@
 //! Arguments that many commands share: the node, the keystore and the signing key.
 
+mod key_cache;
+
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::time::Duration;
 
 use clap::Args;
 use folkmoot_chain::keystore::{
-    KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
+    EthereumSigner, KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment,
+    passphrase_of_file,
 };
 use folkmoot_chain::{COSMOS_PATH, LocalSigner};
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
@@ -14,6 +17,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_site::{OPERATOR_KEY, SiteHome};
 use secrecy::SecretString;
 
+pub use self::key_cache::KeyCache;
 use crate::keystore::prompt_secret;
 use crate::{CliError, parse};
 
@@ -103,6 +107,10 @@ pub struct KeystoreArgs {
         hide_env_values = true
     )]
     pub passphrase_file: Option<PathBuf>,
+    #[arg(skip)]
+    pub cosmos_key: KeyCache<LocalSigner>,
+    #[arg(skip)]
+    pub ethereum_key: KeyCache<EthereumSigner>,
 }
 
 /// Options for sending a transaction or doing a dry run.
@@ -185,6 +193,8 @@ impl KeystoreArgs {
             home: HomeArgs::default(),
             keystore: Some(config.keystore.clone()),
             passphrase_file: config.passphrase_file.clone(),
+            cosmos_key: KeyCache::default(),
+            ethereum_key: KeyCache::default(),
         }
     }
 
@@ -211,6 +221,17 @@ impl KeystoreArgs {
             }
         };
         Ok(Keystore::open(&folder, passphrase)?)
+    }
+
+    pub fn load(&self, name: &KeyName) -> Result<LocalSigner, CliError> {
+        let path = self.folder()?.join(name.as_str());
+        self.cosmos_key.load(path, || Ok(self.open()?.load(name)?))
+    }
+
+    pub fn load_ethereum(&self, name: &KeyName) -> Result<EthereumSigner, CliError> {
+        let path = self.folder()?.join(name.as_str());
+        self.ethereum_key
+            .load(path, || Ok(self.open()?.load_ethereum(name)?))
     }
 
     fn typed_passphrase(&self) -> Option<SecretString> {
@@ -308,7 +329,7 @@ impl SignerArgs {
         if key.kind == KeyKind::Ethereum {
             return Err(no_transactions(&key.name));
         }
-        Ok(self.keys.open()?.load(&key.name)?)
+        self.keys.load(&key.name)
     }
 }
 

@@ -98,7 +98,8 @@ impl RelayedSigner {
         let api = self.api(file)?;
         let signable = file.signable();
         let signable = signable.map_err(|error| CliError::refused(error.to_string()))?;
-        let (keys, name) = (self.keys.open()?, &self.key.name);
+        let keys = &self.keys;
+        let name = &self.key.name;
         let signature = match self.key.kind {
             KeyKind::Ethereum => sign_eip712(&keys.load_ethereum(name)?, &signable.digest)?,
             KeyKind::Cosmos => sign_adr036(&keys.load(name)?, &self.prefix, &signable.text).await?,

@@ -8,7 +8,7 @@ use tokio::runtime::Runtime;
 
 use super::web_app::{WebApp, script_token};
 use crate::CliError;
-use crate::args::{HomeArgs, KeystoreArgs, SignerArgs};
+use crate::args::{HomeArgs, KeyCache, KeystoreArgs, SignerArgs};
 use crate::argv::CommandLine;
 use crate::output::print_stderr;
 
@@ -64,6 +64,8 @@ impl SiteLogin {
                         home,
                         keystore: line.setting("keystore").map(Into::into),
                         passphrase_file: line.setting("passphrase_file").map(Into::into),
+                        cosmos_key: KeyCache::default(),
+                        ethereum_key: KeyCache::default(),
                     },
                     gas_price: None,
                     denom: String::new(),

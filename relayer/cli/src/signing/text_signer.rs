@@ -17,7 +17,7 @@ pub enum TextSigner {
 impl TextSigner {
     pub fn load(args: &SignerArgs, prefix: &str) -> Result<Self, CliError> {
         Ok(match args.is_ethereum()? {
-            true => Self::Ethereum(args.keys.open()?.load_ethereum(&args.key()?.name)?),
+            true => Self::Ethereum(args.keys.load_ethereum(&args.key()?.name)?),
             false => Self::Cosmos(args.signer()?, prefix.to_owned()),
         })
     }

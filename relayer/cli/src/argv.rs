@@ -2,7 +2,7 @@
 
 mod clean;
 mod prune;
-mod resolve;
+pub(crate) mod resolve;
 
 pub use clean::clean_arguments;
 pub use prune::prune;

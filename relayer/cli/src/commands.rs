@@ -6,17 +6,18 @@ mod books;
 mod booth;
 mod bylaws;
 mod cancel;
-mod carry;
+pub(crate) mod carry;
 mod charter;
 mod comment;
-mod commons;
+pub(crate) mod commons;
 mod completions;
 mod concern;
 mod count;
-mod delegate;
+pub(crate) mod definition;
+pub(crate) mod delegate;
 mod demand_secrecy;
 pub mod demo;
-mod deploy;
+pub(crate) mod deploy;
 mod doctor;
 mod document;
 mod election;
@@ -37,9 +38,9 @@ mod objection;
 mod propose;
 mod recovery;
 mod register;
-mod relay;
+pub(crate) mod relay;
 mod restore;
-mod role;
+pub(crate) mod role;
 mod seat;
 mod serve;
 mod sign;
@@ -49,7 +50,7 @@ mod teller;
 mod token;
 mod treasury;
 mod venture;
-mod verify;
+pub(crate) mod verify;
 mod vote;
 mod withdraw;
 
@@ -57,67 +58,44 @@ use clap::Subcommand;
 
 use crate::{CliError, Output, display, runtime};
 
+// A command's help belongs on its arguments, where `definition` finds it too.
 #[derive(Subcommand, Debug)]
 pub enum Command {
-    /// Play an example story step by step, then try the web app yourself
     Demo(demo::Args),
     Serve(serve::ServeArgs),
     Site(site::SiteArgs),
-    /// Run a development chain with funded test accounts
     Localnet(localnet::LocalnetArgs),
-    /// Create several groups and their joint ventures from a file
     Deploy(deploy::DeployArgs),
     Inbox(inbox::InboxArgs),
-    /// Create, list, show, upgrade and close groups
     Group(group::GroupArgs),
-    /// Open a proposal
     Propose(Box<propose::ProposeArgs>),
-    /// Replace a blocked proposal with a new version
     Amend(Box<amend::AmendArgs>),
-    /// Withdraw your proposal before it is decided
     Withdraw(withdraw::WithdrawArgs),
-    /// List the objections to a proposal, or end your own
     Objection(objection::ObjectionArgs),
-    /// Vote on a proposal
     Vote(vote::VoteArgs),
     Bylaws(bylaws::BylawsArgs),
     Election(election::ElectionArgs),
     DemandSecrecy(demand_secrecy::DemandArgs),
     Teller(teller::TellerArgs),
     Booth(booth::BoothArgs),
-    /// Sign a vote or another action for someone else to submit
     Sign(sign::SignArgs),
-    /// Check signed votes, receipts and records, repeat a count, or replay a site's chain
     Verify(verify::VerifyArgs),
-    /// Submit votes and actions that others signed
     Carry(carry::CarryArgs),
-    /// Execute a passed proposal, or trigger its next step
     Execute(execute::ExecuteArgs),
-    /// Propose that a group joins a joint group
     Join(join::JoinArgs),
-    /// Leave a group, or propose that it leaves a joint group
     Leave(leave::LeaveArgs),
-    /// Raise, withdraw or answer an oversight group's concern about a decision
     Concern(concern::ConcernArgs),
     Comment(comment::CommentArgs),
     Meeting(meeting::MeetingArgs),
     Token(token::TokenArgs),
-    /// Show, explain or change a group's rules
     Charter(charter::CharterArgs),
-    /// List, check or propose a group's documents, such as its purpose
     Document(document::DocumentArgs),
-    /// List members, propose to admit or change them, or manage your wallets
     Seat(seat::SeatArgs),
     Invitation(invitation::InvitationArgs),
-    /// Regain access after losing your keys, prepare for that, or contest it
     Recovery(recovery::RecoveryArgs),
-    /// Cancel a signed order, so that nobody can submit it later
     Cancel(cancel::CancelArgs),
-    /// Look at a group's roles, take one, or propose who has one
     Role(role::RoleArgs),
-    /// Let another member vote for you, or list delegations
     Delegate(delegate::DelegateArgs),
-    /// View a group's money, pay in, manage stakes and pay out claims
     Treasury(treasury::TreasuryArgs),
     Register(register::RegisterArgs),
     Books(books::BooksArgs),
@@ -125,20 +103,14 @@ pub enum Command {
     Count(count::CountArgs),
     #[command(flatten)]
     Commons(Box<commons::Commons>),
-    /// Run, inspect or control the relayer, which submits votes and executes proposals
     Relay(relay::RelayArgs),
-    /// List, check or rebuild the relayer's history of events
     Journal(journal::JournalArgs),
     Backup(backup::BackupArgs),
     Restore(restore::RestoreArgs),
-    /// Manage your signing keys
     Keys(keys::KeysArgs),
-    /// Manage your address book of groups and payees
     Names(names::NamesArgs),
-    /// Check a member's or relayer's setup, and suggest fixes
     Doctor(doctor::DoctorArgs),
     Example(example::ExampleArgs),
-    /// Print a shell completion script
     Completions(completions::CompletionsArgs),
     Venture(venture::VentureArgs),
 }

@@ -12,11 +12,7 @@ mod sanitize;
 mod seat;
 mod shell;
 mod term;
-#[cfg(test)]
-mod tests;
 
-#[cfg(test)]
-pub use action::action;
 pub use action::{action_in, adopted_document, bylaws};
 pub use charter::{charter, procedure};
 pub use locale::{denominations, locale, use_site_denominations};

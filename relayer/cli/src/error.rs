@@ -171,8 +171,11 @@ impl CliError {
         |source| Self::File { path, source }
     }
 
+    /// Internal: public for the tests.
+    ///
     /// Whether this program or the contract found that the acting wallet belongs to no member.
-    pub(crate) fn is_not_a_member(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_not_a_member(&self) -> bool {
         match self {
             Self::NotAMember { .. } => true,
             Self::Other { source, .. } => source.downcast_ref().is_some_and(Self::is_not_a_member),
@@ -224,34 +227,4 @@ fn causes(error: &dyn std::error::Error) -> Vec<String> {
         next = cause.source();
     }
     causes
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_non_member_is_recognised_by_type_or_by_the_contracts_sentence() {
-        let own = CliError::NotAMember {
-            wallet: "wasm1a".to_owned(),
-            group: "Club".to_owned(),
-        };
-        for error in [own, CliError::refused("wasm1a holds no seat in this group")] {
-            assert!(error.is_not_a_member());
-            assert!(CliError::other("part 1 of 2 was not opened", error).is_not_a_member());
-        }
-        assert!(!CliError::refused("wasm1a is not a member of Club").is_not_a_member());
-    }
-
-    #[test]
-    fn an_error_lists_its_causes_without_repetition() {
-        let error = CliError::other("the relayer stopped", "port 8080 is taken");
-        assert_eq!(error.chain(), "the relayer stopped: port 8080 is taken");
-        assert_eq!(
-            error.json(),
-            json!({"error": "the relayer stopped", "causes": ["port 8080 is taken"]})
-        );
-        let lost = CliError::file("a.json")(io::Error::other("no such disk"));
-        assert_eq!(lost.chain(), "a.json: no such disk");
-    }
 }

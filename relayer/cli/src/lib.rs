@@ -16,6 +16,8 @@ mod error;
 mod former_names;
 mod help;
 mod input;
+#[doc(hidden)]
+pub mod internal;
 mod keystore;
 mod list_file;
 mod local_links;
@@ -50,10 +52,18 @@ pub use output::{Output, Report};
 #[command(
     name = "folkmoot",
     version = env!("FOLKMOOT_VERSION"),
-    disable_help_subcommand = true,
     after_help = "Every command accepts --home FOLDER, and then connects to the site running in that folder.\nEvery command accepts --show-private, and then signs in to show your private group's names and texts.\n\nExample:\n  folkmoot demo --once\n  folkmoot serve"
 )]
 pub struct Cli {
+    #[command(flatten)]
+    global: GlobalArgs,
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(clap::Args, Debug)]
+#[command(disable_help_subcommand = true)]
+struct GlobalArgs {
     /// Print JSON, one object per line
     #[arg(long, global = true)]
     json: bool,
@@ -63,8 +73,6 @@ pub struct Cli {
     // It is read before the arguments are parsed, because an error about a name can list members.
     #[arg(long, global = true, hide = true)]
     show_private: bool,
-    #[command(subcommand)]
-    command: Command,
 }
 
 /// Runs the program with the process's own arguments.
@@ -82,8 +90,12 @@ pub fn main() -> ExitCode {
 }
 
 fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    let program = Cli::command();
-    let arguments = argv::clean_arguments(arguments.into_iter().collect(), &program);
+    let arguments: Vec<OsString> = arguments.into_iter().collect();
+    let first = arguments.get(1).and_then(|argument| argument.to_str());
+    let program = first
+        .and_then(commands::definition::program_for)
+        .unwrap_or_else(Cli::command);
+    let arguments = argv::clean_arguments(arguments, &program);
     let program = argv::prune(program, &arguments);
     let json = arguments.iter().any(|argument| argument == "--json");
     let site = Discovery::of(program.clone(), &arguments);
@@ -105,7 +117,11 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let parse =
         |arguments| Cli::from_arg_matches(&program.clone().try_get_matches_from(arguments)?);
     let result = match arguments.map(parse) {
-        Ok(Ok(cli)) => commands::run(cli.command, Cli::command, &mut Output::stdout(cli.json)),
+        Ok(Ok(cli)) => commands::run(
+            cli.command,
+            Cli::command,
+            &mut Output::stdout(cli.global.json),
+        ),
         Ok(Err(error)) => return report_usage_error(&error, json),
         Err(error) => Err(error),
     };
@@ -168,6 +184,3 @@ fn print_error(text: &str, json: bool) {
         false => output::print_stderr(&format!("{}{text}", output::bad("error: "))),
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -1,6 +1,6 @@
 //! Parsers for argument values. Each error names the kind of value, the input, and the expected format.
 
-mod amount;
+pub(crate) mod amount;
 mod error;
 
 use std::convert::Infallible;
@@ -411,6 +411,3 @@ pub fn rule(text: &str) -> Result<Rule, ParseError> {
 pub fn action(text: &str) -> Result<Action, ParseError> {
     input::parse_json(text).map_err(|error| invalid("action", text, error.to_string()))
 }
-
-#[cfg(test)]
-mod tests;

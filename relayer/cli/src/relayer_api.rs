@@ -26,6 +26,7 @@ const MAX_RETRY_DELAY: Duration = Duration::from_secs(10);
 const MAX_RETRIES: u32 = 6;
 
 #[derive(Debug, Clone)]
+#[doc(hidden)]
 pub struct RelayerApi {
     url: String,
     http: reqwest::Client,
@@ -220,7 +221,7 @@ impl RelayerApi {
         }
     }
 
-    fn read<R: DeserializeOwned>(&self, status: StatusCode, body: &str) -> Result<R, CliError> {
+    pub fn read<R: DeserializeOwned>(&self, status: StatusCode, body: &str) -> Result<R, CliError> {
         let url = &self.url;
         if !status.is_success() {
             let problem = problem(body);
@@ -248,7 +249,7 @@ pub fn is_refusal(error: &CliError) -> bool {
 }
 
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
-fn problem(body: &str) -> String {
+pub fn problem(body: &str) -> String {
     // Parsed as a value first, because a relayer of release 26a1be1 can repeat a key.
     let document = serde_json::from_str(body).and_then(serde_json::from_value);
     let Problem { detail, title, .. } = document.unwrap_or_default();
@@ -276,25 +277,4 @@ fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
         false => "the connection was lost".to_owned(),
     };
     CliError::refused(format!("relayer {relayer} does not answer: {reason}"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_server_error_is_not_a_refusal() {
-        let api = RelayerApi::at("http://127.0.0.1:1").unwrap();
-        let error = |status| api.read::<Submitted>(status, "no").unwrap_err();
-        assert!(is_refusal(&error(StatusCode::CONFLICT)));
-        assert!(!is_refusal(&error(StatusCode::BAD_GATEWAY)));
-    }
-
-    #[test]
-    fn a_problem_response_keeps_its_message() {
-        let document = r#"{"type":"about:blank","title":"Bad ballot","detail":"it has expired"}"#;
-        assert_eq!(problem(document), "it has expired");
-        assert_eq!(problem(r#"{"title":"Bad ballot"}"#), "Bad ballot");
-        assert_eq!(problem("<html>"), "<html>");
-    }
 }

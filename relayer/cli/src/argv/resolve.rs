@@ -19,7 +19,7 @@ use crate::{CliError, output, parse, private_texts};
 
 /// What the name at the start of an argument's value refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kind {
+pub enum Kind {
     Group,
     /// A group that goes into a charter or an action. A later command may sign that, so on-chain names are never
     /// accepted.
@@ -54,7 +54,8 @@ const VALUE_KINDS: [(&str, Kind, Option<char>); 15] = [
 /// The arguments that select the group in which seats are looked up. The first one present wins.
 const SEAT_CONTEXT_ARGS: [&str; 3] = ["upstream", "house", "group"];
 
-fn value_kind(arg: &Arg) -> Option<(Kind, Option<char>)> {
+#[doc(hidden)]
+pub fn value_kind(arg: &Arg) -> Option<(Kind, Option<char>)> {
     let name = arg.get_value_names()?.first()?;
     let found = VALUE_KINDS.iter().find(|(known, ..)| name == known);
     found.map(|(_, kind, end)| (*kind, *end))
@@ -278,45 +279,4 @@ fn option(long: &str, arg: &Arg, value: &OsStr) -> OsString {
         option.push(value);
     }
     option
-}
-
-#[cfg(test)]
-mod tests {
-    use clap::CommandFactory;
-
-    use super::*;
-
-    /// Whether an argument's own parser accepts a value.
-    fn takes(arg: &Arg, value: &str) -> bool {
-        let alone = Arg::new("alone").value_parser(arg.get_value_parser().clone());
-        let read = Command::new("try").arg(alone);
-        read.try_get_matches_from(["try", value]).is_ok()
-    }
-
-    fn find_unresolved(command: &Command, found: &mut Vec<String>) {
-        let group = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
-        let seat = ValueParser::from(clap::value_parser!(folkmoot_rules::SeatId));
-        for arg in command
-            .get_arguments()
-            .filter(|arg| value_kind(arg).is_none())
-        {
-            let is_address = ["", ":3", ":3ustake", "@3d"]
-                .iter()
-                .any(|end| takes(arg, &format!("{group}{end}")) && !takes(arg, &format!("x{end}")));
-            if is_address || arg.get_value_parser().type_id() == seat.type_id() {
-                found.push(format!("{} {}", command.get_name(), arg.get_id()));
-            }
-        }
-        command
-            .get_subcommands()
-            .for_each(|sub| find_unresolved(sub, found));
-    }
-
-    #[test]
-    fn every_address_or_seat_argument_accepts_a_name() {
-        let mut found = Vec::new();
-        find_unresolved(&crate::Cli::command(), &mut found);
-        // A link is named by its proxy, which is not a group.
-        assert_eq!(found, ["new-epoch link", "add address"]);
-    }
 }

@@ -93,7 +93,7 @@ pub async fn code_to_search(client: &Client, args: &CodeArgs) -> Result<CodeInfo
 }
 
 /// Describes the codes that weren't searched, or returns `None` if there are none.
-fn other_codes_note(searched: u64, all: &[u64]) -> Option<String> {
+pub fn other_codes_note(searched: u64, all: &[u64]) -> Option<String> {
     const MAX_LISTED: usize = 10;
     let others = all.iter().filter(|id| **id != searched);
     let others: Vec<String> = others.map(u64::to_string).collect();
@@ -131,7 +131,7 @@ async fn possible_codes(client: &Client) -> Result<Vec<CodeInfo>, CliError> {
 }
 
 /// Picks among a real chain's codes.
-fn choose(codes: Vec<CodeInfo>, file: Option<&Path>) -> Result<Code, CliError> {
+pub fn choose(codes: Vec<CodeInfo>, file: Option<&Path>) -> Result<Code, CliError> {
     let wasm = match (file, codes.as_slice()) {
         (Some(path), _) => wasm(path)?,
         // On a network of one's own, this may be an earlier release of the contract.
@@ -185,41 +185,4 @@ fn wasm(path: &Path) -> Result<Vec<u8>, CliError> {
         });
     }
     Ok(wasm)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_search_names_the_codes_that_it_left_out() {
-        assert_eq!(other_codes_note(1, &[1]), None);
-        let note = other_codes_note(2, &[1, 2, 3]).unwrap();
-        for part in ["run code 2", "2 other codes (1, 3).", "--code ID"] {
-            assert!(note.contains(part), "{note}");
-        }
-        let many: Vec<u64> = (1..=12).collect();
-        let note = other_codes_note(2, &many).unwrap();
-        assert!(note.contains("11 other codes."), "{note}");
-    }
-
-    #[test]
-    fn the_built_in_wasm_is_found_or_stored_when_no_file_is_named() {
-        let built_in = Checksum(Sha256::digest(folkmoot_embedded::GROUP_WASM).into());
-        let other = Checksum([7; 32]);
-        for (stored, id, checksum) in [
-            (vec![], 0, built_in),
-            (vec![other, other], 0, built_in),
-            (vec![other, built_in], 2, built_in),
-            (vec![other], 1, other),
-        ] {
-            let code = |(id, checksum)| CodeInfo {
-                id,
-                creator: String::new(),
-                checksum,
-            };
-            let chosen = choose((1..).zip(stored).map(code).collect(), None).unwrap();
-            assert_eq!((chosen.info().id, chosen.checksum()), (id, checksum));
-        }
-    }
 }

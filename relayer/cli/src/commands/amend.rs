@@ -14,7 +14,7 @@ use crate::commands::propose::ContentArgs;
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, parse};
 
-/// Replace your blocked proposal with a new version while its objections are being resolved. Everyone votes again
+/// Replace a blocked proposal with a new version
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot amend wasm1… 4 --title 'Combined BBQ, on Sunday' --spend wasm1…:400ustake"

@@ -1,6 +1,6 @@
 //! `folkmoot carry`.
 
-mod outcome;
+pub(crate) mod outcome;
 mod secrecy;
 mod via_relayer;
 
@@ -27,7 +27,7 @@ use crate::signing::file::SignedFile;
 use crate::signing::submit::CANCELLED;
 use crate::{CliError, Output, display, parse};
 
-/// Submit votes and actions that others signed. You pay the fee, and each counts as its signer's
+/// Submit votes and actions that others signed
 #[derive(Args, Debug)]
 #[command(
     after_help = "Each file is first checked locally, as by `folkmoot verify`. A rejected file doesn't affect the others. A signature\ncan be in the form that the wallet returned: hexadecimal, base64, DER, high-s or JSON.\n\nExample:\n  folkmoot carry order.json\n  folkmoot carry ballots/*.json --key carrier\n  folkmoot carry order.json --relayer https://relay.example.org"
@@ -47,11 +47,12 @@ pub struct CarryArgs {
 }
 
 #[derive(Debug, Serialize)]
-struct Carried {
-    files: Vec<FileOutcome>,
-    transactions: Vec<Transaction>,
+#[doc(hidden)]
+pub struct Carried {
+    pub files: Vec<FileOutcome>,
+    pub transactions: Vec<Transaction>,
     #[serde(skip)]
-    dry_run: bool,
+    pub dry_run: bool,
 }
 
 /// Files grouped by the message that can hold them: a group's orders, or its ballots on one proposal.
@@ -368,29 +369,5 @@ impl Report for Carried {
             _ => sent.words(),
         }));
         lines.join("\n")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_payment_that_the_bank_refuses_says_that_funds_are_short() {
-        let outcome = FileOutcome {
-            file: "pay.json".into(),
-            what: None,
-            carried: false,
-            reason: Some("codespace: sdk, code: 5".to_owned()),
-            receipt: None,
-            detail: None,
-        };
-        let report = Carried {
-            files: vec![outcome],
-            transactions: Vec::new(),
-            dry_run: false,
-        };
-        let said = report.words();
-        assert!(said.contains("not enough funds"), "{said}");
     }
 }

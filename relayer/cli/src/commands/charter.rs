@@ -9,7 +9,7 @@ use clap::{Args, Subcommand};
 
 use crate::{CliError, Output};
 
-/// Show, explain or change a group's rules (its charter)
+/// Show, explain or change a group's rules
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot charter explain --group wasm1…")]
 pub struct CharterArgs {

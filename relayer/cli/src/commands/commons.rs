@@ -3,11 +3,11 @@
 mod aid;
 mod booking;
 mod coop;
-mod details;
+pub(crate) mod details;
 mod event;
 mod exchange;
 mod labour;
-mod reports;
+pub(crate) mod reports;
 mod resource;
 mod session;
 mod time_zone;

@@ -150,7 +150,8 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     output.print(&listed)
 }
 
-fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
+#[doc(hidden)]
+pub fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
     let DelegationView {
         seat,
         to,
@@ -200,33 +201,5 @@ impl Report for DelegationReport {
             bold(&display::line(&self.group_name)),
             self.transaction.words()
         )
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_delegation_shows_its_scope_and_expiry() {
-        let given = DelegationView {
-            seat: SeatId(3),
-            to: SeatId(1),
-            procedures: vec![],
-            until: 200,
-        };
-        let text = describe(display::locale(), &given, 100);
-        assert!(
-            text.contains(
-                "member 3 delegates to member 1, in all procedures except joint decisions, until"
-            ),
-            "{text}"
-        );
-        let named = DelegationView {
-            procedures: vec!["budget".to_owned(), "upstream".to_owned()],
-            ..given
-        };
-        let text = describe(display::locale(), &named, 200);
-        assert!(text.contains("in budget, upstream, ended on"), "{text}");
     }
 }

@@ -22,10 +22,13 @@ use crate::{CliError, Output};
 
 /// The column at which a step's text begins, after its time.
 const MARGIN: usize = 15;
+/// Internal: public for the tests.
+///
 /// The maximum line length, in characters.
-const WIDTH: usize = 92;
+#[doc(hidden)]
+pub const WIDTH: usize = 92;
 
-/// Play an example story step by step, on a built-in chain or on another chain
+/// Play an example story step by step, then try the web app yourself
 #[derive(clap::Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
@@ -290,17 +293,20 @@ impl Endpoints {
     }
 }
 
+/// Internal: public for the tests.
+///
 /// Prints a story's steps on stdout.
-struct Narrator<'o> {
+#[doc(hidden)]
+pub struct Narrator<'o> {
     output: RefCell<&'o mut Output>,
     story: &'static Story,
     chapter: RefCell<&'static str>,
     /// The error from a failed write to stdout.
-    write_error: RefCell<Option<CliError>>,
+    pub write_error: RefCell<Option<CliError>>,
 }
 
 impl<'o> Narrator<'o> {
-    fn of(output: &'o mut Output, story: &'static Story) -> Self {
+    pub fn of(output: &'o mut Output, story: &'static Story) -> Self {
         Self {
             output: RefCell::new(output),
             story,
@@ -311,7 +317,7 @@ impl<'o> Narrator<'o> {
 
     /// Converts the story's result. A failed write keeps its own error, so that a closed pipe still ends the command
     /// quietly.
-    fn end(self, result: StoryResult<()>) -> Result<(), CliError> {
+    pub fn end(self, result: StoryResult<()>) -> Result<(), CliError> {
         match (result, self.write_error.into_inner()) {
             (Ok(()), _) => Ok(()),
             (Err(StoryError::Untold { .. }), Some(write_error)) => Err(write_error),
@@ -344,14 +350,17 @@ impl Reporter for Narrator<'_> {
     }
 }
 
+/// Internal: public for the tests.
+///
 /// A step of the story, as it is printed.
 #[derive(Serialize)]
-struct StepReport<'s> {
+#[doc(hidden)]
+pub struct StepReport<'s> {
     #[serde(flatten)]
-    step: &'s Step,
+    pub step: &'s Step,
     /// Whether the step is one of the story's outcomes, which are highlighted.
     #[serde(skip)]
-    lasting: bool,
+    pub lasting: bool,
 }
 
 impl Report for StepReport<'_> {
@@ -388,58 +397,4 @@ fn wrap(text: &str) -> Vec<String> {
         }
     }
     lines
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn story() -> &'static Story {
-        Story::all().next().unwrap()
-    }
-
-    #[test]
-    fn a_story_mismatch_is_distinguished_from_closed_output() {
-        let differs = || {
-            Err(StoryError::Differs {
-                what: "the sum".to_owned(),
-                expected: "2".to_owned(),
-                found: "3".to_owned(),
-            })
-        };
-        let mut output = Output::to(true, Box::new(std::io::sink()));
-        let error = Narrator::of(&mut output, story())
-            .end(differs())
-            .unwrap_err();
-        assert!(error.chain().contains("expected 2, but found 3"), "{error}");
-        let narrator = Narrator::of(&mut output, story());
-        narrator.write_error.replace(Some(CliError::Closed));
-        let untold = StoryError::Untold {
-            reason: "nobody reads".to_owned(),
-        };
-        assert!(matches!(narrator.end(Err(untold)), Err(CliError::Closed)));
-    }
-
-    #[test]
-    fn a_step_is_printed_after_its_time_and_wrapped_to_fit() {
-        let step = Step {
-            step: "voted",
-            told: "many words ".repeat(30),
-            day: 3,
-            at: "2026-06-04T09:02:10Z".to_owned(),
-            ..Step::default()
-        };
-        let words = StepReport {
-            step: &step,
-            lasting: false,
-        }
-        .words();
-        let lines: Vec<&str> = words.lines().collect();
-        assert!(lines[0].starts_with("Day 3, 09:02   many words"), "{words}");
-        assert!(lines[1].starts_with("               many words"), "{words}");
-        assert!(
-            lines.iter().all(|line| line.chars().count() <= WIDTH),
-            "{words}"
-        );
-    }
 }

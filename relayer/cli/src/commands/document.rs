@@ -17,7 +17,7 @@ use crate::commands::propose;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, parse};
 
-/// List, check or propose a group's documents, such as its bylaws
+/// List, check or propose a group's documents, such as its purpose
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot document list wasm1…")]
 pub struct DocumentArgs {

@@ -19,7 +19,7 @@ use crate::names::NameCache;
 use crate::output::{Report, bad, good, indent, warn};
 use crate::{CliError, Output, display, parse};
 
-/// Execute a passed proposal. Either all its actions succeed or none do. Anyone can do this, without a relayer
+/// Execute a passed proposal, or trigger its next step
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot execute wasm1… 3 --dry-run\n  folkmoot execute wasm1… 4 --roll-up"

@@ -15,7 +15,7 @@ use crate::commands::relay::ConfigArgs;
 use crate::output::{Report, bad, good};
 use crate::{CliError, Output, display, input};
 
-/// Arguments of `folkmoot journal`.
+/// List, check or rebuild the relayer's history of events
 #[derive(Debug, Args)]
 #[command(after_help = "Example:\n  folkmoot journal check")]
 pub struct JournalArgs {

@@ -20,7 +20,7 @@ use crate::{CliError, Output};
 /// The minimum length of a new keystore's passphrase, in characters.
 const MIN_PASSPHRASE: usize = 8;
 
-/// Manage your signing keys. Each is encrypted with the keystore's passphrase
+/// Manage your signing keys
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot keys new joe")]
 pub struct KeysArgs {

@@ -13,7 +13,7 @@ use crate::commands::propose;
 use crate::output::Report;
 use crate::{CliError, Output, display, parse};
 
-/// Leave a group immediately, or propose that the group leaves a joint group
+/// Leave a group, or propose that it leaves a joint group
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot leave wasm1… --dry-run\n  folkmoot leave wasm1swimbuddies… --group wasm1committee…"

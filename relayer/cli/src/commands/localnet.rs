@@ -17,7 +17,7 @@ use crate::{CliError, Output, parse};
 /// The maximum number of test accounts. Each is derived and funded at startup.
 const MAX_ACCOUNTS: i64 = 10_000;
 
-/// Run a built-in development chain that clients can use like a wasmd node
+/// Run a development chain with funded test accounts
 #[derive(Args, Debug)]
 #[command(
     args_conflicts_with_subcommands = true,

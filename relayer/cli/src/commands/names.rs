@@ -9,7 +9,7 @@ use crate::names::address_book::AddressBook;
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, parse};
 
-/// Manage your address book. Every command accepts its names in place of the addresses of groups and payees
+/// Manage your address book of groups and payees
 #[derive(Args, Debug)]
 #[command(
     after_help = "Members need no entry, because commands already accept their names. Read-only commands also accept a group's\non-chain name if it is unique. Commands that sign accept group names only from this address book, because anyone\ncan create a group with any name.\n\nExample:\n  folkmoot names add club wasm1…\n  folkmoot propose club --title 'New tap' --spend plumber:40ustake"

@@ -39,7 +39,7 @@ use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, input, parse};
 
-/// Open a proposal in a group where you are a core member
+/// Open a proposal
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot propose wasm1… --title 'Combined BBQ' --text 'Meat and bread' --spend wasm1…:500ustake"

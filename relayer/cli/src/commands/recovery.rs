@@ -31,7 +31,7 @@ const WOULD_COMPLETE: &str =
 const KEEP_CODE: &str = "Print it or write it down now, because it isn't saved. Anybody who has it can start a recovery of your membership.";
 const HOW_TO_SETTLE: &str = "The member's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`. The recovery also ends if the member's code or guardians name the wallet that contested.";
 
-/// Get your membership back after losing your keys, prepare for that, or contest it
+/// Regain access after losing your keys, prepare for that, or contest it
 #[derive(Args, Debug)]
 #[command(
     after_help = "A recovery gives the same person a new wallet, after a notice of at least 7 days. Stake, votes and roles stay.\n\nExample:\n  folkmoot recovery propose wasm1… Ann wasm1newphone…\n  folkmoot recovery complete wasm1… Ann --key newphone"

@@ -1,17 +1,17 @@
 //! `folkmoot relay`: runs the relayer, and inspects and controls it.
 
-mod check;
+pub(crate) mod check;
 mod config;
 mod duties;
 mod explain;
 mod init;
 mod move_to_postgres;
-mod plan;
+pub(crate) mod plan;
 mod replay;
 mod retry;
 mod run;
 mod skip;
-mod status;
+pub(crate) mod status;
 pub(super) mod storage;
 mod watch_only;
 
@@ -24,7 +24,7 @@ use crate::{CliError, Output};
 
 pub use config::ConfigArgs;
 
-/// Run the relayer, which submits signed votes, passes votes between groups and executes passed proposals
+/// Run, inspect or control the relayer, which submits votes and executes proposals
 #[derive(Args, Debug)]
 #[command(
     args_conflicts_with_subcommands = true,

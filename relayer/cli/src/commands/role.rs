@@ -17,7 +17,7 @@ use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, parse};
 
-/// List, fill or resign from roles, or spend a role's allowance
+/// Look at a group's roles, take one, or propose who has one
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot role list wasm1…")]
 pub struct RoleArgs {
@@ -230,7 +230,8 @@ async fn propose_change(
     output.print(&opened)
 }
 
-fn spend(role: String, pay: &str, reason: String) -> Result<ExecuteMsg, CliError> {
+#[doc(hidden)]
+pub fn spend(role: String, pay: &str, reason: String) -> Result<ExecuteMsg, CliError> {
     let (to, amount) = parse::payment(pay)?;
     let [amount] = amount.as_slice() else {
         return Err(CliError::refused(
@@ -259,7 +260,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
 }
 
 /// Describes a role with its holders, vacancies, nominations and allowance.
-fn describe(named: &Words, view: &RoleView, now: u64) -> String {
+pub fn describe(named: &Words, view: &RoleView, now: u64) -> String {
     let view = &display::sanitized(view);
     let mut lines = vec![bold(&view.role.name)];
     if !view.role.duties.is_empty() {
@@ -351,73 +352,5 @@ impl Report for RoleReport {
         let mut lines: Vec<String> = role.into_iter().collect();
         lines.push(self.transaction.words());
         lines.join("\n")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_api::charter::Role;
-    use folkmoot_api::msg::{NominationObjection, RoleHolder};
-
-    use super::*;
-
-    fn nomination(objection: Option<NominationObjection>) -> NominationView {
-        NominationView {
-            seat: SeatId(3),
-            by: SeatId(1),
-            at: 100,
-            until: 200,
-            lapses: 300,
-            objection,
-        }
-    }
-
-    #[test]
-    fn a_role_is_shown_with_holders_vacancies_and_nominations() {
-        let stopped = NominationObjection {
-            seat: SeatId(2),
-            reason: "too soon".to_owned(),
-        };
-        let view = RoleView {
-            role: Role {
-                name: "host".to_owned(),
-                duties: "opens the door".to_owned(),
-                commitment: String::new(),
-                term: None,
-                places: 3,
-                filling: Filling::Rotation,
-                apprentice: true,
-                allowance: None,
-            },
-            holders: vec![RoleHolder {
-                seat: SeatId(1),
-                since: 50,
-                until: None,
-            }],
-            vacancies: 2,
-            apprentices: vec![SeatId(4)],
-            next: Some(SeatId(2)),
-            nominations: vec![nomination(Some(stopped)), nomination(None)],
-            allowance: None,
-        };
-        let text = describe(display::locale(), &view, 250);
-        for line in [
-            "held by member 1 with no end date",
-            "2 vacant places, filled by rotation",
-            "next in turn: member 2",
-            "apprentice: member 4",
-            "member 3 is nominated by member 1; member 2 objected: too soon",
-            "nobody objected: confirm it with `folkmoot role acclaim`",
-        ] {
-            assert!(text.contains(line), "{line}: {text}");
-        }
-    }
-
-    #[test]
-    fn an_allowance_is_spent_in_one_denomination() {
-        let spent = |pay: &str| spend("cook".to_owned(), pay, "soup".to_owned());
-        let payee = "wasm1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqclj38v";
-        assert!(spent(&format!("{payee}:5ustake,5ugold")).is_err());
-        assert!(spent("nobody").is_err());
     }
 }

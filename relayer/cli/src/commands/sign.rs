@@ -28,7 +28,7 @@ use crate::signing::relayer_draft::FormRequest;
 use crate::signing::sealing;
 use crate::{CliError, Output, parse};
 
-/// Sign a vote or another action for someone else to submit, or print the message for a wallet to sign
+/// Sign a vote or another action for someone else to submit
 #[derive(Args, Debug)]
 #[command(
     after_help = "One file can hold several signatures, from any mix of wallets. Use `sign add` to add one.\n\nExample:\n  folkmoot sign order wasm1… --withdraw 7 --key bob --out order.json\n  folkmoot sign ballot wasm1… 7 yes --wallet 0x… --format eip712\n  folkmoot sign add order.json --key eve\n  folkmoot carry order.json\n\nWith a relayer instead of a node:\n  folkmoot sign ballot wasm1… 7 yes --key bob --out ballot.json --relayer https://relay.example.org\n  folkmoot carry ballot.json --relayer https://relay.example.org"

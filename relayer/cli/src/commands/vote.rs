@@ -21,7 +21,7 @@ use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, parse, private_texts};
 
-/// Vote on a proposal. A Cosmos key sends a transaction, and an Ethereum key signs a vote for a relayer to submit
+/// Vote on a proposal
 #[derive(Args, Debug)]
 #[command(
     after_help = "In a secret vote, your choice is encrypted on this device, and you get a tracking code.\n\nExample:\n  folkmoot vote wasm1… 3 yes --reason 'It will be fun'\n  folkmoot vote wasm1… 4 object --reason 'The pool is closed that day'

@@ -10,12 +10,6 @@ use super::locale::locale;
 use super::sanitize;
 use crate::output::indent;
 
-/// Describes an action without any names.
-#[cfg(test)]
-pub fn action(action: &Action) -> String {
-    action_in(locale(), action)
-}
-
 /// Describes an action. One that contains a charter or a proposal takes several lines.
 pub fn action_in(words: &Words, action: &Action) -> String {
     let mut lines = vec![words.action(action)];

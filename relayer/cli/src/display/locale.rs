@@ -9,29 +9,30 @@ use crate::CliError;
 /// The variable that lists, separated by commas, the denominations to show with decimals and a name.
 const DENOMINATIONS: &str = "FOLKMOOT_DENOMINATIONS";
 
-static SITE: OnceLock<Words> = OnceLock::new();
+static SITE: OnceLock<Vec<Denomination>> = OnceLock::new();
 
 /// Reads and shows amounts as the site's web app does, for the rest of the program.
 pub fn use_site_denominations(denominations: Vec<Denomination>) {
-    let words = Words {
-        denominations: denominations.into(),
-        ..locale().clone()
-    };
-    SITE.get_or_init(|| words);
+    SITE.get_or_init(|| denominations);
 }
 
 /// Returns this machine's formatter: English, the local time zone, and the denominations of the site or the
 /// environment.
 pub fn locale() -> &'static Words {
-    static LOCAL: LazyLock<Words> = LazyLock::new(|| match cfg!(test) {
-        true => Words::default(),
-        false => Words {
-            zone: TimeZone::try_system().unwrap_or(TimeZone::UTC),
-            denominations: denominations().unwrap_or_default().into(),
-            ..Words::default()
-        },
+    // Finding the time zone lists every zone on the machine, and many commands need none.
+    static LOCAL: LazyLock<Words> = LazyLock::new(|| Words {
+        zone: TimeZone::try_system().unwrap_or(TimeZone::UTC),
+        denominations: denominations().unwrap_or_default().into(),
+        ..Words::default()
     });
-    SITE.get().unwrap_or(&LOCAL)
+    static ON_SITE: OnceLock<Words> = OnceLock::new();
+    match SITE.get() {
+        Some(denominations) => ON_SITE.get_or_init(|| Words {
+            denominations: denominations.clone().into(),
+            ..LOCAL.clone()
+        }),
+        None => &LOCAL,
+    }
 }
 
 /// Parses `FOLKMOOT_DENOMINATIONS`.

@@ -14,11 +14,13 @@ use zeroize::Zeroizing;
 use crate::CliError;
 
 const ALPHABET: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-const LENGTH: usize = 60;
+#[doc(hidden)]
+pub const LENGTH: usize = 60;
 const PREFIX_BYTES: usize = 5;
 /// A passkey's signature must name an origin, but the contract accepts any.
 const ORIGIN: &str = "folkmoot:recovery-code";
 
+#[doc(hidden)]
 pub struct RecoveryCode(SigningKey);
 
 impl RecoveryCode {
@@ -89,39 +91,5 @@ impl RecoveryCode {
     fn public_key(&self) -> Vec<u8> {
         let point = self.0.verifying_key().to_encoded_point(true);
         point.as_bytes().into()
-    }
-}
-
-#[cfg(test)]
-pub mod tests {
-    use super::*;
-
-    /// Encoded by the web app's script.
-    pub const CODE: &str =
-        "1FMTH 057Z7 W6T20 RGK3X CPD2Z TN0RN DD05D 3QX7H PARBG 8PD2Q BC2PR F02G8";
-    const KEY: &str = "02be9a880a7f5334a8e50bd701bd38c6def25369c7084b5be4d5b1022886835212";
-
-    #[test]
-    fn codes_have_the_format_of_the_web_app() {
-        let sloppy = CODE.to_lowercase().replace('0', "o").replace('1', "l");
-        for typed in [CODE, &sloppy, &CODE.replace(' ', "-\r\n")] {
-            let code = RecoveryCode::parse(typed).unwrap();
-            assert_eq!(code.wallet().key(), KEY);
-            assert_eq!(code.printed(), CODE);
-        }
-    }
-
-    #[test]
-    fn a_typing_error_never_yields_another_key() {
-        for place in 0..CODE.len() {
-            for wrong in ["", "0", "Z", "U", "77", "é"] {
-                let mut typed = CODE.to_owned();
-                typed.replace_range(place..=place, wrong);
-                if let Ok(code) = RecoveryCode::parse(&typed) {
-                    assert_eq!(code.wallet().key(), KEY, "{typed}");
-                }
-            }
-        }
-        assert!(RecoveryCode::parse(&"0".repeat(LENGTH)).is_err());
     }
 }

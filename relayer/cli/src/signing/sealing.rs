@@ -112,7 +112,7 @@ pub fn final_proposal<'a>(
 }
 
 /// Whether only texts have changed, and only into references. A site could otherwise obtain any signature.
-fn is_sealed_copy(plain: &Value, sealed: &Value) -> bool {
+pub fn is_sealed_copy(plain: &Value, sealed: &Value) -> bool {
     match (plain, sealed) {
         (Value::Array(plain), Value::Array(sealed)) => {
             plain.len() == sealed.len()
@@ -213,25 +213,4 @@ async fn privacy_on_site(site: Option<&str>, group: &str) -> Option<GroupPrivacy
         .get(&PRIVACY, &[group])
         .await
         .ok()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_site_can_replace_texts_with_references_and_change_nothing_else() {
-        let reference = Reference([7; 32]).to_string();
-        let plain = json!({ "title": "Tent", "actions": [{ "to": "ann", "seat": 1 }] });
-        for (actions, is_accepted) in [
-            (json!([{ "to": "ann", "seat": 1 }]), true),
-            (json!([{ "to": "ben", "seat": 1 }]), false),
-            (json!([{ "to": "ann", "seat": 2 }]), false),
-            (json!([{ "to": "ann", "seat": 1, "cycle": 1 }]), false),
-            (json!([{ "to": "ann", "seat": 1 }, {}]), false),
-        ] {
-            let sealed = json!({ "title": reference, "actions": actions });
-            assert_eq!(is_sealed_copy(&plain, &sealed), is_accepted, "{sealed}");
-        }
-    }
 }

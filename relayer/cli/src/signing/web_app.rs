@@ -290,7 +290,7 @@ async fn sign_challenge(
 }
 
 /// Refuses anything but a sign-in message for this origin. A site could otherwise obtain a vote, or a session elsewhere.
-fn check_challenge(text: &str, origin: Option<&str>) -> Result<(), CliError> {
+pub fn check_challenge(text: &str, origin: Option<&str>) -> Result<(), CliError> {
     let is_sign_in = text.split_once(' ').is_some_and(|(host, rest)| {
         !host.contains('\n') && rest.starts_with("wants you to sign in with your ")
     });
@@ -303,31 +303,5 @@ fn check_challenge(text: &str, origin: Option<&str>) -> Result<(), CliError> {
             "{origin} asked you to sign in to {named:?}: if that is your site, pass that address to --relayer"
         ))),
         _ => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_api::wallet::Wallet;
-    use folkmoot_wallets::SignIn;
-
-    use super::*;
-
-    #[test]
-    fn only_a_sign_in_message_for_the_named_site_is_signed() {
-        let wallet = Wallet::Cosmos("wasm1ann".to_owned());
-        let origin = "https://vote.example.org";
-        let text = SignIn {
-            wallet: &wallet,
-            origin,
-            chain_id: "coop",
-            nonce: "1",
-            issued: 0,
-            expires: 60,
-        }
-        .to_string();
-        assert!(check_challenge(&text, Some(origin)).is_ok());
-        assert!(check_challenge(&text, Some("https://other.example.org")).is_err());
-        assert!(check_challenge(&format!("Folkmoot order\n{text}"), None).is_err());
     }
 }

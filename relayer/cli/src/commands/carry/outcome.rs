@@ -10,7 +10,8 @@ use crate::signing::file::SignedFile;
 
 /// The outcome for one file.
 #[derive(Debug, Serialize)]
-pub(super) struct FileOutcome {
+#[doc(hidden)]
+pub struct FileOutcome {
     pub file: PathBuf,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub what: Option<String>,
@@ -26,7 +27,7 @@ pub(super) struct FileOutcome {
 
 /// An outcome that "carried" or "refused" alone would misstate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Detail {
+pub enum Detail {
     /// The relayer or the node failed, so the file may or may not have arrived.
     Unconfirmed,
     /// The ballot was carried, but the seat has voted again or a fallback vote has begun.

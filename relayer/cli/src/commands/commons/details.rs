@@ -25,7 +25,7 @@ pub(super) fn when(at: DateTime<Utc>) -> String {
 }
 
 /// Returns a line for each field that has a value. `name` gives a cooperative's name, or else the ID.
-pub(super) fn outline(details: &Value, name: &dyn Fn(&Uuid) -> String) -> Vec<String> {
+pub fn outline(details: &Value, name: &dyn Fn(&Uuid) -> String) -> Vec<String> {
     let fields = details.as_object().into_iter().flatten();
     fields
         .flat_map(|(key, value)| field(key, value, name))
@@ -74,41 +74,4 @@ fn inline(key: &str, value: &Value, name: &dyn Fn(&Uuid) -> String) -> Option<St
         Value::Number(_) | Value::Array(_) => display::line(&value.to_string()),
         Value::Object(_) => Money::deserialize(value).ok()?.to_string(),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn shows_amounts_and_names_and_omits_empty_fields() {
-        let farm = Uuid::from_u128(1);
-        let details = json!({
-            "confirmers": [],
-            "cost_model": { "per": "hour", "rate": { "cents": 1250, "currency": "EUR" } },
-            "hold": false,
-            "offers": { farm.to_string(): "A pump" },
-            "purpose": "2027-03-01T01:00:00Z",
-            "request": { "description": "", "mandates": [null] },
-            "shares": [{ "cooperative": farm, "weight": 1 }, { "cooperative": farm, "weight": 2 }],
-        });
-        let expected = "\
-cost model:
-  per: hour
-  rate: 12.50 EUR
-hold: no
-offers:
-  Farm: A pump
-purpose: 2027-03-01T01:00:00Z
-shares:
-  cooperative: Farm
-  weight: 1
-shares:
-  cooperative: Farm
-  weight: 2";
-        let lines = outline(&details, &|_| "Farm".to_owned());
-        assert_eq!(lines.join("\n"), expected);
-    }
 }

@@ -24,11 +24,12 @@ use crate::{CliError, display};
 
 /// A proposal that a group has to pass to complete the deployment.
 #[derive(Debug, Clone)]
+#[doc(hidden)]
 pub struct Decision {
     pub group: String,
     pub address: String,
     pub title: String,
-    actions: Vec<Action>,
+    pub actions: Vec<Action>,
 }
 
 /// A decision's proposal, if it has been opened, and its state.
@@ -148,7 +149,7 @@ impl Decision {
     }
 
     /// Returns the command with which a member can open the proposal.
-    fn instructions(&self) -> String {
+    pub fn instructions(&self) -> String {
         let actions = self.actions.iter().map(|action| {
             let json = serde_json::to_string(action).unwrap_or_default();
             format!(" --action '{json}'")
@@ -253,26 +254,4 @@ fn can_vote(seat: &SeatView) -> bool {
 fn is_executable(view: &ProposalView) -> bool {
     let early = view.status == Status::Open && view.outcome == Outcome::Passed && view.early_finish;
     early || matches!(view.status, Status::Passed | Status::ExecutionFailed)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_suggested_command_keeps_the_title_in_one_argument() {
-        for title in [
-            "Join Farmers' Market",
-            "O'Brien'; echo $HOME 'speaks for us",
-        ] {
-            let decision = Decision {
-                group: "Farm".to_owned(),
-                address: "wasm1farm".to_owned(),
-                title: title.to_owned(),
-                actions: Vec::new(),
-            };
-            let words = shlex::split(&decision.instructions()).unwrap();
-            assert_eq!(words[words.len() - 2..], ["--title", title]);
-        }
-    }
 }

@@ -7,7 +7,7 @@ use clap::Args;
 use crate::args::{ChainArgs, KeystoreArgs};
 use crate::chain::code::CodeArgs;
 
-/// Check the node, contract code, keys, balances, database and clock, and suggest fixes
+/// Check a member's or relayer's setup, and suggest fixes
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot doctor --config relay.toml")]
 pub struct DoctorArgs {

@@ -2,7 +2,7 @@
 
 pub(super) mod accounts;
 mod budget;
-mod grants;
+pub(crate) mod grants;
 mod groups;
 mod nodes;
 

@@ -36,6 +36,7 @@ struct Due {
 /// When a due job will run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "next", rename_all = "snake_case")]
+#[doc(hidden)]
 pub enum Next {
     /// On the relayer's next pass.
     Now,
@@ -167,52 +168,5 @@ impl Report for PlanReport {
             format!("  {} {group}: {}", bad("can't be read"), display::line(why))
         }));
         lines.join("\n")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_next_step_of_a_duty_follows_from_its_stored_state() {
-        let entry = |state, not_before| Duty {
-            key: "k".to_owned(),
-            kind: "execute".to_owned(),
-            group: "g".to_owned(),
-            proposal: Some(7),
-            state,
-            attempts: 3,
-            failures: 0,
-            foreseen: false,
-            not_before,
-            last_error: Some("no".to_owned()),
-            tx: None,
-            created_at: 1,
-            updated_at: 2,
-        };
-        let error = "no".to_owned();
-        let table = [
-            (DutyState::Planned, 9, Next::Now),
-            (
-                DutyState::Planned,
-                11,
-                Next::Waits {
-                    until: 11,
-                    error: error.clone(),
-                },
-            ),
-            (DutyState::Running, 9, Next::Running),
-            (DutyState::Done, 9, Next::Now),
-            (DutyState::Failed, 9, Next::GivenUp { error }),
-        ];
-        for (state, not_before, expected) in table {
-            assert_eq!(next(Some(&entry(state, not_before)), false, 10), expected);
-            assert_eq!(
-                next(Some(&entry(state, not_before)), true, 10),
-                Next::Skipped
-            );
-        }
-        assert_eq!(next(None, false, 10), Next::Now);
     }
 }

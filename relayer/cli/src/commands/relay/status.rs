@@ -20,27 +20,28 @@ const HEALTH_TIMEOUT: Duration = Duration::from_secs(10);
 const STALL_SECONDS: u64 = 300;
 
 #[derive(Debug, Serialize)]
-struct Progress {
-    chain_id: String,
+#[doc(hidden)]
+pub struct Progress {
+    pub chain_id: String,
     /// Whether a relayer answers at the configured admin address.
-    running: bool,
+    pub running: bool,
     /// The relayer's own health report, which may say that the chain was rolled back or has stalled.
     #[serde(skip_serializing_if = "Option::is_none")]
-    health: Option<Health>,
+    pub health: Option<Health>,
     /// The chain's latest height, or `None` if no node answers.
-    height: Option<u64>,
+    pub height: Option<u64>,
     /// The time of that block, in Unix seconds.
-    time: Option<u64>,
+    pub time: Option<u64>,
     /// The error if no node answers.
     #[serde(skip_serializing_if = "Option::is_none")]
-    node_error: Option<String>,
+    pub node_error: Option<String>,
     /// The next height to read, or `None` if the chain was never read.
-    next_height: Option<u64>,
+    pub next_height: Option<u64>,
     /// The number of blocks that the relayer has yet to read.
-    behind: Option<u64>,
-    duties: BTreeMap<&'static str, u64>,
-    ballots: BTreeMap<&'static str, u64>,
-    next_due: Option<u64>,
+    pub behind: Option<u64>,
+    pub duties: BTreeMap<&'static str, u64>,
+    pub ballots: BTreeMap<&'static str, u64>,
+    pub next_due: Option<u64>,
 }
 
 /// Prints the status. If no node answers, the report comes from the database alone.
@@ -182,34 +183,5 @@ impl Report for Progress {
             counts(&self.duties),
             counts(&self.ballots)
         )
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_rollback_is_reported() {
-        let progress = |height, next| Progress {
-            chain_id: "one-1".to_owned(),
-            running: true,
-            health: None,
-            height: Some(height),
-            time: None,
-            node_error: None,
-            next_height: Some(next),
-            behind: Some(0),
-            duties: BTreeMap::new(),
-            ballots: BTreeMap::new(),
-            next_due: None,
-        };
-        assert!(progress(74, 75).words().contains("the last one"));
-        let words = progress(10, 75).words();
-        assert!(
-            words.contains("read up to block 74, but the chain is at 10")
-                && !words.contains("last one"),
-            "{words}"
-        );
     }
 }

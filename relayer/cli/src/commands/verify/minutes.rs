@@ -32,7 +32,8 @@ pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, Stri
     check_json(&folkmoot_input::read_file(path).ok()?.text, signed_by)
 }
 
-fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, String>> {
+#[doc(hidden)]
+pub fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, String>> {
     let file: Value = serde_json::from_str(text).ok()?;
     file.get("chair").or_else(|| file.get("secretary"))?;
     Some(match serde_json::from_str::<Minutes>(text) {
@@ -93,6 +94,3 @@ impl Minutes {
         Ok(format!("Signed as {office} by {member}, with {keys}."))
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -20,15 +20,16 @@ const EXPIRY_WARNING: u64 = 14 * 86_400;
 
 /// The limits of a fee allowance.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Limits {
+#[doc(hidden)]
+pub struct Limits {
     /// The spending limit in the fee denomination, or `None` if only the granter's balance limits it.
-    amount: Option<u128>,
+    pub amount: Option<u128>,
     /// Whether the limit resets periodically.
-    is_periodic: bool,
+    pub is_periodic: bool,
     /// The expiry, in Unix seconds.
     ends: Option<u64>,
     /// Whether the allowance is restricted to messages other than contract calls.
-    excludes_calls: bool,
+    pub excludes_calls: bool,
 }
 
 /// Checks the allowance that `granter` has given to a key's account.
@@ -116,7 +117,7 @@ fn assess(config: &Config, limits: &Limits, who: String, fix: String) -> Check {
 }
 
 /// Decodes one of the Cosmos SDK's standard allowances. Returns `None` for any other type.
-fn limits(allowance: &Any, denom: &str) -> Option<Limits> {
+pub fn limits(allowance: &Any, denom: &str) -> Option<Limits> {
     let (kind, bytes) = (&allowance.type_url, allowance.value.as_slice());
     if *kind == BasicAllowance::type_url() {
         return Some(basic(&BasicAllowance::decode(bytes).ok()?, denom));
@@ -155,60 +156,4 @@ fn basic(allowance: &BasicAllowance, denom: &str) -> Limits {
 fn amount(coins: &[cosmos_sdk_proto::cosmos::base::v1beta1::Coin], denom: &str) -> u128 {
     let found = coins.iter().find(|coin| coin.denom == denom);
     found.and_then(|coin| coin.amount.parse().ok()).unwrap_or(0)
-}
-
-#[cfg(test)]
-mod tests {
-    use cosmos_sdk_proto::cosmos::base::v1beta1::Coin;
-
-    use super::*;
-
-    fn any<M: Message + Name>(message: &M) -> Any {
-        Any {
-            type_url: M::type_url(),
-            value: message.encode_to_vec(),
-        }
-    }
-
-    fn coins(amount: u128) -> Vec<Coin> {
-        vec![Coin {
-            denom: "ustake".to_owned(),
-            amount: amount.to_string(),
-        }]
-    }
-
-    #[test]
-    fn allowances_of_each_kind_are_read() {
-        let plain = BasicAllowance::default();
-        assert_eq!(limits(&any(&plain), "ustake"), Some(Limits::default()));
-        let limited = BasicAllowance {
-            spend_limit: coins(500),
-            expiration: None,
-        };
-        let found = limits(&any(&limited), "ustake").unwrap();
-        assert_eq!(found.amount, Some(500));
-        assert_eq!(limits(&any(&limited), "uatom").unwrap().amount, Some(0));
-        let periodic = PeriodicAllowance {
-            basic: Some(plain),
-            period_spend_limit: coins(7),
-            ..PeriodicAllowance::default()
-        };
-        let found = limits(&any(&periodic), "ustake").unwrap();
-        assert_eq!((found.amount, found.is_periodic), (Some(7), true));
-        for (message, excludes_calls) in [
-            (MsgExecuteContract::type_url(), false),
-            ("/cosmos.gov.v1.MsgVote".to_owned(), true),
-        ] {
-            let allowed = AllowedMsgAllowance {
-                allowance: Some(any(&limited)),
-                allowed_messages: vec![message],
-            };
-            let found = limits(&any(&allowed), "ustake").unwrap();
-            assert_eq!(
-                (found.amount, found.excludes_calls),
-                (Some(500), excludes_calls)
-            );
-        }
-        assert_eq!(limits(&Any::default(), "ustake"), None);
-    }
 }

@@ -1,9 +1,13 @@
 //! Tests for writing, reading and verifying signed files.
 
+use std::fs;
+
+use cosmwasm_std::HexBinary;
+use folkmoot::internal::{Content, FileError, Order, Signature, SignedFile};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, SeatId};
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_wallets::{sign_eip191, sign_eip712};
-
-use super::*;
+use serde_json::{Value, json};
 
 const HEX: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 

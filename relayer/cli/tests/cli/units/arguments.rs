@@ -1,8 +1,8 @@
 //! Tests of the command-line definition: the help, and which arguments are accepted.
 
-use clap::CommandFactory;
-
-use super::*;
+use clap::{CommandFactory, FromArgMatches, Parser};
+use folkmoot::Cli;
+use folkmoot::internal::with_sections;
 
 /// The number of lines on a modest screen.
 const SCREEN: usize = 51;
@@ -23,11 +23,15 @@ fn paths(command: &clap::Command, path: Vec<String>, found: &mut Vec<Vec<String>
 #[test]
 fn every_help_fits_a_screen_and_has_an_example() {
     let mut found = Vec::new();
-    paths(&Cli::command(), vec!["folkmoot".to_owned()], &mut found);
+    let mut program = Cli::command();
+    paths(&program, vec!["folkmoot".to_owned()], &mut found);
     assert!(found.len() > 20, "{found:?}");
     for path in found {
         let asked = path.iter().map(String::as_str).chain(["--help"]);
-        let help = Cli::try_parse_from(asked).unwrap_err().to_string();
+        let help = program
+            .try_get_matches_from_mut(asked)
+            .unwrap_err()
+            .to_string();
         // The top level is exempt: it has a line for each command, grouped under headings.
         let fits = path.len() == 1 || help.lines().count() <= SCREEN;
         assert!(help.matches("\nOptions:").count() <= 1, "{path:?}:\n{help}");
@@ -39,9 +43,7 @@ fn every_help_fits_a_screen_and_has_an_example() {
 #[test]
 fn the_top_level_help_lists_every_command_once() {
     let program = Cli::command();
-    let help = help::with_sections(program.clone())
-        .render_help()
-        .to_string();
+    let help = with_sections(program.clone()).render_help().to_string();
     for name in program.get_subcommands().map(clap::Command::get_name) {
         let is_its_line = |line: &&str| line.starts_with(&format!("  {name} "));
         assert_eq!(
@@ -117,11 +119,15 @@ fn every_command_that_sends_has_a_dry_run() {
         "seat keep-wallet GROUP 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23",
     ];
     let group = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
+    let mut program = Cli::command();
     for line in lines {
         let line = format!("folkmoot {line} --dry-run --json --node http://n --key k");
         let line = line.replace("GROUP", group);
-        let cli = Cli::try_parse_from(line.split(' '));
-        assert!(cli.is_ok_and(|cli| cli.json), "{line}");
+        let matches = program
+            .try_get_matches_from_mut(line.split(' '))
+            .expect(&line);
+        assert!(Cli::from_arg_matches(&matches).is_ok(), "{line}");
+        assert!(matches.get_flag("json"), "{line}");
     }
 }
 
@@ -129,10 +135,12 @@ fn every_command_that_sends_has_a_dry_run() {
 fn parse<'a>(lines: impl IntoIterator<Item = &'a str>) {
     let group = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
     let account = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
+    let mut program = Cli::command();
     for line in lines {
         let line = line.replace("GROUP", group).replace("ACCOUNT", account);
         let line = format!("folkmoot {line}");
-        let cli = Cli::try_parse_from(line.split(' '));
+        let matches = program.try_get_matches_from_mut(line.split(' '));
+        let cli = matches.and_then(|matches| Cli::from_arg_matches(&matches));
         assert!(cli.is_ok(), "{line}: {:?}", cli.err());
     }
 }
@@ -221,7 +229,7 @@ fn every_action_has_a_command() {
         ),
     ];
     parse(commands.map(|(_, line)| line));
-    let schema = include_str!("../../../schema/group/execute.json");
+    let schema = include_str!("../../../../../schema/group/execute.json");
     let schema: serde_json::Value = serde_json::from_str(schema).unwrap();
     let kinds = schema["definitions"]["Action"]["oneOf"].as_array().unwrap();
     let kinds = kinds.iter().map(|kind| kind["properties"].as_object());
@@ -355,7 +363,7 @@ fn every_message_has_a_command() {
         "receive_budget",
     ];
     parse(commands.map(|(_, line)| line));
-    let schema = include_str!("../../../schema/group/execute.json");
+    let schema = include_str!("../../../../../schema/group/execute.json");
     let schema: serde_json::Value = serde_json::from_str(schema).unwrap();
     let messages = schema["oneOf"].as_array().unwrap().iter();
     let mut known: Vec<&String> = messages

@@ -1,14 +1,16 @@
 //! Fuzzes the reader of signed minutes: no change to a file causes a panic, or alters what is reported as signed.
 
+use folkmoot::internal::{RecoveryCode, check_json};
+use folkmoot_api::msg::{SeatId, WalletSignature};
 use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_protocol::minutes::signed_text;
 use k256::ecdsa::SigningKey;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
-use serde_json::json;
+use serde::Deserialize;
+use serde_json::{Value, json};
 
-use super::*;
-use crate::signing::recovery_code::RecoveryCode;
-use crate::signing::recovery_code::tests::CODE;
+use super::recovery_code::CODE;
 
 /// The chair signs with an Ethereum key, and the secretary with a passkey.
 fn signed_minutes() -> Value {

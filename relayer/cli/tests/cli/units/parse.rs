@@ -1,7 +1,17 @@
 //! Table tests for the parsers.
 
-use super::*;
-use folkmoot_rules::SeatId;
+use std::time::Duration;
+
+use cosmwasm_std::Coin;
+use folkmoot::internal::display::instant;
+use folkmoot::internal::parse::{
+    action, address, choice, claimant, coin, coin_or_none, coins, cycle, degrees, duration, holder,
+    member, payment, period, preset, rule,
+};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::Claimant;
+use folkmoot_api::wallet::{Holder, Wallet};
+use folkmoot_rules::{Rule, SeatId, Seconds};
 
 const ACCOUNT: &str = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
 const CONTRACT: &str = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
@@ -241,10 +251,10 @@ fn payments_presets_and_actions() {
 #[test]
 fn a_cycle_end_is_a_date_or_a_unix_timestamp() {
     let read = |text| cycle(text).map_err(|error| error.to_string());
-    assert_eq!(
-        read("ustake@2027-01-15"),
-        Ok(("ustake".to_owned(), 1_799_971_200))
-    );
+    let (denom, end) = read("ustake@2027-01-15").unwrap();
+    assert_eq!(denom, "ustake");
+    // The day starts in this machine's time zone.
+    assert!(instant(end).starts_with("2027-01-15 00:00:00 "), "{end}");
     assert_eq!(
         read("ustake@1800000000"),
         Ok(("ustake".to_owned(), 1_800_000_000))

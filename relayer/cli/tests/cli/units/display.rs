@@ -1,8 +1,10 @@
 //! Table and snapshot tests for numbers, charters, actions and proposals.
 
 use cosmwasm_std::{Binary, Coin, HexBinary};
-use folkmoot_api::action::Action;
-use folkmoot_api::action::ActionKind;
+use folkmoot::internal::display::{
+    action_in, charter, describe_roll_up, instant, locale, proposal_title, status, tally, until,
+};
+use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, UpstreamPolicy, Weighting,
 };
@@ -12,8 +14,15 @@ use folkmoot_rules::{
     BallotOptions, Choice, Electorate, Facts, Height, Outcome, ProposalId, QuorumMissed, Rounds,
     Rule, SeatId, Seconds, Status, Tally, ThresholdMissed, Translation, early_outcome,
 };
+use folkmoot_words::Words;
 
-use super::*;
+/// Rewrites these times from this machine's time zone to UTC.
+fn in_utc(mut text: String, times: &[u64]) -> String {
+    for &time in times {
+        text = text.replace(&instant(time), &Words::default().instant(time));
+    }
+    text
+}
 
 #[test]
 fn shares_are_exact_or_marked_as_cut_off() {
@@ -48,7 +57,7 @@ fn times_include_a_relative_duration() {
         (now - 5, "2027-01-15 07:59:55 UTC, 5 s ago"),
     ];
     for (then, words) in table {
-        assert_eq!(until(then, now), words);
+        assert_eq!(in_utc(until(then, now), &[then]), words);
     }
     assert_eq!(instant(u64::MAX), "the end of time");
 }
@@ -296,7 +305,10 @@ fn every_action_in_words() {
         },
         spend,
     ];
-    let words: Vec<String> = actions.iter().map(action).collect();
+    let words: Vec<String> = actions
+        .iter()
+        .map(|action| action_in(locale(), action))
+        .collect();
     insta::assert_snapshot!(words.join("\n"));
 }
 
@@ -365,7 +377,8 @@ fn a_mirror_shows_its_progress() {
         status(&view, now),
         describe_roll_up(locale(), &view, now).unwrap(),
     ];
-    insta::assert_snapshot!(words.join("\n"));
+    let times = [now + 3 * 86_400, now + 7 * 86_400];
+    insta::assert_snapshot!(in_utc(words.join("\n"), &times));
 }
 
 #[test]
@@ -412,5 +425,6 @@ fn every_status_in_words() {
     };
     let told = status(&escalated, now);
     assert!(told.starts_with("blocked and escalated; "), "{told}");
-    insta::assert_snapshot!(words.join("\n"));
+    let times = [now + 3_600, now + 86_400, now + 3 * 86_400];
+    insta::assert_snapshot!(in_utc(words.join("\n"), &times));
 }

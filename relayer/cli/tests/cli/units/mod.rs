@@ -1,0 +1,33 @@
+//! Tests of single functions and types.
+
+mod amounts;
+mod arguments;
+mod carry;
+mod code;
+mod commons_details;
+mod commons_reports;
+mod contract_errors;
+mod definition;
+mod delegations;
+mod deploy;
+mod display;
+mod errors;
+mod fee_grants;
+mod forged_output;
+mod minutes;
+mod named_arguments;
+mod narration;
+mod output;
+mod parse;
+mod reasons;
+mod recovery_code;
+mod relay_plan;
+mod relay_status;
+mod relayer_api;
+mod roles;
+mod sealing;
+mod setup_link;
+mod sign_in;
+mod signed_file;
+mod site_address;
+mod site_clock;

@@ -10,6 +10,7 @@ mod cli {
     mod barbecue;
     mod charters;
     mod commons;
+    mod connection_words;
     mod count;
     mod demo;
     mod demo_site;
@@ -17,6 +18,8 @@ mod cli {
     mod elections;
     mod ethereum_keys;
     mod example;
+    #[cfg(unix)]
+    mod file_owners;
     mod founding;
     pub mod harness;
     mod input;
@@ -25,15 +28,18 @@ mod cli {
     mod keys;
     mod lists;
     mod localnet;
+    mod low_shares;
     mod members;
     mod names;
     mod network;
+    mod node_choice;
     mod offline;
     pub mod operator;
     mod orders;
     mod other_sites;
     mod oversight;
     mod partner_links;
+    mod payment_details;
     mod platforms;
     mod preflight;
     mod private_groups;
@@ -47,8 +53,9 @@ mod cli {
     mod releases;
     mod serve;
     mod subgroups;
+    mod test_accounts;
     mod traces;
     mod treasury;
-    mod visitor;
+    mod units;
     mod vote_prediction;
 }

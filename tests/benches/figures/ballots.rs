@@ -144,7 +144,7 @@ pub async fn carry(
     let count = ballots.len() as u128;
     let url = format!("{api}/api/v1/groups/{group}/proposals/{proposal}/ballots");
     let ballots = Arc::new(ballots);
-    let http = reqwest::Client::new();
+    let http = harness::http::client();
     let begun = Instant::now();
     let mut lanes = JoinSet::new();
     for lane in 0..CONNECTIONS {

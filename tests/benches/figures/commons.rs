@@ -122,7 +122,7 @@ async fn start() -> Result<(Rpc, Bench), Failure> {
         caller: hub.caller(&baker.address, None)?,
         hub,
         store: EventStoreClient::connect(url).await?,
-        http: reqwest::Client::new(),
+        http: harness::http::client(),
         token,
     };
     Ok((host, bench))

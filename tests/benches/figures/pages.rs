@@ -149,7 +149,7 @@ pub async fn measure_history(proposals: u64) -> Result<(), Failure> {
     let relayer = town
         .serve(folder.path(), std::slice::from_ref(&group))
         .await?;
-    let http = reqwest::Client::new();
+    let http = harness::http::client();
     for id in (2..proposals + 2).map(ProposalId) {
         // A close vote stays open for the founder's ballot.
         if town.status(&group, id).await? == Status::Open {
@@ -236,7 +236,7 @@ pub async fn measure_pages(count: usize) -> Result<(), Failure> {
         groups.push(town.group(nth * 100..(nth + 1) * 100, 5).await?);
     }
     seal(folder.path())?;
-    let (begun, http) = (Instant::now(), reqwest::Client::new());
+    let (begun, http) = (Instant::now(), harness::http::client());
     let relayer = town.serve(folder.path(), &groups).await?;
     // One proposal's record doesn't imply that the earlier ones have theirs.
     let records = groups

@@ -140,7 +140,7 @@ impl Process {
         let mut process = Self {
             child,
             folder: folder.to_owned(),
-            http: reqwest::Client::new(),
+            http: harness::http::client(),
             api: String::new(),
             admin: String::new(),
             keys: Duration::ZERO,

@@ -3,21 +3,26 @@
 //! A `Browser` keeps cookies, follows redirects and holds the last page. Its calls chain: `open` a path, `send` a form,
 //! and check the status and text with `shows`.
 
+mod blocking;
+mod wallets;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_daemon::relay::Relay;
+use reqwest::Method;
 use reqwest::redirect::Policy;
 use serde_json::Value;
 
+pub use self::blocking::Visitor;
+use super::http;
 use super::keys::{key_of, sign_text};
 pub use super::mailbox::Mailbox;
-use super::world::http_client;
 
 pub struct Browser {
     http: reqwest::Client,
     origin: String,
     /// The site's own address, for which a passkey signs.
-    site_url: String,
+    pub site_url: String,
     name: &'static str,
     pub user_agent: &'static str,
     pub cookies: BTreeMap<String, String>,
@@ -36,7 +41,7 @@ impl Browser {
     }
 
     fn new(origin: String, name: &'static str) -> Self {
-        let http = http_client()
+        let http = http::builder()
             .redirect(Policy::none())
             // The tests use a self-signed certificate.
             .danger_accept_invalid_certs(true)
@@ -59,12 +64,18 @@ impl Browser {
     /// Like [`Self::of`], for a site in another process.
     pub async fn at(origin: String, name: &'static str) -> Self {
         let mut browser = Self::new(origin, name);
+        browser.choose_wallet(&key_of(name)).await;
         browser
-            .open("/wallet")
-            .await
-            .send("wallet", &[("wallet", &key_of(name))])
-            .await;
-        browser
+    }
+
+    /// Returns a browser with no cookies and no open page.
+    pub fn anonymous(origin: &str) -> Self {
+        Self::new(origin.to_owned(), "")
+    }
+
+    async fn choose_wallet(&mut self, wallet: &str) {
+        self.open("/wallet").await;
+        self.send("wallet", &[("wallet", wallet)]).await;
     }
 
     /// Returns a browser with the same cookies and no open page, for a copy of this browser's site.
@@ -87,8 +98,7 @@ impl Browser {
 
     pub async fn open(&mut self, path: &str) -> &mut Self {
         path.clone_into(&mut self.path);
-        self.follow(self.http.get(format!("{}{path}", self.origin)))
-            .await
+        self.follow(self.request(Method::GET, path)).await
     }
 
     /// Submits a form on the current page.
@@ -98,23 +108,28 @@ impl Browser {
             fields,
         ]
         .concat();
-        self.follow(
-            self.http
-                .post(format!("{}{}", self.origin, self.path))
-                .form(&fields),
-        )
-        .await
+        self.follow(self.request(Method::POST, &self.path).form(&fields))
+            .await
+    }
+
+    /// Submits a form of the page at `path`, without opening that page first.
+    pub async fn send_to(&mut self, path: &str, form: &str, fields: &[(&str, &str)]) -> &mut Self {
+        path.clone_into(&mut self.path);
+        self.send(form, fields).await
+    }
+
+    /// Starts any request to the site, for [`Self::follow`].
+    pub fn request(&self, method: Method, path: &str) -> reqwest::RequestBuilder {
+        self.http.request(method, format!("{}{path}", self.origin))
     }
 
     /// Calls a REST route with this browser's session as the bearer token.
     pub async fn api_get(&self, path: &str) -> (u16, Value) {
-        self.api(self.http.get(format!("{}{path}", self.origin)))
-            .await
+        self.api(self.request(Method::GET, path)).await
     }
 
     pub async fn api_post(&self, path: &str, body: &Value) -> (u16, Value) {
-        self.api(self.http.post(format!("{}{path}", self.origin)).json(body))
-            .await
+        self.api(self.request(Method::POST, path).json(body)).await
     }
 
     async fn api(&self, request: reqwest::RequestBuilder) -> (u16, Value) {
@@ -149,7 +164,7 @@ impl Browser {
         let parts = Vec::from_iter(parts.chain([(file, content)]).map(|(head, value)| {
             format!("--cut\r\nContent-Disposition: form-data; name={head}\r\n\r\n{value}\r\n")
         }));
-        let request = self.http.post(format!("{}{}", self.origin, self.path));
+        let request = self.request(Method::POST, &self.path);
         let request = request.header("content-type", "multipart/form-data; boundary=cut");
         self.follow(request.body(parts.concat() + "--cut--\r\n"))
             .await
@@ -180,7 +195,8 @@ impl Browser {
         seen.len()
     }
 
-    async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
+    /// Sends a request with the cookies, and follows its redirects.
+    pub async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
         let prefix = if self.origin.starts_with("https") {
             "__Host-"
         } else {
@@ -210,7 +226,7 @@ impl Browser {
                 return self;
             };
             next.to_str().unwrap().clone_into(&mut self.path);
-            request = self.http.get(format!("{}{}", self.origin, self.path));
+            request = self.request(Method::GET, &self.path);
         }
     }
 
@@ -249,10 +265,25 @@ impl Browser {
             .await
     }
 
+    /// Returns the page without its header.
+    pub fn main(&self) -> &str {
+        self.html.rsplit("<main").next().unwrap()
+    }
+
+    /// Returns the target of the first link whose text ends with `text`.
+    #[track_caller]
+    pub fn link(&self, text: &str) -> String {
+        let main = self.main();
+        let found = main.split_once(&format!("{text}</a>"));
+        let (before, _) = found.unwrap_or_else(|| panic!("no link {text:?} in {main}"));
+        let target = before.rsplit("href=\"").next().unwrap();
+        target.split(['"', '#']).next().unwrap().to_owned()
+    }
+
     /// Checks that the page's main content doesn't contain `text`.
     #[track_caller]
     pub fn lacks(&mut self, text: &str) -> &mut Self {
-        let main = self.html.split("<main").last().unwrap();
+        let main = self.main();
         assert!(!main.contains(text), "{} has {text:?}: {main}", self.path);
         self
     }
@@ -264,7 +295,7 @@ impl Browser {
             "expected {status} {text:?}, got {} {}: {}",
             self.status,
             self.path,
-            self.html.split("<main").last().unwrap()
+            self.main()
         );
         self
     }

@@ -1,7 +1,8 @@
-//! The test harness that the daemon, the web app and the hub share.
+//! The harness that tests and benchmarks share.
 //!
-//! [`world`] runs a chain and relayers over real sockets, [`builders`] builds seats and charters, and [`browser`] drives
-//! the web app.
+//! [`world`] runs a chain and relayers on manual clocks, and [`server`] starts a whole site. [`browser`] drives the web
+//! app, and [`http`] sends other requests. [`club`] founds a club as the wizard does, and [`builders`] builds seats and
+//! charters.
 #![expect(
     missing_docs,
     clippy::unwrap_used,
@@ -12,8 +13,12 @@ pub mod backup;
 #[cfg(feature = "relayer")]
 pub mod browser;
 pub mod builders;
+pub mod club;
+pub mod http;
 pub mod keys;
 pub mod mailbox;
 pub mod mutation;
 pub mod port;
+pub mod server;
+pub mod wait;
 pub mod world;

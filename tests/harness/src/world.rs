@@ -26,20 +26,11 @@ use tempfile::TempDir;
 pub use self::saved::{SavedFiles, SavedWorld};
 use super::builders::account;
 pub use super::builders::{DAY, DENOM};
+use super::http;
 
 pub const GENESIS: u64 = 1_767_225_600;
 
 const FUNDS: u128 = 1_000_000_000;
-
-/// A relayer closes a connection after 10 idle seconds, and a request that is sent at that moment is lost.
-const MAX_IDLE: Duration = Duration::from_secs(2);
-
-pub(crate) fn http_client() -> reqwest::ClientBuilder {
-    reqwest::Client::builder()
-        .pool_idle_timeout(MAX_IDLE)
-        // Loading the system's certificates is slow, and tests call only their own servers.
-        .tls_built_in_root_certs(false)
-}
 
 /// A running chain with funded accounts, and the clock and folder that its relayers use.
 pub struct World {
@@ -74,7 +65,7 @@ impl StoppedWorld {
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
             clock: Arc::new(ManualClock::at(GENESIS)),
-            http: http_client().build().unwrap(),
+            http: http::client(),
             chain,
             folder,
             chain_config,
@@ -184,7 +175,7 @@ impl World {
             clock,
             folder,
             chain_config,
-            http: http_client().build().unwrap(),
+            http: http::client(),
             writers,
         }
     }

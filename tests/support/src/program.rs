@@ -1,7 +1,6 @@
 //! Runs the `folkmoot` binary as a child process.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
-use std::fs::{self, File};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
@@ -45,24 +44,6 @@ pub fn command(binary: impl AsRef<Path>, folder: &Path) -> Command {
     #[cfg(unix)]
     command.env("SSL_CERT_FILE", "/dev/null");
     command
-}
-
-/// Starts a site on free ports, and also returns the addresses in its `running.json`. It logs to the file `log` in `home`.
-pub fn serve(binary: &Path, home: &Path) -> (Daemon, Value) {
-    let log = home.join("log");
-    let mut command = command(binary, home);
-    command
-        .args(["serve", "--json", "--listen", "127.0.0.1:0"])
-        .stderr(File::create(&log).unwrap());
-    let mut site = Daemon::spawn(command);
-    let started = site.read_until(|_| true).unwrap_or_default();
-    assert!(
-        started["url"].is_string(),
-        "the site did not start: {started}\n{}",
-        fs::read_to_string(log).unwrap()
-    );
-    let running = fs::read(home.join("running.json")).unwrap();
-    (site, serde_json::from_slice(&running).unwrap())
 }
 
 /// The exit code and output of a finished command.
@@ -117,16 +98,17 @@ impl Daemon {
 
     /// Like [`Self::start`], for a process that prints other lines of JSON first.
     pub fn start_until(command: Command, is_ready: impl FnMut(&Value) -> bool) -> (Self, Value) {
-        let mut daemon = Self::spawn(command);
-        let started = daemon.read_until(is_ready);
-        (
-            daemon,
-            started.expect("the process ended before it was ready"),
-        )
+        Self::try_start(command, is_ready).expect("the process ended before it was ready")
     }
 
-    fn spawn(mut command: Command) -> Self {
-        Self(command.stdout(Stdio::piped()).spawn().unwrap())
+    /// Like [`Self::start_until`], but returns `None` if the process ends before it is ready.
+    pub fn try_start(
+        mut command: Command,
+        is_ready: impl FnMut(&Value) -> bool,
+    ) -> Option<(Self, Value)> {
+        let mut daemon = Self(command.stdout(Stdio::piped()).spawn().unwrap());
+        let started = daemon.read_until(is_ready)?;
+        Some((daemon, started))
     }
 
     fn read_until(&mut self, is_ready: impl FnMut(&Value) -> bool) -> Option<Value> {

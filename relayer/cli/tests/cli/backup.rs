@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use harness::http;
+
 use super::harness::{Daemon, Net, assert_has};
 use super::relay::{command, prepared, run};
 
@@ -54,9 +56,9 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
     relay.env("FOLKMOOT_PAGES", "true");
     let (_relay, started) = Daemon::start(relay);
     let api = started["api"].as_str().unwrap();
-    let page = async { reqwest::get(api).await.unwrap().text().await.unwrap() };
+    let (_, page) = http::get(api);
     assert_has(
-        &tokio::runtime::Runtime::new().unwrap().block_on(page),
+        &page,
         &[
             "restored from a backup",
             "Counted votes and payments are safe",

@@ -4,17 +4,26 @@ pub mod clubs;
 mod meeting;
 mod oversight;
 
-use serde_json::{Value, json};
+use harness::server::Addresses;
+use serde_json::json;
 
 use self::clubs::{Club, Terminal, text};
-use super::harness::{Daemon, Net, assert_has, on_both_chains};
+use super::harness::{Daemon, Net, assert_has};
 use super::relay;
 use super::serve::site::Site;
 
 pub const NEW_LINK: [&str; 4] = ["site", "founder-link", "new", "--json"];
 
-on_both_chains! {
-    two_clubs_hold_a_barbecue_through_a_relayer => through_a_relayer, 1;
+#[test]
+#[ignore = "repeats the default site's story: .ci/full barbecue"]
+fn two_clubs_hold_a_barbecue_through_a_relayer() {
+    through_a_relayer(&Net::start());
+}
+
+#[test]
+#[ignore = "needs wasmd: scripts/suite-wasmd"]
+fn two_clubs_hold_a_barbecue_on_wasmd() {
+    through_a_relayer(&Net::wasmd(1));
 }
 
 #[test]
@@ -46,17 +55,16 @@ fn a_club_moves_cancels_and_records_meetings_on_the_default_site() {
 
 pub fn terminal_for(site: &Site) -> Terminal {
     // A story is quicker than people are, and could exceed the rate limit of the public RPC.
-    let running = std::fs::read(site.home().join("running.json")).unwrap();
-    let running: Value = serde_json::from_slice(&running).unwrap();
-    let mut terminal = Terminal::new(text(&running["node"]), text(&running["url"]));
+    let Addresses { node, url, .. } = Addresses::read(&site.home());
+    let mut terminal = Terminal::new(node, url);
     terminal.binary.clone_from(&site.binary);
     terminal
 }
 
-fn through_a_relayer(net: Net) {
-    let (_relay, terminal) = start_relayer(&net);
+fn through_a_relayer(net: &Net) {
+    let (_relay, terminal) = start_relayer(net);
     play(&terminal, || {
-        text(&relay::run(&net, &NEW_LINK).json()["link"])
+        text(&relay::run(net, &NEW_LINK).json()["link"])
     });
 }
 

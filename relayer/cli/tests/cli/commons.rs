@@ -4,6 +4,7 @@ use std::path::Path;
 
 use chrono::{DateTime, TimeDelta, Utc};
 use folkmoot_chain::keystore::{KeyKind, KeySource, Keystore};
+use harness::{http, wait};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -144,11 +145,9 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
 /// The Bakery has put the exchange to a vote, and the Workshop has not.
 fn lists_decisions(exchange: &str, says: impl Fn(&str, &str) -> String) {
     let show = format!("exchange show {exchange} --key baker --json");
-    let is_proposed = (0..100).any(|_| {
-        std::thread::sleep(std::time::Duration::from_millis(100));
+    wait::until("the exchange is proposed", || {
         says(&show, "\"decisions\":").contains("\"proposal_id\":\"")
     });
-    assert!(is_proposed);
     says(
         "exchange list --key baker",
         "Workshop has not put it to a vote",
@@ -222,7 +221,7 @@ fn checks_downloads(home: &Path, site: &str, exchange: &str, says: impl Fn(&str,
 
 #[tokio::main(flavor = "current_thread")]
 async fn download(url: &str, token: &str) -> Value {
-    let response = reqwest::Client::new().get(url).bearer_auth(token).send();
+    let response = http::client().get(url).bearer_auth(token).send();
     response.await.unwrap().json().await.unwrap()
 }
 

@@ -1,11 +1,10 @@
 //! The web app that `folkmoot demo` opens, as visitors without a passkey use it.
 
-use std::time::{Duration, Instant};
-
+use harness::browser::Visitor;
+use harness::wait;
 use tempfile::TempDir;
 
 use super::harness::{Daemon, assert_has, program};
-use super::visitor::Visitor;
 
 const VAN: &str = "Buy a shared electric van";
 const COOLER: &str = "Replace the walk-in cooler";
@@ -53,12 +52,14 @@ fn vote(visitor: &mut Visitor, title: &str, choice: &str) {
 fn await_status(visitor: &mut Visitor, group: &str, title: &str, status: &str) {
     let group = visitor.open("/groups").link(group);
     let export = format!("{group}/proposals?table=proposals&format=csv");
-    let started = Instant::now();
     let is_it = |row: &str| row.contains(title) && row.contains(status);
-    while !visitor.open(&export).html.lines().any(is_it) {
-        assert!(started.elapsed().as_secs() < 120, "{}", visitor.html);
-        std::thread::sleep(Duration::from_millis(200));
-    }
+    wait::until_ok(|| {
+        let rows = &visitor.open(&export).html;
+        rows.lines()
+            .any(is_it)
+            .then_some(())
+            .ok_or_else(|| rows.clone())
+    });
 }
 
 #[test]

@@ -9,6 +9,8 @@ mod releases;
 mod spare_keys;
 
 use folkmoot_wasmd::{Network, Options};
+use harness::browser::Visitor;
+use harness::wait::eventually;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -16,8 +18,7 @@ use super::barbecue::clubs::{Club, Terminal, text};
 use super::barbecue::{NEW_LINK, start_relayer, terminal_for};
 use super::harness::{CommandOutput, Net, assert_has};
 use super::relay;
-use super::serve::site::{Site, eventually};
-use super::visitor::Visitor;
+use super::serve::site::Site;
 
 #[test]
 fn the_account_holder_pays_what_it_approved_with_a_third_site() {
@@ -106,9 +107,7 @@ pub fn form<const CLUBS: usize>(clubs: [&Club<'_>; CLUBS], terms: &str) -> [Stri
 }
 
 fn url(site: &Site) -> String {
-    text(&site.started["rpc"])
-        .trim_end_matches("/rpc")
-        .to_owned()
+    site.addresses.api.clone()
 }
 
 /// Waits until a public page says this about a partner's vote, and downloads that vote.

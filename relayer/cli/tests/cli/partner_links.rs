@@ -2,16 +2,15 @@
 
 use serde_json::Value;
 
-use super::barbecue::clubs::{Club, Terminal, text};
+use super::barbecue::clubs::{Club, text};
+use super::barbecue::terminal_for;
 use super::harness::assert_has;
 use super::serve::site::Site;
 
 #[test]
 fn a_partners_link_is_read_replaced_and_cancelled() {
     let site = Site::start();
-    let running = std::fs::read(site.home().join("running.json")).unwrap();
-    let running: Value = serde_json::from_slice(&running).unwrap();
-    let terminal = Terminal::new(text(&running["node"]), text(&running["url"]));
+    let terminal = terminal_for(&site);
     let founder_link = text(&site.run(&["site", "founder-link", "new", "--json"]).json()["link"]);
     let hikers = Club::found(&terminal, &founder_link, "Hikers", &["hana", "hugo"]);
     let refuses = |line: &str, reason: &str| {

@@ -3,17 +3,12 @@
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use folkmoot_services::personal_data::rfc3339;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::barbecue::clubs::{Club, Terminal, text};
+use super::barbecue::clubs::{Club, text};
+use super::barbecue::terminal_for;
 use super::harness::{CommandOutput, assert_has};
 use super::serve::site::Site;
-
-fn terminal(site: &Site) -> Terminal {
-    let running = std::fs::read(site.home().join("running.json")).unwrap();
-    let running: Value = serde_json::from_slice(&running).unwrap();
-    Terminal::new(text(&running["node"]), text(&running["url"]))
-}
 
 fn link(site: &Site) -> String {
     text(&site.json(&["site", "founder-link", "new"])["link"])
@@ -22,7 +17,7 @@ fn link(site: &Site) -> String {
 #[test]
 fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
     let site = Site::start();
-    let terminal = terminal(&site);
+    let terminal = terminal_for(&site);
     let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo", "hedy"]);
     let stderr = |line: &str| {
         let output = terminal.run("hugo", &line.replace("CLUB", &club.address));
@@ -70,7 +65,7 @@ fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
 #[test]
 fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
     let site = Site::start();
-    let terminal = terminal(&site);
+    let terminal = terminal_for(&site);
     let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo", "hedy"]);
     let command = |line: &str| terminal.command("hana", &line.replace("CLUB", &club.address));
     let run = |command: &mut std::process::Command| CommandOutput::of(&command.output().unwrap());
@@ -159,7 +154,7 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
 #[test]
 fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
     let site = Site::start();
-    let terminal = terminal(&site);
+    let terminal = terminal_for(&site);
     let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
     let shown = |line: &str| club.text(&line.replace("CLUB", &club.address));
     let write = |name: &str, content: &str| {
@@ -236,7 +231,7 @@ fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
 #[test]
 fn a_member_creates_lists_and_revokes_a_token() {
     let site = Site::start();
-    let terminal = terminal(&site);
+    let terminal = terminal_for(&site);
     let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
     let created = club.json("token create CLUB Reminders --write --days 7");
     assert!(text(&created["secret"]).starts_with("folkmoot_token_"));
@@ -254,7 +249,7 @@ fn a_member_creates_lists_and_revokes_a_token() {
 #[test]
 fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
     let site = Site::start();
-    let terminal = terminal(&site);
+    let terminal = terminal_for(&site);
     let hikers = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
     let rowers = Club::found(&terminal, &link(&site), "Rowers", &["ria", "rob"]);
     let plan = hikers.json("venture start CLUB --name Regatta --partner Rowers");
@@ -337,7 +332,7 @@ fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
 #[test]
 fn a_member_funds_a_round_and_takes_the_rest_back() {
     let site = Site::start();
-    let terminal = terminal(&site);
+    let terminal = terminal_for(&site);
     let club = Club::found(&terminal, &link(&site), "Garden", &["gia", "maya"]);
     let paid_in = club.json_as(1, "books stake pay-in CLUB 2 6000 USD --commit 4000");
     assert_eq!(paid_in["waiting"][0]["stake"]["pledge"], "400000");

@@ -6,6 +6,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::ConfigResponse;
 use cosmos_sdk_proto::cosmos::base::v1beta1::DecCoin;
 use cosmos_sdk_proto::traits::Message;
+use harness::http;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
@@ -16,7 +17,7 @@ const NODE_CONFIG: &str = "/cosmos.base.node.v1beta1.Service/Config";
 const FEE_MARKET: &str = "/feemarket.feemarket.v1.Query/GasPrice";
 
 async fn call(node: &str, request: &Value) -> Value {
-    let response = reqwest::Client::new().post(node).json(request).send().await;
+    let response = http::client().post(node).json(request).send().await;
     response.unwrap().json().await.unwrap()
 }
 
@@ -198,8 +199,8 @@ fn the_pages_give_wallets_the_public_addresses() {
             .envs(settings.iter().copied());
         let (relay, started) = Daemon::start(relay);
         let url = format!("{}/wallet", started["api"].as_str().unwrap());
-        let page = async { reqwest::get(url).await?.error_for_status()?.text().await };
-        let page = Runtime::new().unwrap().block_on(page).unwrap();
+        let (status, page) = http::get(&url);
+        assert_eq!(status, 200, "{page}");
         relay.stop();
         page
     };

@@ -186,7 +186,15 @@ fn keys_without_coins_recover_a_seat_through_a_relayer() {
     let group = &prepared_with(&net, &[]);
     let run = |arguments: &[&str]| CommandOutput::of(&command(&net, arguments).output().unwrap());
     let [code, new] = ["code", "new"].map(|name| {
-        let key = run(&["keys", "new", name, "--ethereum", "--json"]).json();
+        let key = run(&[
+            "keys",
+            "new",
+            name,
+            "--ethereum",
+            "--work-factor=10",
+            "--json",
+        ])
+        .json();
         key["address"].as_str().unwrap().to_owned()
     });
     net.json(1, &["recovery", "plan", group, "--code-key", &code]);

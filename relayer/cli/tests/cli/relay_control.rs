@@ -1,14 +1,10 @@
 //! Inspecting and controlling a running relayer, even while its node is down.
 
-use std::time::{Duration, Instant};
-
+use harness::wait;
 use serde_json::Value;
 
 use super::harness::{CommandOutput, Daemon, Net};
 use super::operator::{command, prepared, run};
-
-/// The timeout for a step that normally takes a second. It allows for a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(60);
 
 fn relay(net: &Net) -> Daemon {
     let mut relay = command(net, &["relay", "--json"]);
@@ -19,15 +15,12 @@ fn relay(net: &Net) -> Daemon {
 
 /// Polls `ask` until its result satisfies `is_right`.
 fn until(what: &str, ask: impl Fn() -> Value, is_right: impl Fn(&Value) -> bool) {
-    let begun = Instant::now();
-    loop {
+    wait::until_ok(|| {
         let answer = ask();
-        if is_right(&answer) {
-            return;
-        }
-        assert!(begun.elapsed() < TIMEOUT, "{what}: {answer}");
-        std::thread::sleep(Duration::from_millis(100));
-    }
+        is_right(&answer)
+            .then_some(())
+            .ok_or_else(|| format!("{what}: {answer}"))
+    });
 }
 
 #[test]

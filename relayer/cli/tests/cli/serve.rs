@@ -3,10 +3,10 @@
 mod address;
 mod clock;
 mod closed_chain;
+pub mod computer;
 mod crashes;
 mod founders;
 mod host;
-pub mod in_process;
 mod lists;
 mod lost_files;
 mod mail;
@@ -15,16 +15,17 @@ mod outages;
 mod separate_relayer;
 pub mod site;
 
+use harness::browser::Visitor;
+use harness::wait::eventually;
 use serde_json::{Value, json};
 
 use super::harness::{CommandOutput, Daemon, assert_has, program};
-use super::visitor::Visitor;
-use site::{Site, Voter, eventually};
+use site::{Site, Voter};
 
 /// Founds a club from a spreadsheet. Its first member has a key in the site's keystore.
 fn club(site: &Site, name: &str, new_key: &[&str], others: &[Voter]) -> String {
     let secretary = new_key[0];
-    let made = site.json(&[&["keys", "new"], new_key].concat());
+    let made = site.new_key(new_key);
     let mut sheet = format!("name,wallet\r\n{secretary},{}\r\n", text(&made["address"]));
     for (number, voter) in others.iter().enumerate() {
         sheet += &format!("Member {number},{}\r\n", voter.address());
@@ -69,7 +70,7 @@ fn a_site_has_no_demo_entrance_and_ignores_a_throwaway_key() {
     let members = [Voter::new(1)];
     let group = club(&site, "North", &["ann"], &members);
     site.json(&["propose", &group, "--title", "Seeds", "--key", "ann"]);
-    let mut visitor = Visitor::at(text(&site.started["rpc"]).trim_end_matches("/rpc"));
+    let mut visitor = Visitor::at(&site.addresses.api);
     assert_eq!(visitor.open("/demo").status, 404);
     assert_eq!(visitor.send("/demo", "demo", &[]).status, 404);
 
@@ -270,7 +271,7 @@ fn a_start_that_would_lose_something_is_refused() {
 #[test]
 fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
     let site = Site::start();
-    let ann = text(&site.json(&["keys", "new", "ann"])["address"]);
+    let ann = text(&site.new_key(&["ann"])["address"]);
     let file = format!(
         "[[groups]]\nname = 'Club'\ndeposit = '70ustake'\n\
          charter = {{ preset = 'majority', period = '2s' }}\n\
@@ -402,7 +403,7 @@ fn a_passphrase_from_systemd_stays_out_of_the_home() {
 #[test]
 fn common_mistakes_on_a_site_get_advice() {
     let site = Site::start();
-    let ann = text(&site.json(&["keys", "new", "ann"])["address"]);
+    let ann = text(&site.new_key(&["ann"])["address"]);
     std::fs::write(
         site.folder.path().join("Bread.csv"),
         format!("name,wallet\nAnn,{ann}"),
@@ -438,7 +439,7 @@ fn commands_use_the_currency_of_their_site() {
 #[test]
 fn new_rules_from_a_file_keep_the_heir() {
     let site = Site::start();
-    let ann = text(&site.json(&["keys", "new", "ann"])["address"]);
+    let ann = text(&site.new_key(&["ann"])["address"]);
     std::fs::write(
         site.folder.path().join("Bread club.csv"),
         format!("name,wallet\nAnn,{ann}"),

@@ -5,6 +5,7 @@ use std::sync::mpsc::{Receiver, channel};
 use axum::Router;
 use axum::body::Bytes;
 use axum::routing::post;
+use harness::{http, wait};
 use sha2::{Digest, Sha256};
 
 use super::harness::{Daemon, Net};
@@ -76,7 +77,7 @@ fn requests_and_commands_of_the_commons_have_spans() {
     ]);
     let (relay, started) = Daemon::start(relay);
     let api = started["api"].as_str().unwrap();
-    wait_until_ready(api);
+    wait::until_ready(api);
     // An admin has no cooperative, so the command runs and is refused.
     let request = ["aid", "request", "Flour", "--key", "bob", "--relayer", api];
     let refused = command(&net, &request).output().unwrap();
@@ -101,24 +102,8 @@ fn requests_and_commands_of_the_commons_have_spans() {
 }
 
 #[tokio::main(flavor = "current_thread")]
-async fn wait_until_ready(api: &str) {
-    for _ in 0..600 {
-        if reqwest::get(format!("{api}/readyz"))
-            .await
-            .unwrap()
-            .status()
-            == 200
-        {
-            return;
-        }
-        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
-    }
-    panic!("the relayer never became ready");
-}
-
-#[tokio::main(flavor = "current_thread")]
 async fn continue_trace(api: &str, trace: &[u8; 16]) {
     let parent = format!("00-{}-00f067aa0ba902b7-01", hex::encode(trace));
-    let request = reqwest::Client::new().get(format!("{api}/api/v1/me"));
+    let request = http::client().get(format!("{api}/api/v1/me"));
     request.header("traceparent", parent).send().await.unwrap();
 }

@@ -173,10 +173,7 @@ impl Cluster {
         );
         std::fs::write(&files[0], &certificate).unwrap();
         std::fs::write(&files[1], identity.signing_key.serialize_pem()).unwrap();
-        let http = reqwest::Client::builder()
-            .tls_built_in_root_certs(false)
-            .pool_idle_timeout(std::time::Duration::from_secs(2));
-        let http = http
+        let http = harness::http::builder()
             .add_root_certificate(reqwest::Certificate::from_pem(certificate.as_bytes()).unwrap())
             .build()
             .unwrap();

@@ -6,7 +6,8 @@ use folkmoot_daemon::config::Site;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::{ExecuteMsg, GroupView, ProposalId, QueryMsg};
 use folkmoot_rules::Choice;
-use harness::browser::{Browser, between};
+use harness::browser::Browser;
+use harness::club::NewClub;
 use harness::keys::key_of;
 use harness::world::{DAY, World};
 use jiff::Timestamp;
@@ -66,23 +67,20 @@ impl Club {
             world.address(SECOND),
             Vec::from_iter(others).join("\n")
         );
-        let fields = [
-            ("name", "Rowing Club"),
+        let answers = [
             ("preset", "consumer-cooperative"),
             ("budget", "1000"),
             ("quorum", "1"),
             ("period", "3"),
             ("currency", "EUR"),
-            ("privacy", "members"),
-            ("own-name", "Evelyn Oakes"),
             ("members", list.as_str()),
-            ("button", "found"),
         ];
-        treasurer.open("/found/group").await;
+        let new_club = NewClub::new("Rowing Club", &["Evelyn Oakes"]).with(&answers);
         let is_founded = std::cell::Cell::new(false);
         let founding = async {
-            treasurer.send("plan", &fields).await;
+            let group = new_club.create(&mut treasurer).await;
             is_founded.set(true);
+            group
         };
         let following = async {
             while !is_founded.get() {
@@ -91,12 +89,8 @@ impl Club {
             }
             settle(&relay).await
         };
-        tokio::join!(founding, following).1?;
-        let path = format!(
-            "{}/",
-            treasurer.shows(200, "Rowing Club").path.replace('?', "/")
-        );
-        let group = between(&path, "/groups/", "/").to_owned();
+        let (group, followed) = tokio::join!(founding, following);
+        followed?;
         let mut club = Self {
             world,
             relay,

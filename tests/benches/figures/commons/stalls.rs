@@ -188,7 +188,7 @@ async fn probe(
     url: &str,
     ballots: &[SignedBallot],
 ) -> Result<[Duration; 2], Failure> {
-    let (http, is_done) = (reqwest::Client::new(), AtomicBool::new(false));
+    let (http, is_done) = (harness::http::client(), AtomicBool::new(false));
     let timed = async |request: reqwest::RequestBuilder| {
         let begun = Instant::now();
         request.send().await?.error_for_status()?.bytes().await?;

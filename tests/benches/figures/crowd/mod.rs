@@ -124,7 +124,7 @@ fn check(calm: &Seen, stormy: &Seen, rate: f64, growth: u64) -> Result<(), Failu
 
 /// Repeats a joint decision for `so_long`: the assembly proposes, the club's members vote, and the result is rolled up.
 async fn live(town: &Town, relayer: &Process, so_long: Duration) -> Result<Seen, Failure> {
-    let (http, mut seen) = (reqwest::Client::new(), Seen::default());
+    let (http, mut seen) = (harness::http::client(), Seen::default());
     let (begun, mut pace) = (Instant::now(), interval(PACE));
     while begun.elapsed() < so_long {
         pace.tick().await;
@@ -204,7 +204,7 @@ fn crowd(relayer: &Process, garbage: Garbage, connections: u32) -> (JoinSet<()>,
         let (answered, garbage) = (Arc::clone(&answered), Arc::clone(&garbage));
         let api = relayer.api.clone();
         lanes.spawn(async move {
-            let http = reqwest::Client::new();
+            let http = harness::http::client();
             let mut pace = interval(Duration::from_secs(1) * LANES / RATE);
             // Catch up on missed ticks to keep the average rate.
             pace.set_missed_tick_behavior(MissedTickBehavior::Burst);

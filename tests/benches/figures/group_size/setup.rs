@@ -9,6 +9,7 @@ use folkmoot_group::limits::MAX_INVITATIONS;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, QueryMsg};
 use folkmoot_protocol::site::{DraftInvitations, StoredList};
 use harness::browser::{Browser, between};
+use harness::club::{HIKERS, NewClub};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -107,24 +108,15 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
     Ok(group)
 }
 
-/// Creates a group of one in the wizard, so that the measured group can copy the rules that a founder gets.
+/// Creates a small group in the wizard, so that the measured group can copy the rules that a founder gets.
 pub async fn template(site: &Site) -> String {
-    let fields = [
-        ("name", "Template"),
+    let answers = [
         ("preset", "consumer-cooperative"),
         ("budget", "100"),
         ("currency", "EUR"),
-        ("privacy", "members"),
-        ("own-name", "Evelyn Oakes"),
-        ("button", "found"),
     ];
-    let mut founder = member::signed_in(site, 0).await;
-    founder
-        .open("/found/group")
-        .await
-        .send("plan", &fields)
-        .await;
-    between(&founder.shows(200, "Template").path, "/groups/", "/").to_owned()
+    let club = NewClub::new("Template", &HIKERS).with(&answers);
+    club.create(&mut member::signed_in(site, 0).await).await
 }
 
 /// Invites half as many people as there are members, and returns their links.

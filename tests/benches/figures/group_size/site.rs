@@ -5,9 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use folkmoot_chain::{Client, Node};
-use serde::Deserialize;
-use test_support::program::{self, Daemon};
+use folkmoot_chain::Client;
+use harness::server::Server;
 
 use crate::common::Failure;
 
@@ -20,19 +19,9 @@ const QUIET_CPU: Duration = Duration::from_millis(30);
 const TICK: Duration = Duration::from_millis(10);
 const PATIENCE: Duration = Duration::from_secs(300);
 
-/// The part of `running.json` that the benchmark needs.
-#[derive(Deserialize)]
-struct Running {
-    url: String,
-    api: String,
-    admin: String,
-    node: String,
-}
-
 /// Dropping it kills the process.
 pub struct Site {
-    process: Daemon,
-    running: Running,
+    server: Server,
     pub home: PathBuf,
 }
 
@@ -80,10 +69,8 @@ impl Site {
             home.join("relay.toml"),
             format!("founders = [\"anybody\"]\n{settings}"),
         )?;
-        let (process, running) = program::serve(binary, home);
         let site = Self {
-            process,
-            running: serde_json::from_value(running)?,
+            server: Server::start(binary, home),
             home: home.to_owned(),
         };
         site.catch_up().await?;
@@ -92,44 +79,30 @@ impl Site {
 
     /// Stops the site as its host would, so that it saves its state.
     pub fn stop(self) {
-        self.process.stop();
+        self.server.stop();
     }
 
     pub fn pid(&self) -> u32 {
-        self.process.id()
+        self.server.pid()
     }
 
     pub fn public_url(&self) -> &str {
-        &self.running.url
+        &self.server.addresses.url
     }
 
     pub fn origin(&self) -> String {
-        self.running.api.clone()
+        self.server.addresses.api.clone()
     }
 
     pub async fn client(&self) -> Result<Client, Failure> {
-        Ok(Client::connect(&self.running.node).await?)
+        Ok(self.server.client().await)
     }
 
     /// Waits until the pages show the latest block, and the site is quiet.
     pub async fn catch_up(&self) -> Result<(), Failure> {
-        let height = self.client().await?.status().await?.height;
-        let started = Instant::now();
-        while self.journal_height().await? < height {
-            if started.elapsed() > PATIENCE {
-                return Err(format!("the journal didn't reach block {height}").into());
-            }
-            tokio::time::sleep(POLL).await;
-        }
+        let caught_up = tokio::time::timeout(PATIENCE, self.server.wait_for_journal(POLL)).await;
+        caught_up.map_err(|_| "the journal didn't reach the latest block")?;
         self.settle().await
-    }
-
-    async fn journal_height(&self) -> Result<u64, Failure> {
-        let url = format!("{}/metrics", self.running.admin);
-        let metrics = reqwest::get(url).await?.text().await?;
-        let mut lines = metrics.lines();
-        let height = lines.find_map(|line| line.strip_prefix("folkmoot_journal_height "));
-        Ok(height.unwrap_or("0").parse()?)
     }
 
     /// Waits until the background work has ended.
@@ -180,7 +153,7 @@ impl Site {
     }
 
     fn counter(&self, file: &str, name: &str) -> Result<u64, Failure> {
-        let text = fs::read_to_string(format!("/proc/{}/{file}", self.process.id()))?;
+        let text = fs::read_to_string(format!("/proc/{}/{file}", self.pid()))?;
         let rest = text.lines().find_map(|line| line.strip_prefix(name));
         let number = rest.and_then(|rest| rest.split_whitespace().next());
         Ok(number.ok_or_else(|| format!("no {name}"))?.parse()?)

@@ -62,7 +62,7 @@ impl<'a> Vote<'a> {
         Ok(Self {
             partner,
             mirror: view.proposal,
-            http: reqwest::Client::new(),
+            http: harness::http::client(),
             others: others.collect::<Result<_, _>>()?,
             last: sign(last_voter, last_choice)?,
         })

@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 use std::process::Command;
 
+use harness::wait::eventually;
 use serde_json::Value;
 use tempfile::TempDir;
 use test_support::program;
 
 use crate::cli::harness::{CommandOutput, binary};
-use crate::cli::serve::site::eventually;
 
 pub fn text(value: &Value) -> String {
     value

@@ -33,7 +33,7 @@ impl Tap {
             .block_on(tokio::net::TcpListener::bind("127.0.0.1:0"))
             .unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let (log, http) = (Arc::clone(&seen), reqwest::Client::new());
+        let (log, http) = (Arc::clone(&seen), harness::http::client());
         let forward = move |method: axum::http::Method, uri: axum::http::Uri, body: String| async move {
             log.lock().unwrap().push_str(&body);
             let request = http

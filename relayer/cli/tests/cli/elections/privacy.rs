@@ -3,8 +3,8 @@
 use std::fs::File;
 use std::path::Path;
 
-use serde_json::json;
-use tendermint_rpc::{Client, HttpClient};
+use cosmwasm_std::Binary;
+use serde_json::{Value, json};
 
 use super::coop::Coop;
 use crate::cli::harness::Daemon;
@@ -13,13 +13,25 @@ use crate::cli::relay::command;
 /// Returns every transaction and its events as text.
 fn blocks(coop: &Coop) -> String {
     tokio::runtime::Runtime::new().unwrap().block_on(async {
-        let node = HttpClient::new(coop.net.started["rpc"].as_str().unwrap()).unwrap();
-        let last = node.status().await.unwrap().sync_info.latest_block_height;
+        let node = coop.net.started["rpc"].as_str().unwrap();
+        let http = harness::http::client();
+        let call = async |method: &str, params: Value| {
+            let request = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
+            let response = http.post(node).json(&request).send().await.unwrap();
+            let body: Value = response.json().await.unwrap();
+            body.get("result").unwrap().clone()
+        };
+        let status = call("status", json!({})).await;
+        let last = status["sync_info"]["latest_block_height"].as_str().unwrap();
         let mut parts = Vec::new();
-        for height in 1..=u32::try_from(last.value()).unwrap() {
-            let transactions = node.block(height).await.unwrap().block.data.concat();
-            parts.push(String::from_utf8_lossy(&transactions).into_owned());
-            parts.push(format!("{:?}", node.block_results(height).await.unwrap()));
+        for height in 1..=last.parse::<u64>().unwrap() {
+            let params = json!({ "height": height.to_string() });
+            let block = call("block", params.clone()).await;
+            for transaction in block["block"]["data"]["txs"].as_array().unwrap() {
+                let bytes = Binary::from_base64(transaction.as_str().unwrap()).unwrap();
+                parts.push(String::from_utf8_lossy(&bytes).into_owned());
+            }
+            parts.push(call("block_results", params).await.to_string());
         }
         parts.concat()
     })

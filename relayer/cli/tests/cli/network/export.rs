@@ -5,10 +5,10 @@ use base64::prelude::BASE64_STANDARD;
 use cosmwasm_std::Uint256;
 use folkmoot_embedded::{BALLOT_BOX_WASM, GROUP_WASM};
 use folkmoot_localnet::ChainFile;
+use harness::{http, wait};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::eventually;
 use super::home::{Home, JOE, PUBLIC_URL, validator};
 use crate::cli::harness::{CommandOutput, Net, assert_has};
 
@@ -31,7 +31,7 @@ fn two_validators() -> String {
 /// A stopped site with the inputs of an export, and its one group, in which Joe has opened a proposal.
 fn stopped_site() -> (Home, String) {
     let home = Home::new();
-    let (site, _) = home.serve();
+    let site = home.serve();
     let members = [format!("Joe={JOE}"), format!("Ann={OTHER}")];
     let group = home.create_group("Swim Buddies", "majority", &members);
     home.operator(&["site", "issue", &group, "900ustake"]);
@@ -139,7 +139,7 @@ fn a_moved_site_serves_again_only_by_the_documented_way_back() {
 
     go_back();
     restore().unwrap();
-    let (site, _) = home.serve();
+    let site = home.serve();
     home.joe(&["vote", &group, "1", "yes"]);
     assert_eq!(home.balance(&group), "900");
     site.stop();
@@ -175,9 +175,8 @@ fn a_moved_site_is_restored_as_a_relayer() {
     new.write("site.toml", &settings.replace("moved_at", "# moved_at"));
     new.write("relay.toml", own);
     new.write("passphrase", &home.read("passphrase"));
-    let (site, url) = new.serve();
-    let page = async { reqwest::get(url).await.unwrap().text().await.unwrap() };
-    let page = tokio::runtime::Runtime::new().unwrap().block_on(page);
+    let site = new.serve();
+    let (_, page) = http::get(&site.addresses.api);
     assert_has(&page, &["Counted votes and payments are safe"]);
     site.stop();
 
@@ -197,7 +196,7 @@ fn a_refused_export_changes_nothing() {
         assert!(!home.path("genesis.json").exists() && !home.path("relay.toml").exists());
         error
     };
-    let (site, _) = home.serve();
+    let site = home.serve();
     refuses("genesis.json", "is running: stop it first");
     site.stop();
     refuses("template.json", "template.json already exists");
@@ -247,7 +246,7 @@ fn a_ballot_box_replays_and_moves_with_its_own_wasm_but_not_as_a_group() {
         format!("Host={}", contracts[0].1.creator),
         format!("Joe={JOE}"),
     ];
-    let (site, _) = home.serve();
+    let site = home.serve();
     let group = home.create_group("Bakery", "majority", &members);
     home.operator(&["bylaws", "propose", &group]);
     home.operator(&["site", "export", "chain.gz"]);
@@ -269,7 +268,7 @@ fn a_ballot_box_replays_and_moves_with_its_own_wasm_but_not_as_a_group() {
 fn a_site_with_uncounted_secret_ballots_does_not_move() {
     // Only the keys of this chain's accounts are used.
     let (keys, (home, _)) = (Net::start(), stopped_site());
-    let (site, _) = home.serve();
+    let site = home.serve();
     let members = Vec::from_iter((1..=5).map(|seat| format!("M{seat}={}", keys.address(seat))));
     let group = home.create_group("Bakery", "majority", &members);
     // Only the operator can deploy the ballot box.
@@ -304,9 +303,9 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
             run(seat, &format!("vote G {id} yes"));
         }
         let show = format!("group show G --proposal {id} --json");
-        assert!(eventually(
-            || run(1, &show).contains(r#""status":"executed""#)
-        ));
+        wait::until("the proposal is executed", || {
+            run(1, &show).contains(r#""status":"executed""#)
+        });
     }
     for seat in [1, 2, 3].repeat(3) {
         run(seat, &format!("teller step G --yes --code-file code{seat}"));
@@ -323,7 +322,7 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
 #[test]
 fn a_name_that_wasmd_refuses_as_a_label_is_cleaned() {
     let home = Home::new();
-    let (site, _) = home.serve();
+    let site = home.serve();
     let members = [format!("Joe={JOE}"), format!("Ann={OTHER}")];
     home.create_group("生活\u{3000}クラブ", "majority", &members);
     site.stop();

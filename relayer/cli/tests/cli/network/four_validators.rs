@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use folkmoot_wasmd::{Network, Options};
+use harness::browser::{Browser, Visitor};
+use harness::http::block_on;
+use harness::keys::{Passkey, key_of};
+use harness::wait;
 use serde_json::Value;
 
-use super::eventually;
 use super::home::{Home, JOE, PUBLIC_URL, validator};
-use super::member::Member;
 use crate::cli::harness::{Daemon, assert_has};
-use crate::doubles::{Double, Kind};
 
 const COMMENT: &str = "The lake is warm in June";
 /// Longer than the relayer waits for a node that is below the last block that it read.
@@ -27,10 +28,10 @@ struct Venture {
 #[ignore = "needs wasmd: .ci/full move"]
 fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     let home = Home::new();
-    let (site, url) = home.serve();
-    let venture = Venture::start(&home, &url);
-    let mut pia = Member::visit(&url, Kind::Passkey, "Pia");
-    let timeline = venture.picnic_timeline(&mut pia);
+    let site = home.serve();
+    let venture = Venture::start(&home, &site.addresses.api);
+    let mut ria = visit(&site.addresses.api, "Ria");
+    let timeline = venture.picnic_timeline(&mut ria);
     // Killed and not stopped, so the export has to complete the journal.
     home.operator(&["site", "issue", &venture.hikers, "77ustake"]);
     drop(site);
@@ -43,23 +44,27 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     std::thread::sleep(WAIT_FOR_VALIDATORS);
     assert_eq!(network.progress(0).unwrap().height, 0);
     (2..4).for_each(|node| network.restart(node).unwrap());
-    assert!(eventually(|| network.progress(3).unwrap().height > 0));
-    wait_until_ready(started["admin"].as_str().unwrap());
+    wait::until("the network makes blocks", || {
+        network.progress(3).unwrap().height > 0
+    });
+    wait::until_ready(started["admin"].as_str().unwrap());
     let checks = home.operator(&["relay", "check"]).to_string();
     assert_has(&checks, &["needs no coins"]);
 
     let url = started["api"].as_str().unwrap();
-    let mut pia = Member::visit(url, Kind::Passkey, "Pia");
-    venture.assert_history(&mut pia);
-    assert_eq!(venture.picnic_timeline(&mut pia), timeline);
+    let mut ria = visit(url, "Ria");
+    venture.assert_history(&mut ria);
+    assert_eq!(venture.picnic_timeline(&mut ria), timeline);
     // Each validator has a quarter of the voting power, so the other three continue.
     network.kill(0).unwrap();
-    venture.finish_the_vote(&home, &network, &mut pia);
+    venture.finish_the_vote(&home, &network, &mut ria);
     network.restart(0).unwrap();
     // A restarted node can't simulate until it has a new block.
     let height = network.progress(1).unwrap().height;
-    assert!(eventually(|| network.progress(0).unwrap().height > height));
-    venture.assert_history(&mut pia);
+    wait::until("the node has a new block", || {
+        network.progress(0).unwrap().height > height
+    });
+    venture.assert_history(&mut ria);
 
     let checked = home.operator(&["journal", "check"]);
     assert_eq!(checked["differences"], serde_json::json!([]), "{checked}");
@@ -68,10 +73,27 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     relay.stop();
 }
 
-fn wait_until_ready(admin: &str) {
-    let runtime = tokio::runtime::Runtime::new().unwrap();
-    let ask = || runtime.block_on(async { reqwest::get(format!("{admin}/readyz")).await });
-    assert!(eventually(|| ask().unwrap().status().is_success()));
+/// Opens the web app. Ria has a passkey, and Ann has an Ethereum wallet.
+fn visit(origin: &str, name: &'static str) -> Visitor {
+    let mut browser = block_on(Browser::at(origin.to_owned(), name));
+    PUBLIC_URL.clone_into(&mut browser.site_url);
+    Visitor(browser)
+}
+
+fn sign_in(member: &mut Visitor, path: &str) {
+    member.waits_for(path, "value=\"sign-in\"");
+    member.send(path, "sign-in", &[]).sign();
+}
+
+/// Votes yes, waits until the vote is counted, and returns the path of its receipt.
+fn vote_yes(member: &mut Visitor, group: &str, proposal: u64) -> String {
+    let page = format!("/groups/{group}/proposals/{proposal}");
+    member.waits_for(&page, "value=\"vote1\"");
+    member.send(&page, "vote1", &[("choice", "yes")]).sign();
+    let receipt = member.path.split('?').next().unwrap().to_owned();
+    assert!(receipt.starts_with("/receipts/"), "{}", member.main());
+    member.waits_for(&receipt, "was counted");
+    receipt
 }
 
 /// Each validator makes its own keys, and the export sees only the public ones.
@@ -96,20 +118,23 @@ fn export(home: &Home) -> Network {
 impl Venture {
     /// Founds the groups, pays for one joint proposal, and leaves a second one half voted.
     fn start(home: &Home, url: &str) -> Self {
-        let seat = |name, kind| format!("{name}={}", Double::new(kind, name).wallet());
+        let seat = |name: &str, wallet: String| format!("{name}={wallet}");
         let club =
             |name, other| home.create_group(name, "majority", &[format!("Joe={JOE}"), other]);
-        let swim = club("Swim Buddies", seat("Pia", Kind::Passkey));
-        let hikers = club("Hikers", seat("Ann", Kind::Eip191));
+        let swim = club(
+            "Swim Buddies",
+            seat("Ria", Passkey::of("Ria").wallet().to_string()),
+        );
+        let hikers = club("Hikers", seat("Ann", key_of("Ann")));
         let seats = [("Swim Buddies", &swim), ("Hikers", &hikers)];
         let seats = seats.map(|(name, club)| format!("{name}=group:{club}@3d"));
         let committee = home.create_group("Committee", "equal-partners", &seats);
         home.operator(&["keys", "fund", JOE, "1000000ustake"]);
         home.operator(&["site", "issue", &committee, "900ustake"]);
 
-        let mut pia = Member::visit(url, Kind::Passkey, "Pia");
-        let mut ann = Member::visit(url, Kind::Eip191, "Ann");
-        for (club, member) in [(&swim, &mut pia), (&hikers, &mut ann)] {
+        let mut ria = visit(url, "Ria");
+        let mut ann = visit(url, "Ann");
+        for (club, member) in [(&swim, &mut ria), (&hikers, &mut ann)] {
             home.joe(&["join", club, &committee, "--lead-time", "3d"]);
             home.joe(&["propose", club, "--title", "Joe speaks", "--appoint", "1"]);
             for proposal in [1, 2] {
@@ -123,15 +148,16 @@ impl Venture {
             home.joe(&[&upstream[..], &["--title", title, "--spend", &spend]].concat());
         };
         propose("Spring picnic", 100);
-        both_vote(home, &mut pia, &swim, 3);
+        both_vote(home, &mut ria, &swim, 3);
         both_vote(home, &mut ann, &hikers, 3);
-        assert!(eventually(|| home.balance(&committee) == "800"));
+        wait::until("the picnic is paid", || home.balance(&committee) == "800");
 
         propose("Summer camp", 500);
         let receipt = both_vote(home, &mut ann, &hikers, 4);
         waits_until(home, &hikers, 4, "counted");
-        pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"))
-            .send("post", &[("words", COMMENT)]);
+        let discussion = format!("/groups/{swim}/proposals/4/talk");
+        sign_in(&mut ria, &discussion);
+        ria.send(&discussion, "post", &[("words", COMMENT)]);
         Self {
             swim,
             hikers,
@@ -141,9 +167,9 @@ impl Venture {
     }
 
     /// The finished joint proposal's steps, with their blocks and transactions.
-    fn picnic_timeline(&self, pia: &mut Member) -> String {
+    fn picnic_timeline(&self, ria: &mut Visitor) -> String {
         let page = format!("/groups/{}/proposals/1", self.committee);
-        let page = pia.waits_for(&page, "History").main();
+        let page = ria.waits_for(&page, "History").main();
         let (_, timeline) = page.split_once("History").unwrap();
         let (timeline, _) = timeline.split_once("</table>").unwrap();
         assert_has(timeline, &["block "]);
@@ -152,19 +178,19 @@ impl Venture {
 
     /// Checks the history from before the move. Only the site's databases have it, since the network has none of those
     /// blocks.
-    fn assert_history(&self, pia: &mut Member) {
+    fn assert_history(&self, ria: &mut Visitor) {
         let Self { swim, hikers, .. } = self;
-        pia.sign_out();
-        pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"));
-        assert_has(pia.main(), &[COMMENT]);
-        let treasury = pia.open(&format!("/groups/{hikers}/treasury")).main();
+        ria.cookies.remove("folkmoot-session");
+        sign_in(ria, &format!("/groups/{swim}/proposals/4/talk"));
+        assert_has(ria.main(), &[COMMENT]);
+        let treasury = ria.open(&format!("/groups/{hikers}/treasury")).main();
         assert_has(treasury, &[">+100 ustake<", ">+77 ustake<"]);
-        assert_has(pia.open(&self.receipt).main(), &["was counted in block"]);
+        assert_has(ria.open(&self.receipt).main(), &["was counted in block"]);
     }
 
-    fn finish_the_vote(&self, home: &Home, network: &Network, pia: &mut Member) {
+    fn finish_the_vote(&self, home: &Home, network: &Network, ria: &mut Visitor) {
         let node = &network.nodes()[1].rpc;
-        pia.votes_yes(&self.swim, 4);
+        vote_yes(ria, &self.swim, 4);
         home.joe(&[
             "vote",
             &self.swim,
@@ -179,9 +205,9 @@ impl Venture {
             let treasury = home.operator(&["treasury", "show", group, "--node", node]);
             treasury["sums"][0]["balance"]["amount"].clone()
         };
-        assert!(eventually(|| balance(&self.committee) == "300"));
+        wait::until("the camp is paid", || balance(&self.committee) == "300");
         assert_eq!(balance(&self.hikers), "677");
-        pia.waits_for(
+        ria.waits_for(
             &format!("/groups/{}/treasury", self.hikers),
             ">+500 ustake<",
         );
@@ -189,8 +215,8 @@ impl Venture {
 }
 
 /// The member votes in the web app and Joe by transaction. Returns the path of the member's receipt.
-fn both_vote(home: &Home, member: &mut Member, club: &str, proposal: u64) -> String {
-    let receipt = member.votes_yes(club, proposal);
+fn both_vote(home: &Home, member: &mut Visitor, club: &str, proposal: u64) -> String {
+    let receipt = vote_yes(member, club, proposal);
     home.joe(&["vote", club, &proposal.to_string(), "yes"]);
     receipt
 }
@@ -200,6 +226,11 @@ fn both_vote(home: &Home, member: &mut Member, club: &str, proposal: u64) -> Str
 fn waits_until(home: &Home, group: &str, proposal: u64, word: &str) {
     let number = proposal.to_string();
     let view = || home.operator(&["group", "show", group, "--proposal", &number]);
-    let has_word = eventually(|| view().to_string().contains(&format!("{word:?}")));
-    assert!(has_word, "no {word:?} in {}", view());
+    wait::until_ok(|| {
+        let shown = view().to_string();
+        if shown.contains(&format!("{word:?}")) {
+            return Ok(());
+        }
+        Err(format!("no {word:?} in {shown}"))
+    });
 }

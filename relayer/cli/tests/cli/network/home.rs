@@ -4,10 +4,11 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use folkmoot_wasmd::MNEMONIC;
+use harness::server::{SERVE, Server};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::cli::harness::{CommandOutput, Daemon, program};
+use crate::cli::harness::{CommandOutput, program};
 
 pub const PUBLIC_URL: &str = "http://vote.example";
 /// The first account of [`MNEMONIC`].
@@ -42,12 +43,10 @@ impl Home {
         command
     }
 
-    /// Starts the site, and returns it with its local address.
-    pub fn serve(&self) -> (Daemon, String) {
-        let serve = ["serve", "--public-url", PUBLIC_URL, "--json"];
-        let (site, started) = Daemon::start(self.command(&serve));
-        let rpc = started["rpc"].as_str().unwrap();
-        (site, rpc.trim_end_matches("/rpc").to_owned())
+    pub fn serve(&self) -> Server {
+        let mut command = self.command(&SERVE);
+        command.args(["--public-url", PUBLIC_URL]);
+        Server::start_with(command, self.0.path(), &self.path("log"))
     }
 
     pub fn run(&self, arguments: &[&str]) -> CommandOutput {

@@ -1,13 +1,14 @@
 //! A site moves to a network, with its joint group and its proxy, while a partner on another site is voting.
 
 use folkmoot_wasmd::{Network, Options};
+use harness::wait::eventually;
 use serde_json::Value;
 
 use super::home::validator;
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{Daemon, program};
 use crate::cli::other_sites::{form, found};
-use crate::cli::serve::site::{Site, Voter, eventually};
+use crate::cli::serve::site::{Site, Voter};
 
 #[test]
 #[ignore = "needs wasmd: .ci/full partners"]

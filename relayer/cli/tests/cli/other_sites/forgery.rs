@@ -14,6 +14,8 @@ use folkmoot_services::trust::items::{Item, RecordPart};
 use folkmoot_services::trust::record::VoteRecord;
 use folkmoot_services::trust::signed::PartnerVote;
 use folkmoot_wallets::sign_adr036;
+use harness::browser::Visitor;
+use harness::wait::eventually;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
@@ -21,8 +23,7 @@ use super::{download_vote, download_vote_as, form, found, url, verify};
 use crate::cli::barbecue::clubs::{Club, Terminal, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{CommandOutput, assert_has};
-use crate::cli::serve::site::{Site, eventually};
-use crate::cli::visitor::Visitor;
+use crate::cli::serve::site::Site;
 
 #[test]
 fn a_forged_yes_is_flagged_and_fails_verify() {
@@ -100,6 +101,7 @@ fn check_from_the_bakery(town: &Site, honest: &Value, at_the_farm: &[&str]) {
             "Farm voted no",
             "ballots in its record",
             "members cast this vote",
+            "over the connection with the code",
         ],
     );
     // Only the user can name an address that isn't public.

@@ -3,12 +3,13 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_embedded::PROXY_WASM;
+use harness::wait::eventually;
 use serde_json::Value;
 
 use super::{form, found};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
-use crate::cli::serve::site::{Site, eventually};
+use crate::cli::serve::site::Site;
 
 const TEMPLATE: &str = include_str!("../network/template.json");
 const VALIDATORS: &str = r#"[[validators]]
@@ -73,7 +74,7 @@ fn a_linked_site_is_restored_verified_and_exported() {
         |link: &str, key: &str| country.run(&["site", "links", "new-epoch", link, "--key", key]);
     assert_has(
         &new_epoch(&farm.address, "relayer").error(),
-        &["is not a link"],
+        &["is not a connection's proxy"],
     );
     assert_has(
         &new_epoch(&proxy, "operator").error(),

@@ -1,5 +1,6 @@
 //! Both sites of a link change their addresses at once.
 
+use harness::wait::eventually;
 use serde_json::json;
 
 use super::spare_keys::reconnected;
@@ -7,7 +8,7 @@ use super::{form, found};
 use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
-use crate::cli::serve::site::{Site, eventually};
+use crate::cli::serve::site::Site;
 
 #[test]
 fn one_host_gives_the_other_sites_new_address() {
@@ -29,7 +30,7 @@ fn one_host_gives_the_other_sites_new_address() {
     let give = |from: &str, to: &str| town.run(&["site", "links", "move", from, to]);
     assert_has(
         &give("farm.example", &current).error(),
-        &["no link with farm.example"],
+        &["no connection with farm.example"],
     );
     assert_has(
         &give(&former, "the farm").error(),

@@ -1,14 +1,15 @@
 //! An oversight group's veto and ratification travel with their records.
 
 use folkmoot_chain::keystore::EthereumSigner;
+use harness::browser::Visitor;
+use harness::wait::eventually;
 use serde_json::{Value, json};
 
 use super::{download_vote_as, found, url, verify};
 use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
-use crate::cli::serve::site::{Site, eventually};
-use crate::cli::visitor::Visitor;
+use crate::cli::serve::site::Site;
 
 const RECOUNTED: &str = "counted the ballots";
 

@@ -1,8 +1,10 @@
 //! What two sites' chains and logs say about a members-only venture.
 
+use harness::wait::eventually;
+
 use super::{form, found};
 use crate::cli::barbecue::terminal_for;
-use crate::cli::serve::site::{Site, eventually};
+use crate::cli::serve::site::Site;
 
 const PRIVATE: [&str; 5] = [
     "Quillfeather",

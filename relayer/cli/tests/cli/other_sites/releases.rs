@@ -1,9 +1,11 @@
-//! A venture between this build and the last release, which is upgraded while a vote is open.
+//! A venture between this build and an earlier release, which is upgraded while a vote is open.
 
 use std::path::PathBuf;
+use std::process::Command;
 
+use harness::wait::eventually;
 use serde_json::json;
-use test_support::program::named_by;
+use test_support::program::{CommandOutput, named_by};
 
 use super::hosting::wait_until_in_step;
 use super::spare_keys::reconnected;
@@ -11,7 +13,7 @@ use super::{form, found};
 use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{assert_has, binary};
-use crate::cli::serve::site::{Site, eventually};
+use crate::cli::serve::site::Site;
 
 const HIKERS: [&str; 2] = ["hana", "hugo"];
 const SWIMMERS: [&str; 2] = ["sam", "sue"];
@@ -21,15 +23,22 @@ fn released() -> PathBuf {
 }
 
 #[test]
-#[ignore = "needs the last release: .ci/full old-partner"]
-fn the_last_release_hosts_the_venture() {
+#[ignore = "needs a released binary: .ci/full old-partner"]
+fn an_earlier_release_hosts_the_venture() {
     work_together([released(), binary()], 0);
 }
 
 #[test]
-#[ignore = "needs the last release: .ci/full old-partner"]
-fn the_last_release_holds_the_account() {
+#[ignore = "needs a released binary: .ci/full old-partner"]
+fn an_earlier_release_holds_the_account() {
     work_together([binary(), released()], 1);
+}
+
+/// Returns the released binary's version, such as `0.1.2`.
+fn released_version() -> String {
+    let output = Command::new(released()).arg("--version").output().unwrap();
+    let printed = CommandOutput::of(&output).text();
+    printed.split_whitespace().nth(1).unwrap().to_owned()
 }
 
 fn wait_for_finding(site: &Site, finding: &str) -> String {
@@ -66,7 +75,11 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     let share = text(&swimmers.item(&copy, "transfers", "60000")["id"]);
     swimmers.json(&format!("books record-transfer {copy} {share}"));
     hikers.confirm(&venture, "60000");
-    wait_for_finding(&sites[1 - old], "skips newer kinds of content");
+    let version = released_version();
+    let is_0_1_1 = version == "0.1.1";
+    let report = wait_for_finding(&sites[1 - old], &format!("runs release {version}"));
+    let skips_content = report.contains("skips newer kinds of content");
+    assert_eq!(skips_content, is_0_1_1, "{report}");
 
     std::fs::write(in_town.folder.path().join("till.txt"), "Charcoal, 20.00").unwrap();
     hikers.json(&format!(
@@ -76,8 +89,12 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     swimmers.agree();
     pay(&swimmers, "2000", "hana");
     wait_for_text(&hikers, &format!("books export {venture}"), "TX-2000");
-    // The released command line can't send a request to a venture on another site.
-    let (requester, books) = [(&hikers, &venture), (&swimmers, &copy)][1 - old];
+    // The command line of 0.1.1 can't send a request to a venture on another site.
+    let (requester, books) = if is_0_1_1 && old == 1 {
+        (&hikers, &venture)
+    } else {
+        (&swimmers, &copy)
+    };
     requester.json(&format!(
         "books request {books} 300 USD Band --supplier 'The Reeds'"
     ));

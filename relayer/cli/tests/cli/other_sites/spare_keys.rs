@@ -1,5 +1,6 @@
 //! A link outlives the passphrases of both its sites.
 
+use harness::wait::eventually;
 use serde_json::json;
 
 use super::hosting::wait_until_in_step;
@@ -7,7 +8,7 @@ use super::{form, found};
 use crate::cli::barbecue::clubs::{Club, Terminal, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
-use crate::cli::serve::site::{Site, eventually};
+use crate::cli::serve::site::Site;
 
 const REBUILD: [&str; 6] = [
     "site",

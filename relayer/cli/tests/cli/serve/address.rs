@@ -1,9 +1,9 @@
 //! `folkmoot site address`. `tests/browser/new-address.test.mjs` moves the passkeys.
 
+use harness::http;
 use reqwest::Method;
 use reqwest::redirect::Policy;
 use serde_json::json;
-use tokio::runtime::Runtime;
 
 use super::site::Site;
 use crate::cli::harness::assert_has;
@@ -76,15 +76,9 @@ fn a_link_to_localhost_comes_with_a_warning() {
 fn at_old_address(site: &Site, request: &str, token: Option<&str>) -> (u16, String) {
     let (method, path) = request.split_once(' ').unwrap();
     let method: Method = method.parse().unwrap();
-    let base = site.started["rpc"]
-        .as_str()
-        .unwrap()
-        .trim_end_matches("/rpc");
-    Runtime::new().unwrap().block_on(async {
-        let http = reqwest::Client::builder()
-            .redirect(Policy::none())
-            .build()
-            .unwrap();
+    let base = &site.addresses.api;
+    http::block_on(async {
+        let http = http::builder().redirect(Policy::none()).build().unwrap();
         let mut request = http
             .request(method, format!("{base}{path}"))
             .header("host", "old.example.org");

@@ -1,11 +1,12 @@
 //! A site whose computer has the wrong date.
 
 use folkmoot_chain::clock::{Clock, SystemClock};
+use harness::wait::eventually;
 use serde_json::json;
 
+use super::computer::Computer;
 use super::host::{path_of, signed_in};
-use super::in_process::Computer;
-use super::site::{Site, Voter, eventually};
+use super::site::{Site, Voter};
 use super::{club, text};
 use crate::cli::harness::assert_has;
 

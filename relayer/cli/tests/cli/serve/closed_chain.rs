@@ -1,28 +1,24 @@
 //! A site whose chain is closed to strangers.
 
-use serde_json::{Value, json};
+use harness::browser::Visitor;
+use harness::http;
+use harness::server::Addresses;
+use harness::wait::eventually;
+use serde_json::json;
 
-use super::site::{Site, Voter, eventually};
+use super::site::{Site, Voter};
 use super::{club, text};
 use crate::cli::barbecue::clubs::{Club, Terminal};
 use crate::cli::harness::assert_has;
-use crate::cli::visitor::Visitor;
-
-fn running(site: &Site, field: &str) -> String {
-    let running = std::fs::read(site.home().join("running.json")).unwrap();
-    text(&serde_json::from_slice::<Value>(&running).unwrap()[field])
-}
 
 /// A computer other than the server.
 fn terminal(site: &Site) -> Terminal {
-    let url = running(site, "url");
+    let url = Addresses::read(&site.home()).url;
     Terminal::new(format!("{url}/rpc"), url)
 }
 
 fn status_of(url: &str) -> u16 {
-    let runtime = tokio::runtime::Runtime::new().unwrap();
-    let response = runtime.block_on(reqwest::get(url));
-    response.unwrap().status().as_u16()
+    http::get(url).0
 }
 
 #[test]
@@ -71,7 +67,7 @@ fn strangers_get_no_chain_data_on_any_interface() {
     }
 
     // A cookie that names a member's wallet proves nothing.
-    let mut visitor = Visitor::at(&running(&site, "api"));
+    let mut visitor = Visitor::at(&Addresses::read(&site.home()).api);
     visitor
         .cookies
         .insert("folkmoot-wallet".to_owned(), wallet.clone());
@@ -103,7 +99,7 @@ fn strangers_get_no_chain_data_on_any_interface() {
         );
     }
 
-    let node = running(&site, "node");
+    let node = Addresses::read(&site.home()).node;
     let (credentials, address) = node.split_once('@').unwrap();
     assert_eq!(status_of(&format!("{node}/status")), 200);
     assert_eq!(status_of(&format!("http://{address}/status")), 401);
@@ -152,9 +148,9 @@ fn only_an_explicit_setting_opens_the_chain_again() {
 fn members_join_vote_and_read_from_their_own_computers() {
     let site = Site::start();
     let setup_link = std::fs::read_to_string(site.home().join("setup-link")).unwrap();
-    let url = running(&site, "url");
+    let url = Addresses::read(&site.home()).url;
     let setup = setup_link.trim().strip_prefix(&url).unwrap();
-    let mut host = Visitor::at(&running(&site, "api"));
+    let mut host = Visitor::at(&Addresses::read(&site.home()).api);
     assert_has(&host.open(setup).html, &["Close the chain to strangers"]);
     host.send(
         setup,
@@ -163,7 +159,10 @@ fn members_join_vote_and_read_from_their_own_computers() {
     );
     assert_has(&host.html, &["Saved"]);
     eventually("the site has restarted", || {
-        running(&site, "node").contains('@').then_some(())
+        Addresses::read(&site.home())
+            .node
+            .contains('@')
+            .then_some(())
     });
     assert_eq!(site.get("/rpc/status").0, 401);
     let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
@@ -174,7 +173,9 @@ fn members_join_vote_and_read_from_their_own_computers() {
     assert_has(&club.text("group show Hikers --proposal 1"), &["Boots"]);
 
     let token = text(&club.json("token create CLUB Audit")["secret"]);
-    let url = running(&site, "url").replace("://", &format!("://member:{token}@"));
+    let url = Addresses::read(&site.home())
+        .url
+        .replace("://", &format!("://member:{token}@"));
     assert_eq!(status_of(&format!("{url}/chain/export")), 200);
     assert_eq!(status_of(&format!("{url}/rpc/status")), 200);
 }

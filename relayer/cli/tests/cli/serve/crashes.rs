@@ -33,7 +33,7 @@ struct Election {
 impl Election {
     fn new(site: &Site, proposals: usize) -> Self {
         let voters: Vec<Voter> = (1..=VOTERS).map(Voter::new).collect();
-        let ann = site.json(&["keys", "new", "ann", "--ethereum"]);
+        let ann = site.new_key(&["ann", "--ethereum"]);
         let mut members = format!("Ann={}\n", ann["address"].as_str().unwrap());
         for (number, voter) in voters.iter().enumerate() {
             members += &format!("Member {number}={}\n", voter.address());

@@ -26,7 +26,7 @@ fn text(value: &Value) -> &str {
 #[test]
 fn the_host_creates_lists_and_revokes_links() {
     let site = Site::start();
-    site.text(&["keys", "new", "ann"]);
+    site.new_key(&["ann"]);
     let settings = || std::fs::read(site.home().join("site.toml")).unwrap();
     let before = settings();
     let [used, revoked, waiting] = ["Choir", "Band", "Rowers"]
@@ -80,8 +80,8 @@ fn the_host_creates_lists_and_revokes_links() {
 #[test]
 fn names_and_email_addresses_make_a_private_group() {
     let site = Site::start();
-    site.text(&["keys", "new", "ann"]);
-    site.text(&["keys", "new", "bo"]);
+    site.new_key(&["ann"]);
+    site.new_key(&["bo"]);
     let as_ann = "--key ann --me ANN@example.org --currency usd --budget-above 12.50";
     for (more_rows, options, advice) in [
         ("", "--currency USD", "--key NAME --me EMAIL"),

@@ -1,22 +1,18 @@
 //! Who becomes a site's host, and the host's commands.
 
 use folkmoot_chain::keystore::EthereumSigner;
+use harness::browser::Visitor;
+use harness::http;
+use harness::wait::eventually;
 use serde_json::Value;
 
-use super::in_process::Computer;
-use super::site::{Site, Voter, eventually};
+use super::computer::Computer;
+use super::site::{Site, Voter};
 use super::{club, text};
 use crate::cli::harness::{CommandOutput, assert_has};
-use crate::cli::visitor::Visitor;
 
 fn run(site: &Site, line: &str) -> CommandOutput {
     site.run(&Vec::from_iter(line.split(' ')))
-}
-
-fn base_url(site: &Site) -> String {
-    text(&site.started["rpc"])
-        .trim_end_matches("/rpc")
-        .to_owned()
 }
 
 pub(super) fn path_of(link: &str) -> String {
@@ -30,7 +26,7 @@ pub(super) fn first_setup_path(site: &Site) -> String {
 /// Signs in with the wallet of `Voter::new(number)`.
 pub(super) fn signed_in(site: &Site, number: usize) -> Visitor {
     let wallet = EthereumSigner::from_hex(&format!("{number:064x}").into()).unwrap();
-    Visitor::signed_in(&base_url(site), &wallet)
+    Visitor::signed_in(&site.addresses.api, &wallet)
 }
 
 pub(super) fn complete_setup(site: &Site, path: &str, number: usize) -> Visitor {
@@ -46,7 +42,7 @@ fn site_with_address() -> Site {
 
 /// Creates a members-only group whose secretary has the key `ann`.
 fn choir(site: &Site) -> String {
-    site.text(&["keys", "new", "ann"]);
+    site.new_key(&["ann"]);
     let list = "Name;E-mail\nAnn Quill;ann@example.org\nBo Marsh;bo@example.org\n";
     std::fs::write(site.folder.path().join("Choir.csv"), list).unwrap();
     let create = "group create --members-file Choir.csv --key ann --me ann@example.org --json";
@@ -56,8 +52,7 @@ fn choir(site: &Site) -> String {
 #[test]
 fn setup_suggests_the_address_that_a_proxy_reports() {
     let site = Site::start();
-    let url = format!("{}{}", base_url(&site), first_setup_path(&site));
-    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let url = format!("{}{}", site.addresses.api, first_setup_path(&site));
     for (header, value, suggested) in [
         ("host", "vote.example.coop", "https://vote.example.coop\""),
         (
@@ -67,9 +62,9 @@ fn setup_suggests_the_address_that_a_proxy_reports() {
         ),
         ("host", "127.0.0.1:8080", "http://localhost:"),
     ] {
-        let request = reqwest::Client::new().get(&url).header(header, value);
-        let page = runtime.block_on(async { request.send().await?.text().await });
-        assert_has(&page.unwrap(), &[&format!("value=\"{suggested}")]);
+        let request = http::client().get(&url).header(header, value);
+        let (_, page) = http::block_on(http::send(request));
+        assert_has(&page, &[&format!("value=\"{suggested}")]);
     }
 }
 

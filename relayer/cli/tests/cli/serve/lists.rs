@@ -6,7 +6,7 @@ use crate::cli::harness::assert_has;
 #[test]
 fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
     let site = Site::start();
-    site.text(&["keys", "new", "ann"]);
+    site.new_key(&["ann"]);
     let run = |list: &str, line: &str| {
         std::fs::write(site.folder.path().join("list.csv"), list).unwrap();
         site.run(&Vec::from_iter(line.split(' ')))
@@ -40,7 +40,7 @@ fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
     );
     assert_eq!(lines.len(), 2, "{typos}");
 
-    site.text(&["keys", "new", "cy"]);
+    site.new_key(&["cy"]);
     let link = issued["links"][0]["link"].as_str().unwrap();
     site.text(&["invitation", "claim", link, "--key", "cy"]);
     let whole = "Name,Email,Status\nAnn Quill,ann@example.org,\nDi Park,di@example.org,\n\
@@ -70,7 +70,7 @@ fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
 #[test]
 fn an_open_question_stops_an_upload_only_if_the_file_contradicts_the_default() {
     let site = Site::start();
-    site.text(&["keys", "new", "ann"]);
+    site.new_key(&["ann"]);
     let run = |list: &[u8], line: &str| {
         std::fs::write(site.folder.path().join("list"), list).unwrap();
         site.run(&Vec::from_iter(line.split(' ')))

@@ -4,13 +4,14 @@ use std::fs;
 use std::io::{Seek, SeekFrom, Write};
 use std::path::Path;
 
+use harness::browser::Visitor;
+use harness::wait::eventually;
 use serde_json::Value;
 
-use super::site::{Site, Voter, eventually};
+use super::site::{Site, Voter};
 use super::{club, text};
 use crate::cli::barbecue::clubs::{Club, Terminal};
 use crate::cli::harness::{CommandOutput, assert_has, program};
-use crate::cli::visitor::Visitor;
 
 const PAGE: usize = 4096;
 const PAGES: &str = "folkmoot.pages.sqlite";
@@ -63,7 +64,7 @@ fn zero_page(file: &Path, index: usize) {
 
 /// Returns the status of `/readyz` at the operator's address, and one of its checks.
 fn check(site: &Site, name: &str) -> (u16, Value) {
-    let mut operator = Visitor::at(&text(&site.started["admin"]));
+    let mut operator = Visitor::at(&site.addresses.admin);
     let answer = operator.open("/readyz");
     let health: Value = serde_json::from_str(&answer.html).unwrap();
     let mut checks = health["checks"].as_array().into_iter().flatten();
@@ -218,7 +219,7 @@ fn damage_while_running_is_reported_and_a_private_group_stays_private_without_it
     });
     assert_eq!(status, 503);
     assert_has(&text(&databases["remedy"]), &["folkmoot restore"]);
-    let mut operator = Visitor::at(&text(&site.started["admin"]));
+    let mut operator = Visitor::at(&site.addresses.admin);
     let level = r#"folkmoot_health_check_level{check="databases"} 2"#;
     assert_has(&operator.open("/metrics").html, &[level]);
     site.kill();

@@ -3,9 +3,10 @@
 use ::harness::mailbox::Mailbox;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use harness::wait::eventually;
 
 use super::host::{complete_setup, first_setup_path, signed_in};
-use super::site::{Site, eventually};
+use super::site::Site;
 use super::text;
 use crate::cli::harness::{CommandOutput, assert_has};
 

@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
+use harness::browser::Visitor;
+
+use super::club;
 use super::host::{complete_setup, first_setup_path};
 use super::site::{Site, Voter};
-use super::{club, text};
 use crate::cli::harness::assert_has;
-use crate::cli::visitor::Visitor;
 
 const LOSS: &str = "was restored from a backup";
 
@@ -41,7 +42,7 @@ fn a_planned_move_retires_the_old_copy_and_announces_no_loss() {
     );
     assert!(!new.text(&complete_move).contains("is lost"));
     new.restart();
-    let mut same_host = Visitor::at(text(&new.started["rpc"]).trim_end_matches("/rpc"));
+    let mut same_host = Visitor::at(&new.addresses.api);
     same_host.cookies.clone_from(&host.cookies);
     assert_eq!(same_host.open("/host").status, 200);
     assert!(!same_host.open("/").html.contains(LOSS));

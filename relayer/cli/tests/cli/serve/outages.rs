@@ -1,12 +1,13 @@
 //! Decisions that fall due while a site is off.
 
+use harness::browser::Visitor;
+use harness::wait::eventually;
 use serde_json::{Value, json};
 
-use super::in_process::Computer;
-use super::site::{Site, Voter, eventually};
+use super::computer::Computer;
+use super::site::{Site, Voter};
 use super::text;
 use crate::cli::harness::assert_has;
-use crate::cli::visitor::Visitor;
 
 /// A site on which Ann, who has a key in its keystore, belongs to every group.
 struct Groups {
@@ -17,7 +18,7 @@ struct Groups {
 impl Groups {
     fn on_day(day: i64) -> Self {
         let site = Site::start_on(&Computer::on_day(day));
-        let ann = text(&site.json(&["keys", "new", "ann", "--ethereum"])["address"]);
+        let ann = text(&site.new_key(&["ann", "--ethereum"])["address"]);
         Self { site, ann }
     }
 
@@ -62,12 +63,10 @@ impl Groups {
 
     /// Opens a page as Ann, once it shows this text.
     fn page_with(&self, path: &str, wanted: &str) -> Visitor {
-        let mut ann = Visitor::at(text(&self.site.started["rpc"]).trim_end_matches("/rpc"));
+        let mut ann = Visitor::at(&self.site.addresses.api);
         let wallet = self.ann.clone();
         ann.cookies.insert("folkmoot-wallet".to_owned(), wallet);
-        eventually(&format!("{path} shows {wanted:?}"), || {
-            ann.open(path).html.contains(wanted).then_some(())
-        });
+        ann.waits_for(path, wanted);
         ann
     }
 }

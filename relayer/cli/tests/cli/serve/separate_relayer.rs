@@ -1,8 +1,9 @@
 //! `folkmoot relay` on another computer, against a site's chain.
 
+use harness::wait::eventually;
 use tempfile::TempDir;
 
-use super::site::{Site, Voter, eventually};
+use super::site::{Site, Voter};
 use super::{club, text};
 use crate::cli::harness::{CommandOutput, Daemon, assert_has, program};
 

@@ -1,40 +1,19 @@
-//! A site as a child process, and members who vote through its REST API.
+//! A site in a temporary folder, its host's commands, and members who vote through its REST API.
 
 use std::io::{BufRead, BufReader};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
 
 use folkmoot_chain::keystore::EthereumSigner;
+use harness::http;
+use harness::server::{Addresses, SERVE, Server};
+use harness::wait::{self, eventually};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use test_support::program;
-use tokio::runtime::Runtime;
 
-use super::in_process::{Computer, InProcess};
-use crate::cli::harness::{CommandOutput, Daemon, binary};
-
-const FIRST_PAUSE: Duration = Duration::from_millis(50);
-const LONGEST_PAUSE: Duration = Duration::from_millis(400);
-
-/// Polls until `look` returns a value. Panics after a generous timeout.
-///
-/// The pauses grow, because a look often starts a process, which takes CPU time from the site.
-pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let started = Instant::now();
-    let mut pause = FIRST_PAUSE;
-    loop {
-        if let Some(found) = look() {
-            return found;
-        }
-        assert!(
-            started.elapsed().as_secs() < 180,
-            "it never happened that {what}"
-        );
-        std::thread::sleep(pause);
-        pause = LONGEST_PAUSE.min(2 * pause);
-    }
-}
+use super::computer::Computer;
+use crate::cli::harness::{CommandOutput, binary};
 
 /// A member with an Ethereum wallet.
 pub struct Voter(EthereumSigner);
@@ -51,14 +30,14 @@ impl Voter {
 
 pub struct Site {
     /// Comes first, so that it stops before its folder is deleted.
-    in_process: Option<InProcess>,
+    server: Option<Server>,
     pub folder: TempDir,
     /// The program that serves the site and runs its commands.
     pub binary: PathBuf,
+    /// From the latest start, as is `started`.
+    pub addresses: Addresses,
     pub started: Value,
     pub environment: Vec<(&'static str, &'static str)>,
-    process: Option<Daemon>,
-    runtime: Runtime,
     http: reqwest::Client,
 }
 
@@ -89,20 +68,24 @@ impl Site {
 
     pub fn restart_on(&mut self, computer: &Computer) {
         self.kill();
-        let (site, started) = InProcess::start(&self.home(), computer);
-        (self.in_process, self.started) = (Some(site), started);
+        self.attach(computer.serve(&self.home()));
+    }
+
+    fn attach(&mut self, server: Server) {
+        self.addresses = server.addresses.clone();
+        self.started = server.started.clone();
+        self.server = Some(server);
     }
 
     pub fn unstarted(environment: &[(&'static str, &'static str)]) -> Self {
         Self {
-            in_process: None,
+            server: None,
             folder: TempDir::new().unwrap(),
             binary: binary(),
+            addresses: Addresses::default(),
             started: Value::Null,
             environment: environment.to_vec(),
-            process: None,
-            runtime: Runtime::new().unwrap(),
-            http: reqwest::Client::new(),
+            http: http::client(),
         }
     }
 
@@ -122,19 +105,15 @@ impl Site {
     }
 
     pub fn restart_with(&mut self, flags: &[&str]) {
-        let mut command = self.command(&["serve", "--listen", "127.0.0.1:0", "--json"]);
-        let log = std::fs::File::create(self.folder.path().join("log")).unwrap();
-        command
-            .args(flags)
-            .envs(self.environment.clone())
-            .stderr(log);
-        let (process, started) = Daemon::start(command);
-        (self.process, self.started) = (Some(process), started);
+        let mut command = self.command(&SERVE);
+        command.args(flags).envs(self.environment.clone());
+        let log = self.folder.path().join("log");
+        self.attach(Server::start_with(command, &self.home(), &log));
     }
 
     /// Sends SIGTERM, and waits until the site has stopped.
     pub fn stop(&mut self) {
-        self.process.take().unwrap().stop();
+        self.server.take().unwrap().stop();
     }
 
     /// Returns the error with which the site refuses to start. Panics if it starts.
@@ -157,13 +136,12 @@ impl Site {
 
     /// Sends SIGKILL.
     pub fn kill(&mut self) {
-        self.process = None;
-        self.in_process = None;
+        self.server = None;
     }
 
     /// The process, for another thread to kill.
-    pub fn take_process(&mut self) -> Option<Daemon> {
-        self.process.take()
+    pub fn take_process(&mut self) -> Option<Server> {
+        self.server.take()
     }
 
     pub fn log(&self) -> String {
@@ -182,6 +160,11 @@ impl Site {
         self.run(&[arguments, &["--json"]].concat()).json()
     }
 
+    /// Runs `keys new` with the lowest cost of scrypt, which every command that uses the key pays again.
+    pub fn new_key(&self, arguments: &[&str]) -> Value {
+        self.json(&[&["keys", "new", "--work-factor=10"], arguments].concat())
+    }
+
     pub fn funds(&self, group: &str) -> String {
         let treasury = self.json(&["treasury", "show", group]);
         let balance = treasury["sums"][0]["balance"]["amount"].as_str();
@@ -190,12 +173,12 @@ impl Site {
 
     /// Sends a GET, or a POST if there is a body. Returns `None` if the site does not answer.
     pub fn request(&self, path: &str, body: Option<&Value>) -> Option<(u16, Vec<u8>)> {
-        let base = self.started["rpc"].as_str()?.trim_end_matches("/rpc");
+        let base = &self.addresses.api;
         let request = match body {
             Some(body) => self.http.post(format!("{base}{path}")).json(body),
             None => self.http.get(format!("{base}{path}")),
         };
-        self.runtime.block_on(async {
+        http::block_on(async {
             let answer = request.send().await.ok()?;
             Some((answer.status().as_u16(), answer.bytes().await.ok()?.into()))
         })
@@ -208,17 +191,11 @@ impl Site {
 
     /// Gets a path at the address for health checks and metrics.
     pub fn admin(&self, path: &str) -> (u16, String) {
-        let url = format!("{}{path}", self.started["admin"].as_str().unwrap());
-        self.runtime.block_on(async {
-            let answer = self.http.get(url).send().await.unwrap();
-            (answer.status().as_u16(), answer.text().await.unwrap())
-        })
+        http::get(&format!("{}{path}", self.addresses.admin))
     }
 
     pub fn wait_until_ready(&self) {
-        eventually("the site is ready", || {
-            (self.admin("/readyz").0 == 200).then_some(())
-        });
+        wait::until_ready(&self.addresses.admin);
     }
 
     pub fn download(&self, path: &str, name: &str) {

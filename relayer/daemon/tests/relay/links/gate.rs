@@ -46,7 +46,7 @@ impl Gate {
     pub async fn open() -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let http = reqwest::Client::builder().pool_max_idle_per_host(0);
+        let http = harness::http::builder().pool_max_idle_per_host(0);
         let shared = Arc::new(Shared {
             http: http.no_proxy().build().unwrap(),
             mode: watch::Sender::new(Mode::Open),

@@ -1,0 +1,62 @@
+//! A computer whose clocks a test sets.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicI64, Ordering};
+use std::time::Duration;
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_site::ServeOptions;
+use futures::future::BoxFuture;
+use harness::server::Server;
+
+const DAY: i64 = 86_400;
+
+/// The system's clock, plus a number of seconds.
+#[derive(Debug, Default)]
+struct Shifted(AtomicI64);
+
+impl Clock for Shifted {
+    fn now(&self) -> u64 {
+        let shift = self.0.load(Ordering::SeqCst);
+        SystemClock.now().saturating_add_signed(shift)
+    }
+
+    fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {
+        SystemClock.sleep(duration)
+    }
+}
+
+/// A computer's clocks.
+#[derive(Clone, Default)]
+pub struct Computer {
+    wall: Arc<Shifted>,
+    since_boot: Arc<Shifted>,
+}
+
+impl Computer {
+    /// A computer whose date is this many days from today.
+    pub fn on_day(day: i64) -> Self {
+        let computer = Self::default();
+        computer.set_day(day);
+        computer
+    }
+
+    pub fn set_day(&self, day: i64) {
+        self.wall.0.store(day * DAY, Ordering::SeqCst);
+    }
+
+    pub fn sleep_for_days(&self, days: i64) {
+        for clock in [&self.since_boot, &self.wall] {
+            clock.0.fetch_add(days * DAY, Ordering::SeqCst);
+        }
+    }
+
+    /// Starts a site in the test's own process, by these clocks.
+    pub fn serve(&self, home: &Path) -> Server {
+        let Self { wall, since_boot } = self.clone();
+        let mut options = ServeOptions::default();
+        options.since_boot = Some(since_boot);
+        Server::in_process(home, options, wall)
+    }
+}

@@ -6,6 +6,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use flate2::read::GzDecoder;
+use sha2::{Digest, Sha256};
 
 /// A folder of `fixtures/`, which `record` wrote.
 #[derive(Clone)]
@@ -47,8 +48,26 @@ impl Release {
         releases
     }
 
+    pub fn named(commit: &str) -> Self {
+        let mut releases = Self::all().into_iter();
+        releases.find(|release| release.commit == commit).unwrap()
+    }
+
+    /// Returns the releases that have recorded a folder.
+    pub fn all_with(folder: &str) -> Vec<Self> {
+        let mut releases = Self::all();
+        releases.retain(|release| release.has(folder));
+        assert!(!releases.is_empty(), "no release has recorded {folder}");
+        releases
+    }
+
     pub fn has(&self, name: &str) -> bool {
         self.folder.join(name).exists()
+    }
+
+    pub fn has_shipped(&self, wasm: &[u8]) -> bool {
+        let checksum = hex::encode(Sha256::digest(wasm));
+        self.has("wasm.sha256") && self.text("wasm.sha256").contains(&checksum)
     }
 
     /// Lists the files below a folder by the names that [`Release::bytes`] takes.

@@ -113,12 +113,17 @@ open_books() {
   by "$3" books confirm "$1" "$(item "$3" "$1" to_confirm 100000)"
 }
 
-# Joining by a mailed link also subscribes Rosa.
-join_with_card() {
+# Copies the scripts with which the release's pages sign.
+copy_assets() {
   local file
   mkdir assets
   echo '{"type": "module"}' >assets/package.json
   for file in card-code private-key webauthn; do source_of "relayer/pages/assets/$file.js" >"assets/$file.js"; done
+}
+
+# Joining by a mailed link also subscribes Rosa.
+join_with_card() {
+  copy_assets
   node "$here/card.mjs" "$PWD/assets" "$(invitation_of rosa)" >"$kept/town/files/rosa.card"
 }
 

@@ -126,8 +126,8 @@ hold_elections() {
   as ann vote "$trio" 1 yes --json >"$kept/files/ballot-receipt.json"
   skip_days 7
   ballots "$grocery" 4 4 5 4 --blank 4
-  # Four candidates tie for last place.
-  ballots "$club" 1 1 '2 1' '3 1' '4 1' '5 1'
+  # Four candidates tie for last place. Each is on three ballots, which a winner needs since contract 0.4.2.
+  ballots "$club" 1 1 '2 1 3 4' '3 1 4 5' '4 1 5 2' '5 1 2 3'
   skip_days 7
   for key in ann ben; do as "$key" teller count "$grocery" 3 --yes --code-file "$kept/files/$key.code"; done
   await has_status "$grocery" 3 executed

@@ -52,7 +52,7 @@ impl Chain {
 
     pub fn store_group_code(&mut self, checksum: Checksum) -> u64 {
         let code = ContractWrapper::new(
-            group::execute,
+            folkmoot_group::entry::execute,
             group::instantiate,
             folkmoot_group::entry::query,
         )

@@ -76,6 +76,19 @@ fn groups_and_boxes_of_bd93b99e_go_on_after_migrate() {
     });
 }
 
+/// None of the differences that `assert_replays` allows applies to this release.
+#[test]
+fn groups_and_boxes_of_80006bb4_go_on_after_migrate() {
+    for recording in recordings("80006bb4") {
+        let mut chain = Chain::load(&recording);
+        for group in &recording.groups {
+            chain.upgrade(group, chain.code_of(group)).unwrap();
+        }
+        let differences = chain.replay(&recording);
+        assert!(differences.is_empty(), "{}", differences.join("\n"));
+    }
+}
+
 #[test]
 fn migrate_refuses_groups_of_26a1be1_and_changes_nothing() {
     for recording in recordings("26a1be1") {
@@ -170,6 +183,8 @@ fn the_fixtures_fill_every_table() {
         ("6a8c008", "123CILMRSVXabchinpqstuyz"),
         // This release added the tables 0, 4 to 9, and those named by punctuation.
         ("bd93b99e", "!*+-0123456789=@BCGMRSYabcghiklmnpqrstuwyz"),
+        // This release added the tables $%&();<>?[]^{|}~.
+        ("80006bb4", "$%&()*-123456;<=>?@ABCDGILMQRSUVXY[]^abcdeghiklmnpqstuwyz{|}~"),
     ];
     for (release, tables) in releases {
         let mut filled = BTreeSet::new();

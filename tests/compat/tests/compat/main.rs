@@ -2,11 +2,11 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod answers;
-mod browser;
 mod command_line;
 mod installation;
 mod linked;
 mod migrations;
+mod organisations;
 mod release;
 mod rust_items;
 mod rust_program;

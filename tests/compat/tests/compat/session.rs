@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use harness::browser::Browser;
 use regex::Regex;
 use serde::Deserialize;
 use serde_json::Value;
 
 use crate::answers::Compare;
-use crate::browser::Browser;
 use crate::installation::Installation;
 use crate::release::Release;
 
@@ -57,7 +57,7 @@ fn released_files_open_and_give_the_same_answers() {
 #[tokio::main(worker_threads = 2)]
 async fn replay(release: Release) {
     let installation = Installation::start(&release).await;
-    let mut browser = Browser::new(installation.relay.api_url());
+    let mut browser = Browser::anonymous(&installation.relay.api_url());
     let mut breaks = Vec::new();
     for line in release.text("session.jsonl").lines() {
         installation.settle().await;
@@ -65,10 +65,9 @@ async fn replay(release: Release) {
         breaks.extend(step.repeat(&installation, &mut browser).await);
     }
     installation.settle().await;
-    let metrics = Browser::new(installation.relay.admin_url())
-        .open("/metrics")
-        .await;
-    let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.body);
+    let mut operator = Browser::anonymous(&installation.relay.admin_url());
+    let metrics = operator.open("/metrics").await;
+    let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.html);
     breaks.extend(gone.iter().map(|name| format!("metric {name} is gone")));
     installation.stop().await;
     release.assert_kept("session", breaks);
@@ -105,29 +104,32 @@ impl Step {
                 if !body.is_null() {
                     request = request.json(&body);
                 }
-                let (page, route) = (browser.send(request).await, format!("{method} {path}: "));
+                let page = browser.follow(request).await;
+                let route = format!("{method} {path}: ");
                 if page.status != status {
                     return vec![format!(
                         "{route}{} instead of {status}: {}",
-                        page.status, page.body
+                        page.status, page.html
                     )];
                 }
-                compare.differences(&route, &answer, &serde_json::from_str(&page.body).unwrap())
+                compare.differences(&route, &answer, &serde_json::from_str(&page.html).unwrap())
             }
             Self::Page { path, text } => {
                 let page = browser.open(&path).await;
-                let is_shown = page.status == 200 && page.body.contains(&text);
+                let is_shown = page.status == 200 && page.html.contains(&text);
                 Vec::from_iter(
                     (!is_shown).then(|| format!("{path} ({}) lacks {text:?}", page.status)),
                 )
             }
             Self::SignIn { path, key } => {
                 let key = installation.keystore.load(&key.parse().unwrap()).unwrap();
-                browser.sign_in(&path, &key).await;
+                browser.sign_in_with_cosmos(&path, &key).await;
+                browser.shows(200, "");
                 Vec::new()
             }
             Self::Comment { path, text } => {
-                browser.submit(&path, "post", &[("words", &text)]).await;
+                browser.send_to(&path, "post", &[("words", &text)]).await;
+                browser.shows(200, "");
                 Vec::new()
             }
         }

@@ -43,7 +43,9 @@ fn released_environment_variables_are_still_in_the_source() {
         let recorded = release.text("environment.txt");
         let gone = recorded
             .lines()
-            .filter(|name| !source.contains(&format!("\"{name}\"")));
+            .filter(|name| !source.contains(&format!("\"{name}\"")))
+            // The name of a setting's variable is derived, so the source needn't have it.
+            .filter(|name| !is_known(&name.trim_start_matches("FOLKMOOT_").to_lowercase()));
         release.assert_kept("environment", gone.map(|name| format!("{name} is gone")));
     }
 }

@@ -4,11 +4,11 @@ use p256::Scalar;
 use p256::ecdsa::signature::Signer;
 use p256::ecdsa::{Signature, SigningKey};
 use p256::elliptic_curve::PrimeField;
+use reqwest::Method;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::pair::fetch;
-use crate::site::hosted::Hosted;
+use crate::site::hosted::{Hosted, fetch};
 
 const SECRET_LENGTH: usize = 26;
 /// The flags "user present" and "user verified", and a counter of zero.
@@ -41,7 +41,7 @@ pub fn vote_yes(site: &Hosted, code: &str, group: &str, proposal: u64) {
             "/api/v1/groups/{}/proposals/{proposal}/{route}",
             site.group(group)
         );
-        let answer = fetch(site, &path, |request| request.json(body));
+        let answer = fetch(site.request(Method::POST, &path).json(body));
         serde_json::from_str(&answer.unwrap()).unwrap()
     };
     let key = key_of(code);
@@ -50,10 +50,6 @@ pub fn vote_yes(site: &Hosted, code: &str, group: &str, proposal: u64) {
     let form = post("ballot-form", &ballot);
     ballot["revision"] = form["revision"].clone();
     ballot["expires"] = form["expires"].clone();
-    ballot["signature"] = sign(
-        &key,
-        &form["challenge"],
-        &site.home().running().unwrap().url,
-    );
+    ballot["signature"] = sign(&key, &form["challenge"], &site.addresses().url);
     post("ballots", &ballot);
 }

@@ -3,73 +3,24 @@
 mod card;
 mod pair;
 
-use serde::Deserialize;
+use folkmoot_daemon::relay::PROXY_WASM;
+use harness::wait::until_ok;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use self::pair::{Pair, fetch};
-use crate::answers::Compare;
-use crate::site::hosted::{Hosted, eventually};
+use self::pair::Pair;
+use crate::site::hosted::{Hosted, fetch};
+use crate::site::recorded_answers::assert_same_answers;
 
-/// A line of `answers.jsonl`: what the release told a script.
-#[derive(Deserialize)]
-struct Answer {
-    path: String,
-    token: String,
-    answer: Value,
-}
-
-/// Removes the sentences for people, which any release may reword.
-fn remove_wording(answer: &mut Value) {
-    const WORDING: &str = "details heading label left_out missing readers sentences summary unseen";
-    match answer {
-        Value::Array(items) => items.iter_mut().for_each(remove_wording),
-        Value::Object(fields) => {
-            for name in WORDING.split(' ') {
-                fields.remove(name);
-            }
-            fields.values_mut().for_each(remove_wording);
-        }
-        _ => {}
-    }
-}
-
-/// Release 0.1.1 wrongly reported a partner's share as the venture's income. This venture has had no real income.
-fn correct_venture_report(report: &mut Value) {
-    let shares = report["income"].as_i64().unwrap();
-    report["members_money"] = json!(report["members_money"].as_i64().unwrap() + shares);
-    report["income"] = json!(0);
-    report["income_by_source"] = json!([]);
-    for month in report["months"].as_array_mut().unwrap() {
-        month["income"] = json!(0);
-    }
-}
-
-fn assert_same_answers(site: &Hosted) {
-    for line in site.read("answers.jsonl").lines() {
-        let Answer {
-            path,
-            token,
-            mut answer,
-        } = serde_json::from_str(line).unwrap();
-        remove_wording(&mut answer);
-        if path == format!("/api/v1/groups/{}/books/report", site.group("summer")) {
-            correct_venture_report(&mut answer);
-        }
-        eventually(|| {
-            let body = fetch(site, &path, |request| request.bearer_auth(&token))?;
-            let today = serde_json::from_str(&body).unwrap();
-            let differences = Compare::Values.differences(&path, &answer, &today);
-            differences
-                .is_empty()
-                .then_some(())
-                .ok_or(differences.join("\n"))
-        });
-    }
+/// Opens a page with the session that a member had in the release.
+fn open_as(site: &Hosted, member: &str, path: &str) -> Result<String, String> {
+    let cookies = site.read(&format!("files/{member}.cookies"));
+    fetch(site.request(Method::GET, path).header("cookie", cookies))
 }
 
 /// Waits until exactly these amounts, in cents, are left to pay. Then marks them as paid.
 fn pay(site: &Hosted, club: &str, treasurer: &str, cents: &[&str]) {
-    let mut status = eventually(|| {
+    let mut status = until_ok(|| {
         let status = site.json(&format!("books status {club} --key {treasurer}"));
         let payments = status["to_pay"].as_array().unwrap().iter();
         let mut amounts = Vec::from_iter(payments.filter_map(|payment| payment["amount"].as_str()));
@@ -94,7 +45,7 @@ fn assert_subscribers_hear_of(pair: &Pair, title: &str) {
     pair.lake.clock.end_minute();
     let mut received = Vec::new();
     for address in ["rosa@", "sue.news@"] {
-        eventually(|| {
+        until_ok(|| {
             received.extend(pair.mailbox.new_mail());
             let is_expected = |mail: &String| mail.contains(address) && mail.contains(title);
             let found = received.iter().any(is_expected);
@@ -106,17 +57,16 @@ fn assert_subscribers_hear_of(pair: &Pair, title: &str) {
     let mail = received.concat();
     let old_link = pair.town.read("files/rosa.unsubscribe");
     assert!(mail.contains(&old_link), "{mail}");
-    assert!(mail.contains("leave out amounts and payees"), "{mail}");
+    // Only a subscription from 0.1.1 gets mail without amounts.
+    let expected = match pair.town.release.commit.as_str() {
+        "bd93b99e" => "leave out amounts and payees",
+        _ => "Pay $10",
+    };
+    assert!(mail.contains(expected), "{mail}");
     // The release has already sent the news of these.
     for title in ["Assembly", "Barbecue"] {
         assert!(!mail.contains(title), "{mail}");
     }
-}
-
-fn assert_chain_verifies(site: &Hosted) {
-    site.run("site export now.gz");
-    let verified = site.json("verify --chain now.gz files/ballot-receipt.json");
-    assert_eq!(verified["chain"]["state_checked"], true);
 }
 
 #[test]
@@ -125,10 +75,7 @@ fn linked_sites_open_whole_finish_a_joint_payment_and_mail_their_subscribers() {
         let Pair { town, lake, .. } = &pair;
         for (site, member) in [(town, "hugo"), (lake, "sue")] {
             assert_same_answers(site);
-            let cookies = site.read(&format!("files/{member}.cookies"));
-            let page = fetch(site, "/notifications", |request| {
-                request.header("cookie", cookies)
-            });
+            let page = open_as(site, member, "/notifications");
             assert!(
                 page.unwrap()
                     .contains(&format!("{member}.news@example.org"))
@@ -143,7 +90,7 @@ fn linked_sites_open_whole_finish_a_joint_payment_and_mail_their_subscribers() {
         for (site, member) in [(town, "hana"), (lake, "sam")] {
             let status = format!("books status @summer --key {member} --json");
             site.shows(&status, r#""balance":"10000""#);
-            assert_chain_verifies(site);
+            site.assert_chain_verifies("files/ballot-receipt.json");
         }
         assert_subscribers_hear_of(&pair, "Lanterns");
     }
@@ -159,12 +106,10 @@ fn a_voting_card_decides_the_waiting_motion_on_the_day_of_its_meeting() {
         town.reaches("@hikers", 7, "executed");
 
         let path = format!("/groups/{}/proposals/7/record.json", town.group("hikers"));
-        let cookies = town.read("files/hugo.cookies");
-        let record =
-            eventually(|| fetch(town, &path, |request| request.header("cookie", &cookies)));
+        let record = until_ok(|| open_as(town, "hugo", &path));
         std::fs::write(town.path("motion.json"), record).unwrap();
         assert_eq!(town.json("verify motion.json")["files"][0]["good"], true);
-        assert_chain_verifies(town);
+        town.assert_chain_verifies("files/ballot-receipt.json");
     }
 }
 
@@ -178,7 +123,12 @@ fn a_ventures_proxy_keeps_the_current_code_when_its_site_moves_to_a_network() {
         key = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE="
         rpc = "http://127.0.0.1:0""#;
     for mut pair in Pair::all_after_days(0) {
-        for (site, expected) in [(&mut pair.town, 1), (&mut pair.lake, 0)] {
+        let is_current = pair.town.release.has_shipped(PROXY_WASM);
+        // The proxy at the lake keeps the wasm that it was created with.
+        for (site, expected) in [
+            (&mut pair.town, 1),
+            (&mut pair.lake, usize::from(is_current)),
+        ] {
             site.stop();
             std::fs::write(site.path("template.json"), TEMPLATE).unwrap();
             std::fs::write(site.path("validators.toml"), VALIDATORS).unwrap();
@@ -192,9 +142,7 @@ fn a_ventures_proxy_keeps_the_current_code_when_its_site_moves_to_a_network() {
                     .unwrap()
                     .iter()
             };
-            let wasm = json!(cosmwasm_std::Binary::from(
-                folkmoot_daemon::relay::PROXY_WASM
-            ));
+            let wasm = json!(cosmwasm_std::Binary::from(PROXY_WASM));
             let current = list("codes")
                 .find(|code| code["code_bytes"] == wasm)
                 .unwrap();
@@ -206,7 +154,8 @@ fn a_ventures_proxy_keeps_the_current_code_when_its_site_moves_to_a_network() {
                 let mark = hex::encode(folkmoot_api::silence::updated_proxy_key(address));
                 let records = list("contracts")
                     .flat_map(|contract| contract["contract_state"].as_array().unwrap());
-                assert_eq!(records.filter(|record| record["key"] == mark).count(), 1);
+                let marks = records.filter(|record| record["key"] == mark).count();
+                assert_eq!(marks, usize::from(!is_current));
             }
         }
     }

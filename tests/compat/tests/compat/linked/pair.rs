@@ -1,10 +1,7 @@
 //! Runs a release's two linked sites on free ports, with one mail server.
 
-use folkmoot_site::Settings;
 use harness::mailbox::Mailbox;
-use reqwest::{Method, RequestBuilder};
 
-use crate::browser::Browser;
 use crate::release::Release;
 use crate::site::hosted::Hosted;
 
@@ -20,10 +17,7 @@ pub struct Pair {
 impl Pair {
     /// Starts each release's sites this long after their recording.
     pub fn all_after_days(days: u64) -> impl Iterator<Item = Self> {
-        let mut releases = Release::all();
-        releases.retain(|release| release.has("linked"));
-        assert!(!releases.is_empty(), "no linked sites are recorded");
-        releases
+        Release::all_with("linked")
             .into_iter()
             .map(move |release| Self::start(&release, days))
     }
@@ -32,13 +26,14 @@ impl Pair {
         let mailbox = Mailbox::open();
         let start = |folder: &str, partner_url: &str| {
             let mut site = Hosted::of(release.clone(), folder);
-            replace_addresses(&site, partner_url, &mailbox.url);
+            site.use_mailbox(&mailbox);
+            replace_partner_url(&site, partner_url);
             site.start_after_days(days);
             site
         };
         // The town learns the lake's new address from the lake's first message.
         let town = start("linked/town", UNREACHABLE);
-        let lake = start("linked/lake", &town.home().running().unwrap().url);
+        let lake = start("linked/lake", &town.addresses().url);
         Self {
             town,
             lake,
@@ -47,35 +42,9 @@ impl Pair {
     }
 }
 
-/// Keeps a site away from the ports of the recording. It runs before any migration, so the table is the release's own.
-fn replace_addresses(site: &Hosted, partner_url: &str, mail_server: &str) {
-    let mut settings = Settings::read(&site.home()).unwrap();
-    settings.public_url = None;
-    settings.mail_server = Some(mail_server.to_owned());
-    settings.write(&site.home()).unwrap();
+/// Runs before any migration, so the table is the release's own.
+fn replace_partner_url(site: &Hosted, partner_url: &str) {
     let database = rusqlite::Connection::open(site.path("home/folkmoot.sqlite")).unwrap();
     let changed = database.execute("UPDATE links SET partner_url = ?", [partner_url]);
     assert_eq!(changed.unwrap(), 1);
-}
-
-/// Returns the response's body. The request is a POST if `complete` gives it a body.
-#[tokio::main(flavor = "current_thread")]
-pub async fn fetch(
-    site: &Hosted,
-    path: &str,
-    complete: impl FnOnce(RequestBuilder) -> RequestBuilder,
-) -> Result<String, String> {
-    let browser = Browser::new(site.home().running().unwrap().api);
-    let (client, request) = complete(browser.request(Method::GET, path)).build_split();
-    let mut request = request.unwrap();
-    if request.body().is_some() {
-        *request.method_mut() = Method::POST;
-    }
-    let response = client.execute(request).await.unwrap();
-    let status = response.status();
-    let body = response.text().await.unwrap();
-    match status.is_success() {
-        true => Ok(body),
-        false => Err(format!("{path}: {status}: {body}")),
-    }
 }

@@ -46,6 +46,7 @@ mod commons;
 mod contracts;
 mod contracts_6a8c008;
 mod exhaustive;
+mod functions_80006bb4;
 mod functions_bd93b99e;
 mod relayer;
 mod relayer_6a8c008;

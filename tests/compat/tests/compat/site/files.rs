@@ -1,6 +1,8 @@
 //! A release's backup and archive open with their private data.
 
-use super::hosted::{Hosted, eventually};
+use harness::wait::until_ok;
+
+use super::hosted::Hosted;
 use crate::release::files_below;
 
 fn assert_private_data(site: &Hosted) {
@@ -22,8 +24,7 @@ fn a_released_backup_restores() {
         site.start();
         assert_private_data(&site);
         site.shows("books bank-details @grocery --key ben", "DE89");
-        site.run("site export now.gz");
-        site.run("verify --chain now.gz files/order-receipt.json");
+        site.assert_chain_verifies("files/order-receipt.json");
     }
 }
 
@@ -39,7 +40,7 @@ fn a_released_archive_imports_at_a_host_without_the_register() {
         assert!(report.contains("pages.sqlite is missing"), "{report}");
         site.run("site rebuild pages");
         site.start();
-        eventually(|| site.attempt("register import @grocery files/archive.json --key ann"));
+        until_ok(|| site.attempt("register import @grocery files/archive.json --key ann"));
         assert_private_data(&site);
     }
 }

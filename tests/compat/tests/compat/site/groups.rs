@@ -3,17 +3,13 @@
 use cosmwasm_std::Binary;
 use folkmoot_embedded::{BALLOT_BOX_WASM, GROUP_WASM};
 use folkmoot_group::contract::CONTRACT_VERSION;
+use harness::wait::until_ok;
 use serde_json::Value;
 
-use super::hosted::{Hosted, eventually};
+use super::hosted::Hosted;
 use crate::release::repository;
 
 const MEMBERS: [&str; 6] = ["ann", "ben", "cleo", "dan", "eve", "flo"];
-
-fn assert_chain_verifies(site: &Hosted) {
-    site.run("site export now.gz");
-    site.run("verify --chain now.gz");
-}
 
 fn assert_moves_to_a_network(site: &Hosted) {
     let template = repository().join("relayer/cli/tests/cli/network/template.json");
@@ -66,7 +62,7 @@ fn an_open_secret_election_and_an_open_run_off_finish_and_the_site_can_move() {
         assert_eq!(count["totals"], serde_json::json!([4, 2]));
         assert_eq!(count["tracked"], 5);
         site.run("verify --group @club --proposal 6");
-        assert_chain_verifies(&site);
+        site.assert_chain_verifies("");
         site.stop();
         assert_moves_to_a_network(&site);
     }
@@ -87,7 +83,7 @@ fn old_groups_report_the_current_version_and_link_with_a_new_group() {
         let journal =
             rusqlite::Connection::open(site.path("home/folkmoot.journal.sqlite")).unwrap();
         let query = "SELECT count(*) FROM read_models WHERE instr(body, 'folkmoot-group ' || ?)";
-        eventually(|| {
+        until_ok(|| {
             let count: u32 = journal
                 .query_row(query, [CONTRACT_VERSION], |row| row.get(0))
                 .unwrap();
@@ -110,7 +106,7 @@ fn old_groups_report_the_current_version_and_link_with_a_new_group() {
         }
         site.reaches("@club", 7, "executed");
         site.shows(&format!("seat list {joint} --json"), "\"linked\"");
-        assert_chain_verifies(&site);
+        site.assert_chain_verifies("");
     }
 }
 

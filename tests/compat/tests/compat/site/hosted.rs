@@ -3,71 +3,56 @@
 use std::path::PathBuf;
 use std::process::Output;
 use std::sync::Arc;
-use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::config::Home;
-use folkmoot_site::{Contracts, ServeOptions, Site, SiteHome};
+use folkmoot_site::{ServeOptions, Settings, SiteHome};
+use harness::http;
+use harness::mailbox::Mailbox;
+use harness::server::{Addresses, Server};
+use harness::wait::{until_ok, until_ready};
+use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
-use sha2::{Digest, Sha256};
 use tempfile::TempDir;
-use tokio::sync::oneshot;
 
 use crate::installation::{RecordedClock, program, unpack};
 use crate::release::Release;
-
-const PATIENCE: Duration = Duration::from_secs(120);
 
 /// In a command line, a word such as `@grocery` stands for that group of `facts.json`.
 pub struct Hosted {
     pub release: Release,
     facts: Value,
     pub clock: Arc<RecordedClock>,
-    server: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
+    /// Comes before `folder`, so that the site stops before its files are deleted.
+    server: Option<Server>,
     folder: TempDir,
 }
 
-/// Polls until `look` succeeds, and panics with its last error if it never does.
-#[track_caller]
-pub fn eventually<T>(mut look: impl FnMut() -> Result<T, String>) -> T {
-    let started = Instant::now();
-    loop {
-        match look() {
-            Ok(found) => return found,
-            Err(reason) => assert!(started.elapsed() < PATIENCE, "{reason}"),
-        }
-        std::thread::sleep(Duration::from_millis(300));
+/// Returns the body of a successful response.
+pub fn fetch(request: RequestBuilder) -> Result<String, String> {
+    match http::block_on(http::send(request)) {
+        (200..300, body) => Ok(body),
+        (status, body) => Err(format!("{status}: {body}")),
     }
 }
 
 impl Hosted {
     /// Returns a stopped site for each release that could run one.
     pub fn all() -> Vec<Self> {
-        let releases = Release::all()
-            .into_iter()
-            .filter(|release| release.has("site"));
-        let sites: Vec<Self> = releases.map(|release| Self::of(release, "site")).collect();
-        assert!(!sites.is_empty(), "no site is recorded");
-        sites
+        let releases = Release::all_with("site").into_iter();
+        releases.map(|release| Self::of(release, "site")).collect()
     }
 
     /// Returns the sites whose first start upgrades their contracts.
     pub fn with_older_contracts() -> Vec<Self> {
-        let current = hex::encode(Sha256::digest(folkmoot_embedded::GROUP_WASM));
         let mut sites = Self::all();
-        sites.retain(|Self { release, .. }| {
-            !release.has("wasm.sha256") || !release.text("wasm.sha256").contains(&current)
-        });
+        sites.retain(|site| !site.release.has_shipped(folkmoot_embedded::GROUP_WASM));
         sites
     }
 
     /// Returns one release's site, for a test of something that only that release stored.
     pub fn of_release(commit: &str) -> Self {
-        let release = Release::all()
-            .into_iter()
-            .find(|release| release.commit == commit);
-        Self::of(release.unwrap(), "site")
+        Self::of(Release::named(commit), "site")
     }
 
     pub fn of(release: Release, source: &str) -> Self {
@@ -106,19 +91,28 @@ impl Hosted {
         self.facts[name].as_str().unwrap()
     }
 
+    /// Keeps the site away from the address and the mail server of the recording.
+    pub fn use_mailbox(&self, mailbox: &Mailbox) {
+        let mut settings = Settings::read(&self.home()).unwrap();
+        settings.public_url = None;
+        settings.mail_server = Some(mailbox.url.clone());
+        settings.write(&self.home()).unwrap();
+    }
+
     pub fn start(&mut self) {
-        let (stop, stopped) = oneshot::channel();
-        let (ready, is_ready) = std::sync::mpsc::channel();
-        let home = self.home();
-        let clock = Arc::clone(&self.clock);
-        let thread = std::thread::Builder::new().stack_size(16 << 20);
-        let thread = thread
-            .spawn(move || serve(home, clock, ready, stopped))
-            .unwrap();
-        is_ready.recv().unwrap();
-        self.server = Some((stop, thread));
-        let admin = self.home().running().unwrap().admin;
-        eventually(|| check_ready(&admin));
+        let mut options = ServeOptions::default();
+        options.trust_clock = true;
+        let server = Server::in_process(&self.path("home"), options, self.clock.clone());
+        until_ready(&server.addresses.admin);
+        self.server = Some(server);
+    }
+
+    pub fn addresses(&self) -> &Addresses {
+        &self.server.as_ref().unwrap().addresses
+    }
+
+    pub fn request(&self, method: Method, path: &str) -> RequestBuilder {
+        http::client().request(method, format!("{}{path}", self.addresses().api))
     }
 
     pub fn start_after_days(&mut self, days: u64) {
@@ -127,10 +121,7 @@ impl Hosted {
     }
 
     pub fn stop(&mut self) {
-        if let Some((stop, thread)) = self.server.take() {
-            drop(stop);
-            assert!(thread.join().is_ok() || std::thread::panicking());
-        }
+        self.server = None;
     }
 
     /// Restarts the site later, and makes a block with the new time.
@@ -178,7 +169,7 @@ impl Hosted {
     /// Waits until a command prints `part`.
     #[track_caller]
     pub fn shows(&self, line: &str, part: &str) {
-        eventually(|| {
+        until_ok(|| {
             let printed = self.attempt(line)?;
             printed
                 .contains(part)
@@ -187,52 +178,21 @@ impl Hosted {
         });
     }
 
+    /// Replays the whole chain, and checks its state and any receipts.
+    #[track_caller]
+    pub fn assert_chain_verifies(&self, receipts: &str) {
+        self.run("site export now.gz");
+        let verified = self.json(format!("verify --chain now.gz {receipts}").trim_end());
+        assert_eq!(verified["chain"]["state_checked"], true);
+    }
+
     #[track_caller]
     pub fn reaches(&self, group: &str, proposal: u64, status: &str) {
-        eventually(|| {
+        until_ok(|| {
             let shown = self.json(&format!("group show {group} --proposal {proposal}"));
             (shown["proposal"]["status"] == status)
                 .then_some(())
                 .ok_or(shown.to_string())
         });
     }
-}
-
-impl Drop for Hosted {
-    fn drop(&mut self) {
-        self.stop();
-    }
-}
-
-#[tokio::main(worker_threads = 2)]
-async fn serve(
-    home: SiteHome,
-    clock: Arc<RecordedClock>,
-    ready: std::sync::mpsc::Sender<()>,
-    stopped: oneshot::Receiver<()>,
-) {
-    let contracts = Contracts {
-        group: folkmoot_embedded::group_code(),
-        ballot_box: folkmoot_embedded::ballot_box_code(),
-        group_wasm: folkmoot_embedded::GROUP_WASM,
-        ballot_box_wasm: folkmoot_embedded::BALLOT_BOX_WASM,
-    };
-    let mut options = ServeOptions::default();
-    options.listen = Some(([127, 0, 0, 1], 0).into());
-    options.trust_clock = true;
-    let site = Site::start_with_clock(home, &options, &contracts, Some(clock))
-        .await
-        .unwrap();
-    ready.send(()).unwrap();
-    site.run(async { stopped.await.unwrap_or_default() })
-        .await
-        .unwrap();
-}
-
-#[tokio::main(flavor = "current_thread")]
-async fn check_ready(admin: &str) -> Result<(), String> {
-    let page = crate::browser::Browser::new(admin.to_owned())
-        .open("/readyz")
-        .await;
-    (page.status == 200).then_some(()).ok_or(page.body)
 }

@@ -4,6 +4,7 @@ mod files;
 mod groups;
 pub mod hosted;
 mod interpreter;
+pub mod recorded_answers;
 mod requests;
 mod texts;
 mod verification;

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use folkmoot_chain::keystore::Keystore;
+use harness::http;
+use harness::wait::until_ok;
 use regex::Regex;
 use serde::Deserialize;
 use serde_json::Value;
-use tokio::runtime::Runtime;
 
-use super::hosted::{Hosted, eventually};
+use super::hosted::Hosted;
 use crate::answers::Compare;
 
 /// The fields that identify a text to sign: for signing in, and for bank details.
@@ -53,14 +54,14 @@ struct Client {
 
 #[test]
 fn the_requests_of_released_commands_get_the_same_answers() {
-    let runtime = Runtime::new().unwrap();
     for mut site in Hosted::all() {
         site.start();
-        let http = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none());
+        // Each redirect is a recorded exchange of its own.
+        let builder = http::builder().redirect(reqwest::redirect::Policy::none());
         let passphrase = site.home().passphrase(None).unwrap().unwrap();
         let client = Client {
-            http: http.no_proxy().build().unwrap(),
-            origin: site.home().running().unwrap().api,
+            http: builder.build().unwrap(),
+            origin: site.addresses().api.clone(),
             keystore: Keystore::open(site.path("home/keys").as_path(), passphrase).unwrap(),
         };
         for line in site.release.text("site/requests.jsonl").lines() {
@@ -70,9 +71,9 @@ fn the_requests_of_released_commands_get_the_same_answers() {
                 .cookies
                 .extend(command.exchanges[0].headers.get("cookie").cloned());
             for exchange in &command.exchanges {
-                let mut send = || runtime.block_on(client.repeat(&command, exchange, &mut session));
+                let mut send = || http::block_on(client.repeat(&command, exchange, &mut session));
                 match exchange.method.as_str() {
-                    "GET" => eventually(send),
+                    "GET" => until_ok(send),
                     _ => send().unwrap(),
                 }
             }

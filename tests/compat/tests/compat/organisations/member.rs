@@ -1,0 +1,68 @@
+//! A member who signs in with the passkey that they used in the release.
+
+use harness::browser::Browser;
+use harness::http::block_on;
+use harness::keys::key_of;
+use serde_json::{Value, json};
+
+use crate::site::hosted::Hosted;
+
+/// A group is named as in `facts.json`.
+pub struct Member<'a> {
+    site: &'a Hosted,
+    browser: Browser,
+}
+
+impl<'a> Member<'a> {
+    pub fn signed_in(site: &'a Hosted, name: &'static str) -> Self {
+        let mut browser = block_on(Browser::at(site.addresses().url.clone(), name));
+        block_on(browser.sign_in("/my-data"));
+        Self { site, browser }
+    }
+
+    fn path(&self, group: &str, route: &str) -> String {
+        format!("/api/v1/groups/{}/{route}", self.site.group(group))
+    }
+
+    #[track_caller]
+    pub fn get(&self, group: &str, route: &str) -> Value {
+        let (status, answer) = block_on(self.browser.api_get(&self.path(group, route)));
+        assert_eq!(status, 200, "{route}: {answer}");
+        answer
+    }
+
+    #[track_caller]
+    pub fn items(&self, group: &str, route: &str) -> Vec<Value> {
+        serde_json::from_value(self.get(group, route)["items"].take()).unwrap()
+    }
+
+    /// Returns some fields of each item, as sorted lines such as `Hikers, delegate`. Absent fields are left out.
+    #[track_caller]
+    pub fn lines(&self, group: &str, route: &str, fields: &[&str]) -> Vec<String> {
+        let mut lines = Vec::new();
+        for item in self.items(group, route) {
+            let values = fields.iter().filter_map(|field| item.get(field));
+            let cells = Vec::from_iter(values.map(|value| value.to_string().replace('"', "")));
+            lines.push(cells.join(", "));
+        }
+        lines.sort();
+        lines
+    }
+
+    #[track_caller]
+    pub fn post(&self, group: &str, route: &str, body: &Value) -> Value {
+        let (status, answer) = block_on(self.browser.api_post(&self.path(group, route), body));
+        assert!(status < 300, "{route}: {answer}");
+        answer
+    }
+
+    pub fn vote_yes(&self, group: &str, proposal: u64) {
+        let name = self.browser.name();
+        let mut ballot = json!({ "wallet": key_of(name), "choice": "yes" });
+        let form = self.post(group, &format!("proposals/{proposal}/ballot-form"), &ballot);
+        ballot["revision"] = form["revision"].clone();
+        ballot["expires"] = form["expires"].clone();
+        ballot["signature"] = self.browser.sign_as(name, form["text"].as_str().unwrap());
+        self.post(group, &format!("proposals/{proposal}/ballots"), &ballot);
+    }
+}

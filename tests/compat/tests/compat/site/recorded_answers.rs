@@ -1,0 +1,72 @@
+//! Asks today's site what a script asked the release, with the same token.
+
+use harness::wait::until_ok;
+use reqwest::Method;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::hosted::{Hosted, fetch};
+use crate::answers::Compare;
+
+/// A line of `answers.jsonl`: what the release told a script.
+#[derive(Deserialize)]
+struct Answer {
+    path: String,
+    token: String,
+    answer: Value,
+}
+
+/// Removes the sentences for people, which any release may reword.
+fn remove_wording(answer: &mut Value) {
+    const WORDING: &str =
+        "heading label left_out missing progress readers sentences summary table unseen";
+    match answer {
+        Value::Array(items) => items.iter_mut().for_each(remove_wording),
+        Value::Object(fields) => {
+            for name in WORDING.split(' ') {
+                fields.remove(name);
+            }
+            // A single text of this name is a bank account.
+            fields.retain(|name, value| name != "details" || value.is_string());
+            fields.values_mut().for_each(remove_wording);
+        }
+        _ => {}
+    }
+}
+
+/// Release 0.1.1 wrongly reported a partner's share as the venture's income. This venture has had no real income.
+fn correct_venture_report(report: &mut Value) {
+    let shares = report["income"].as_i64().unwrap();
+    report["members_money"] = json!(report["members_money"].as_i64().unwrap() + shares);
+    report["income"] = json!(0);
+    report["income_by_source"] = json!([]);
+    for month in report["months"].as_array_mut().unwrap() {
+        month["income"] = json!(0);
+    }
+}
+
+pub fn assert_same_answers(site: &Hosted) {
+    for line in site.read("answers.jsonl").lines() {
+        let Answer {
+            path,
+            token,
+            mut answer,
+        } = serde_json::from_str(line).unwrap();
+        remove_wording(&mut answer);
+        if site.release.commit == "bd93b99e"
+            && path == format!("/api/v1/groups/{}/books/report", site.group("summer"))
+        {
+            correct_venture_report(&mut answer);
+        }
+        until_ok(|| {
+            let request = site.request(Method::GET, &path).bearer_auth(&token);
+            let body = fetch(request).map_err(|error| format!("{path}: {error}"))?;
+            let today = serde_json::from_str(&body).unwrap();
+            let differences = Compare::Values.differences(&path, &answer, &today);
+            differences
+                .is_empty()
+                .then_some(())
+                .ok_or(differences.join("\n"))
+        });
+    }
+}

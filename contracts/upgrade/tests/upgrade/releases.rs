@@ -184,7 +184,10 @@ fn the_fixtures_fill_every_table() {
         // This release added the tables 0, 4 to 9, and those named by punctuation.
         ("bd93b99e", "!*+-0123456789=@BCGMRSYabcghiklmnpqrstuwyz"),
         // This release added the tables $%&();<>?[]^{|}~.
-        ("80006bb4", "$%&()*-123456;<=>?@ABCDGILMQRSUVXY[]^abcdeghiklmnpqstuwyz{|}~"),
+        (
+            "80006bb4",
+            "$%&()*-123456;<=>?@ABCDGILMQRSUVXY[]^abcdeghiklmnpqstuwyz{|}~",
+        ),
     ];
     for (release, tables) in releases {
         let mut filled = BTreeSet::new();

@@ -10,12 +10,12 @@ use folkmoot_journal::Group;
 use folkmoot_presets::Setting;
 use folkmoot_rules::{Rule, Seconds};
 use folkmoot_services::committees;
+use folkmoot_services::rules::{JointRule, ordinary_rule};
 use folkmoot_words::say;
 
 use crate::books::fund::{pool, round_note};
 use crate::request::RequestContext;
 use crate::rules::charter::amended;
-use crate::rules::joint_rule::{JointRule, ordinary_rule};
 use crate::ui::{Form, rfc3339};
 
 const MEMBERS: &str = "committee";

@@ -1,18 +1,17 @@
 //! Builds a complete group from the wizard's answers: its rules, its officers and the drafts of its books.
 
 use folkmoot_api::books;
-use folkmoot_api::charter::{CharterSpec, Filling};
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::limits::{MAX_PLACES, MAX_TERM_SECONDS};
 use folkmoot_api::msg::Standing;
-use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_presets::DUES_FEDERATION;
-use folkmoot_presets::officers::{self, Offices};
+use folkmoot_presets::officers;
 use folkmoot_rules::Seconds;
 use folkmoot_services::books::opening::OpeningMoney;
-use folkmoot_services::founding::{Listed, NewGroup, Setup};
+use folkmoot_services::founding::{FounderChoices, Listed, NewGroup, Setup};
 use folkmoot_services::rules::Rulebook;
 
-use super::group_fields;
+use super::group_fields::{self, ElectionBallots};
 use super::officer_rows::{OfficerRows, TERM_SLACK};
 use super::people::FoundingMembers;
 use super::stage::Mode;
@@ -50,8 +49,8 @@ impl Draft {
     pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<Self> {
         let req = form.req;
         let (mut group, rows) = group_fields::read(form, mode)?;
-        if !mode.is_released && !is_federation(form) {
-            add_offices(&mut group.group.charter, !form.raw("rotation").is_empty());
+        if !mode.is_released {
+            choices(form).add_offices(&mut group.group.charter);
         }
         if !mode.is_complete() {
             return Some(Self {
@@ -115,9 +114,6 @@ impl Complete {
                 .any(|person| person.joined_on.is_some() || person.share != 0 || person.owed != 0);
         }
         Setup {
-            special_rules: Some(self.rules.special.clone())
-                .filter(|rules| *rules != SpecialRules::default()),
-            meetings: self.rules.meetings,
             federation_voters: self.federation_voters,
             people: self
                 .members
@@ -126,26 +122,16 @@ impl Complete {
                 .map(|member| member.details.clone())
                 .collect(),
             money,
+            ..Setup::with_rules(&self.rules)
         }
     }
 }
 
-/// A preset whose offices rotate already keeps the lengths of their turns.
-fn add_offices(charter: &mut CharterSpec, rotation: bool) {
-    let names = [officers::CHAIR, officers::SECRETARY, officers::TREASURER];
-    let rotates = |name| {
-        charter
-            .role(name)
-            .is_some_and(|role| role.filling == Filling::Rotation)
-    };
-    if !(rotation && names.into_iter().all(rotates)) {
-        officers::add_offices(
-            charter,
-            Offices {
-                board: None,
-                rotation,
-            },
-        );
+fn choices(form: &Form<'_>) -> FounderChoices {
+    FounderChoices {
+        is_federation: is_federation(form),
+        rotation: !form.raw("rotation").is_empty(),
+        secret_elections: form.raw("election-ballots") == ElectionBallots::Secret.as_str(),
     }
 }
 
@@ -155,19 +141,13 @@ fn report(form: &mut Form<'_>, name: &'static str, error: String) {
     form.add_error(name, error);
 }
 
-/// Lets the first meeting decide and elect. The ballot box can't count groups, so a federation has no elections.
+/// Elections need a chain on which the site can deploy the ballot box.
 fn base_rules(form: &Form<'_>, charter: &CharterSpec) -> Rulebook {
-    let usual = officers::set_up(charter);
-    let has_people = !is_federation(form);
-    let mut bylaws = officers::bylaws(charter, "");
-    bylaws.secret_elections =
-        form.raw("election-ballots") == group_fields::ElectionBallots::Secret.as_str();
-    Rulebook {
-        charter: charter.clone(),
-        special: usual.special_rules.unwrap_or_default(),
-        meetings: usual.meetings.filter(|_| has_people),
-        bylaws: (has_people && form.req.site.intake.chain().is_some()).then_some(bylaws),
+    let mut rules = choices(form).rules(charter);
+    if form.req.site.intake.chain().is_none() {
+        rules.bylaws = None;
     }
+    rules
 }
 
 /// Gives each office a place for every holder, and a term of as many years as the latest of them has left.

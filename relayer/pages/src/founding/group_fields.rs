@@ -12,13 +12,13 @@ use folkmoot_presets::{Adjustment, DUES_FEDERATION, Setting, deciding, default_b
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_services::founding::{Listed, NewGroup};
 use folkmoot_services::query::simplified;
+use folkmoot_services::rules::JointRule;
 use folkmoot_words::{Language, Words, say};
 use iso_currency::Currency;
 
 use super::stage::{Mode, Stage};
 use crate::register::{Privacy, Profile};
 use crate::rules::charter::JOINT_PRESETS;
-use crate::rules::joint_rule::JointRule;
 use crate::ui::{Control, Form, People};
 
 /// The currencies that the wizard offers first.

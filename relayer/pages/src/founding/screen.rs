@@ -3,6 +3,8 @@
 use askama::Template;
 use folkmoot_presets::Preset;
 use folkmoot_services::books::accounts::Frequency;
+use folkmoot_services::founding::DEFAULT_PRIVACY;
+use folkmoot_services::rules::JointRule;
 use folkmoot_words::say;
 
 use super::draft;
@@ -14,7 +16,6 @@ use super::summary::Summary;
 use crate::books::opening::usual_first_day;
 use crate::register::Privacy;
 use crate::request::RequestContext;
-use crate::rules::joint_rule::JointRule;
 use crate::rules::table::RulesTable;
 use crate::ui::{AnsweredList, Form, ListQuestions};
 
@@ -76,10 +77,10 @@ impl Screen<'_> {
         let default = match name {
             // The other partners have to read a partner's pages, and its founder needn't be a member.
             "privacy" if self.mode.is_partner => Privacy::Names.as_str(),
-            "privacy" => Privacy::Members.as_str(),
+            "privacy" => DEFAULT_PRIVACY.as_str(),
             "election-ballots" => ElectionBallots::Open.as_str(),
             "dues-every" => Frequency::Year.as_str(),
-            "joint-rule" => JointRule::Ordinary.as_str(),
+            "joint-rule" => JointRule::default().as_str(),
             _ if self.req.site.host.get().is_some() && !self.req.posted.contains_key("preset") => {
                 "EUR"
             }
@@ -100,7 +101,7 @@ impl Screen<'_> {
         self.has_adjustments()
             || !self.value("heir").is_empty()
             || !self.value("rotation").is_empty()
-            || !self.is_chosen("joint-rule", JointRule::Ordinary.as_str())
+            || !self.is_chosen("joint-rule", JointRule::default().as_str())
             || !self.is_chosen("election-ballots", ElectionBallots::Open.as_str())
     }
 

@@ -9,8 +9,8 @@ use folkmoot_presets::{House, Preset, Setting};
 use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::ReviewMode;
 use folkmoot_services::oversight::{action_kinds, add_stage, rules_to_amend};
+use folkmoot_services::rules::JointRule;
 
-use super::joint_rule::JointRule;
 use crate::ui::Form;
 
 /// The presets for groups whose members are groups.

@@ -6,11 +6,11 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_presets::{Adjustment, deciding};
 use folkmoot_rules::{Preset, Ratio, Rule, Seconds};
+use folkmoot_services::rules::{JointRule, ordinary_rule};
 use folkmoot_services::ventures::voting_time;
 use folkmoot_words::{Words, say};
 
 use super::charter::amended;
-use super::joint_rule::{JointRule, ordinary_rule};
 use crate::request::RequestContext;
 use crate::ui::{Form, Layout};
 

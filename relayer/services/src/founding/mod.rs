@@ -7,6 +7,7 @@
 
 pub mod absent;
 mod checklist;
+mod defaults;
 mod invitees;
 mod joining_dates;
 pub mod links;
@@ -21,6 +22,7 @@ mod setup;
 mod types;
 
 pub use checklist::checklist;
+pub use defaults::{DEFAULT_PRIVACY, FounderChoices};
 pub(crate) use invitees::SHUFFLED_SALT_PREFIX;
 pub use invitees::{FOUNDER_LIST, NewList, Person, check_people, founder_email};
 pub(crate) use invitees::{check_length, check_name};

@@ -5,22 +5,23 @@ use folkmoot_api::charter::{CharterSpec, Covers};
 use folkmoot_presets::Adjustment;
 use folkmoot_rules::Rule;
 
-#[derive(Clone, Copy)]
-pub(crate) enum JointRule {
+#[derive(Clone, Copy, Default)]
+pub enum JointRule {
+    #[default]
     Ordinary,
     TwoThirds,
     ThreeQuarters,
 }
 
 /// Returns the rule for the group's everyday decisions.
-pub(crate) fn ordinary_rule(charter: &CharterSpec) -> Option<Rule> {
+pub fn ordinary_rule(charter: &CharterSpec) -> Option<Rule> {
     Some(charter.procedures.last()?.round()?.rule)
 }
 
 impl JointRule {
-    pub(crate) const ALL: [Self; 3] = [Self::Ordinary, Self::TwoThirds, Self::ThreeQuarters];
+    pub const ALL: [Self; 3] = [Self::Ordinary, Self::TwoThirds, Self::ThreeQuarters];
 
-    pub(crate) const fn as_str(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::Ordinary => "ordinary",
             Self::TwoThirds => "two-thirds",
@@ -29,7 +30,7 @@ impl JointRule {
     }
 
     /// Changes a preset's charter. The vote takes no longer than before: under a consent rule, a block is a No at once.
-    pub(crate) fn apply(self, charter: &mut CharterSpec) {
+    pub fn apply(self, charter: &mut CharterSpec) {
         let rule = match self {
             // An oversight group ratifies by this rule, and its preset has chosen it to match the rule for a veto.
             Self::Ordinary if has_veto_procedure(charter) => return,

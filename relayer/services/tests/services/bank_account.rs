@@ -5,6 +5,7 @@ use folkmoot_services::books::bank_account::{self, BankAccounts};
 use folkmoot_services::books::{self, DuesTerms};
 use folkmoot_services::{Caller, Context, Error, restores};
 use folkmoot_wallets::normalize_text_signature;
+use harness::club::NewClub;
 use harness::keys::Passkey;
 use serde_json::{Value, json};
 
@@ -25,6 +26,12 @@ fn dues(details: &str) -> Value {
 impl Club {
     async fn new() -> Self {
         let (site, address) = Box::pin(DefaultSite::with_club()).await;
+        Self { site, address }
+    }
+
+    /// Returns a club in which every member may enter an account.
+    async fn without_treasurer() -> Self {
+        let (site, address) = Box::pin(DefaultSite::with_vacant_offices()).await;
         Self { site, address }
     }
 
@@ -128,7 +135,7 @@ async fn a_first_account_serves_only_dues_until_a_second_member_signs() {
     club.sign("Hedy", &id).await.unwrap();
     assert_eq!(club.shown_after(0).await, "First");
     for unchanged in ["", " First\n"] {
-        let terms = club.set_dues("Hugo", unchanged).await;
+        let terms = club.set_dues("Hana", unchanged).await;
         assert_eq!(
             (terms.bank_details.as_str(), terms.bank_warning),
             ("First", None)
@@ -139,18 +146,18 @@ async fn a_first_account_serves_only_dues_until_a_second_member_signs() {
 #[tokio::test]
 async fn a_change_waits_seven_days_after_its_second_signature() {
     let club = Club::with_account().await;
-    assert_eq!(club.set_dues("Hedy", "Second").await.bank_details, "First");
+    assert_eq!(club.set_dues("Hana", "Second").await.bank_details, "First");
     let id = club.accounts().await.change.unwrap().id;
-    club.sign("Hedy", &id).await.unwrap();
+    club.sign("Hana", &id).await.unwrap();
     assert_eq!(club.shown_after(60).await, "First");
     club.sign("Hugo", &id).await.unwrap();
     assert_eq!(
-        club.request("Hedy", "Third").await.unwrap_err().code,
+        club.request("Hana", "Third").await.unwrap_err().code,
         "bank-account-changing"
     );
     assert_eq!(club.shown_after(6).await, "First");
     assert_eq!(club.shown_after(1).await, "Second");
-    assert!(club.object("Hana", &id).await.is_err());
+    assert!(club.object("Hedy", &id).await.is_err());
     assert!(
         club.set_dues("Hana", "")
             .await
@@ -215,7 +222,7 @@ async fn a_withdrawn_change_leaves_no_signature_behind() {
 
 #[tokio::test]
 async fn objecting_to_a_first_account_does_not_let_another_apply_at_once() {
-    let club = Club::new().await;
+    let club = Club::without_treasurer().await;
     let id = club.request("Hana", "First").await.unwrap();
     club.object("Hedy", &id).await.unwrap();
     club.withdraw("Hedy", &id).await.unwrap();
@@ -226,7 +233,8 @@ async fn objecting_to_a_first_account_does_not_let_another_apply_at_once() {
 async fn one_member_suffices_alone_and_after_fourteen_days_in_a_pair() {
     let mut club = Club::new().await;
     for (name, size, days) in [("Solo", 1, 7), ("Pair", 2, 21)] {
-        club.address = Box::pin(club.site.add_club_of_size(name, &HIKERS, size)).await;
+        let small = NewClub::new(name, &HIKERS).without_officers();
+        club.address = Box::pin(club.site.found(&small, size)).await;
         let id = club.request("Hana", "First").await.unwrap();
         club.sign("Hana", &id).await.unwrap();
         assert_eq!(club.accounts().await.is_confirmed, size == 1);
@@ -243,7 +251,7 @@ async fn one_member_suffices_alone_and_after_fourteen_days_in_a_pair() {
 
 #[tokio::test]
 async fn the_account_that_the_last_release_kept_with_the_dues_stays_unconfirmed() {
-    let club = Club::new().await;
+    let club = Club::without_treasurer().await;
     let stored = json!({ "rates": [dues("")["rate"]], "bank_details": "Old", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
     let visit = club.site.visit("Hana").await;
     let insert = sqlx::query("INSERT INTO books_settings VALUES ($1, 'dues', $2)");

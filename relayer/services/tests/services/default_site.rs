@@ -9,21 +9,23 @@
 mod founding;
 mod money;
 mod relayer;
+mod setup;
 mod signing;
 mod ventures;
 
+use folkmoot_database::Source;
+use harness::club::NewClub;
+pub use harness::club::{HIKERS, SWIMMERS};
 use harness::keys::Passkey;
 use harness::world::World;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use self::relayer::Relayer;
+pub use self::setup::Setup;
 use crate::site::{Site, Visit};
 
 const ORIGIN: &str = "https://clubs.example.org";
-
-pub const HIKERS: [&str; 3] = ["Hana", "Hugo", "Hedy"];
-pub const SWIMMERS: [&str; 3] = ["Sam", "Sue", "Sol"];
 
 pub struct DefaultSite {
     relayer: Relayer,
@@ -37,16 +39,39 @@ pub fn input<T: DeserializeOwned>(json: Value) -> T {
 }
 
 impl DefaultSite {
-    /// Returns a site with a club of the [`HIKERS`], and the club's address.
-    pub async fn with_club() -> (Self, String) {
-        let world = World::with(&["carrier"]).await;
-        let site = Self {
+    /// Starts a site without groups.
+    pub async fn empty() -> Self {
+        Self::in_world(World::with(&["carrier"]).await).await
+    }
+
+    async fn in_world(world: World) -> Self {
+        let database = Source::File(world.folder.path().join("services.db"));
+        Self {
             relayer: Relayer::start(&world).await,
-            site: Site::new(&world, &[]).await,
+            site: Site::with_database(&world, &[], database).await,
             world,
+        }
+    }
+
+    /// Returns a site with a club of the [`HIKERS`], and the club's address. Hana is its treasurer and secretary, and Hedy
+    /// its chair.
+    pub async fn with_club() -> (Self, String) {
+        static SETUP: Setup<1> = Setup::new();
+        let build = async || {
+            let site = Self::empty().await;
+            let club = site.add_club("Hikers", &HIKERS).await;
+            (site, [club])
         };
-        let club = site.add_club("Hikers", &HIKERS).await;
+        let (site, [club]) = SETUP.copy(build).await;
         (site, club)
+    }
+
+    /// Like [`Self::with_club`], but the founder has named no officers. Every member may then keep the books.
+    pub async fn with_vacant_offices() -> (Self, String) {
+        let site = Self::empty().await;
+        let club = NewClub::new("Hikers", &HIKERS).without_officers();
+        let address = site.found(&club, HIKERS.len()).await;
+        (site, address)
     }
 
     /// Returns a signed-in person's view of the latest block. Visit again to see later blocks.

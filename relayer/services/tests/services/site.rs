@@ -37,11 +37,18 @@ pub struct Visit<'a> {
 
 impl Site {
     pub async fn new(world: &World, groups: &[&str]) -> Self {
+        Self::with_database(world, groups, Source::Memory).await
+    }
+
+    pub async fn with_database(world: &World, groups: &[&str], source: Source) -> Self {
         let store = SqlStore::open(&world.folder.path().join("journal")).await;
         let follower = Follower::open(Arc::new(store.unwrap()), world.client.clone(), 4).await;
+        let db = Database::open(source, &schema()).await.unwrap();
+        let registers = Registers::default();
+        registers.refresh(&db).await.unwrap();
         Self {
-            db: Database::open(Source::Memory, &schema()).await.unwrap(),
-            registers: Registers::default(),
+            db,
+            registers,
             ledgers: LedgerCache::default(),
             invitations: InvitationCache::default(),
             follower: Mutex::new(follower.unwrap()),

@@ -373,14 +373,17 @@ async fn a_recorder_reads_why_her_entry_was_discarded() {
         swimmers,
         address,
     } = Box::pin(Venture::funded()).await;
-    for (name, club, ledger) in [("Sam", &swimmers, &address), ("Hugo", &hikers, &hikers)] {
+    for (name, checker, club, ledger) in [
+        ("Sam", "Hana", &swimmers, &address),
+        ("Hana", "Hugo", &hikers, &hikers),
+    ] {
         site.record_income(name, ledger, 500, None).await;
-        let id = site.books("Hana", ledger).await.to_confirm.remove(0).id;
-        let visit = site.visit("Hana").await;
+        let id = site.books(checker, ledger).await.to_confirm.remove(0).id;
+        let visit = site.visit(checker).await;
         let (cx, group) = visit.in_group(ledger);
         let order = books::discard_with_reason(cx, group, &id, "Never arrived", Mode::Store).await;
         assert_eq!(updates(&site, name, club).await, "[]");
-        sign(&site, "Hana", order.unwrap()).await;
+        sign(&site, checker, order.unwrap()).await;
         assert!(updates(&site, name, club).await.contains("Never arrived"));
     }
     assert_eq!(updates(&site, "Hedy", &hikers).await, "[]");

@@ -7,7 +7,7 @@ use folkmoot_services::{Error, ventures};
 use harness::builders::DAY;
 use serde_json::json;
 
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, input};
+use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, Setup, input};
 
 /// The Hikers put in $400 and hold the account, and the Swimmers put in $200. Hana and Sam represent them.
 pub struct Venture {
@@ -18,8 +18,27 @@ pub struct Venture {
 }
 
 impl Venture {
+    async fn copy_of(setup: &Setup<3>, build: impl AsyncFnOnce() -> Self) -> Self {
+        let build_parts = async || {
+            let built = Box::pin(build()).await;
+            (built.site, [built.hikers, built.swimmers, built.address])
+        };
+        let (site, [hikers, swimmers, address]) = setup.copy(build_parts).await;
+        Self {
+            site,
+            hikers,
+            swimmers,
+            address,
+        }
+    }
+
     /// Each club has $1,000, and an open proposal to join.
     pub async fn proposed() -> Self {
+        static SETUP: Setup<3> = Setup::new();
+        Box::pin(Self::copy_of(&SETUP, Self::build_proposed)).await
+    }
+
+    async fn build_proposed() -> Self {
         let (site, hikers) = DefaultSite::with_club().await;
         let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
         site.fund(&hikers, &HIKERS).await;
@@ -55,6 +74,11 @@ impl Venture {
 
     /// Both clubs have joined, and both shares are confirmed.
     pub async fn funded() -> Self {
+        static SETUP: Setup<3> = Setup::new();
+        Box::pin(Self::copy_of(&SETUP, Self::build_funded)).await
+    }
+
+    async fn build_funded() -> Self {
         let venture = Box::pin(Self::proposed()).await;
         let site = &venture.site;
         site.decide(&venture.hikers, &HIKERS, Choice::Yes).await;

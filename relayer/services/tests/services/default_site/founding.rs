@@ -1,51 +1,104 @@
-//! Creates members-only clubs, whose members join by invitation.
+//! Founds clubs with the wizard's defaults, by calling the services that the wizard calls.
 
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_chain::execute;
-use folkmoot_founding::FOUNDING_WAIT;
+use folkmoot_embedded::BALLOT_BOX_WASM;
+use folkmoot_founding::{FOUNDING_WAIT, FoundingError, StandardBox};
 use folkmoot_presets::{Preset, Setting};
-use folkmoot_services::founding::{NewGroup, Permission, Person};
+use folkmoot_services::founding::{
+    self, DEFAULT_PRIVACY, FirstTerm, FounderChoices, Listed, NewGroup, Permission, Person,
+    PersonDetails, Setup,
+};
 use folkmoot_services::invitations::routes::{LinkAction, PersonalLink};
 use folkmoot_services::invitations::{self, BatchView, Medium};
-use folkmoot_services::register::{Privacy, Profile};
+use folkmoot_services::register::Profile;
+use folkmoot_services::rules::{JointRule, Rulebook};
 use folkmoot_services::subscriptions::mail::subscribe_invitee;
 use folkmoot_services::ventures::Host;
 use folkmoot_wallets::InvitationKey;
+use harness::club::{NewClub, email_of};
 use harness::keys::Passkey;
 
 use super::{DefaultSite, ORIGIN};
 
 impl DefaultSite {
-    /// Creates an association with empty books in dollars, and returns its address. The first person is its founder.
-    /// The others join in order, and are subscribed to its mail.
+    /// Founds the [usual club](harness::club) with empty books, and returns its address. Its people join in order, are
+    /// subscribed to its mail, and confirm its officers.
     pub async fn add_club(&self, name: &str, people: &[&str]) -> String {
-        self.add_club_of_size(name, people, people.len()).await
+        self.found(&NewClub::new(name, people), people.len()).await
     }
 
     /// Like [`Self::add_club`], but only the first `size` people become members. The others ignore their invitations.
-    pub async fn add_club_of_size(&self, name: &str, people: &[&str], size: usize) -> String {
-        let (founder, invited) = people.split_first().unwrap();
-        let visit = self.visit(founder).await;
-        let cx = visit.context();
-        let sponsor = self.sponsor().await.unwrap();
-        let club = association(name, founder, invited);
-        let sealed = club.seal(cx, sponsor, "the founder's seed").unwrap();
-        sealed.store(cx, &Permission::Standing).await.unwrap();
-        let address = sealed.planned.address().unwrap();
-        let batch = sealed.invitations().unwrap();
-        let founding = &sealed.planned.founding;
-        let messages = founding.with_invitations(batch, FOUNDING_WAIT.after(cx.now()));
-        self.create(&address, messages.unwrap()).await;
-
-        let links = Box::pin(self.issue_links(founder, &address)).await;
-        for name in &people[1..size] {
-            let link = links.iter().find(|link| link.name == *name).unwrap();
+    pub async fn found(&self, club: &NewClub, size: usize) -> String {
+        let address = Box::pin(self.create_club(club)).await;
+        let members = &club.people[..size];
+        let links = Box::pin(self.issue_links(&members[0].name, &address)).await;
+        for member in &members[1..] {
+            let link = links.iter().find(|link| link.name == member.name).unwrap();
             Box::pin(self.join(link)).await;
         }
         self.wait(1).await;
+        for member in members {
+            Box::pin(self.confirm_officers(&member.name, &address)).await;
+        }
         address
+    }
+
+    async fn create_club(&self, club: &NewClub) -> String {
+        let visit = self.visit(&club.people[0].name).await;
+        let cx = visit.context();
+        let sponsor = self.sponsor().await.unwrap();
+        let rules = default_rules(club);
+        let setup = Setup {
+            people: officers(club),
+            ..Setup::with_rules(&rules)
+        };
+        let sealed = new_group(club, rules).seal_with(cx, sponsor, "the founder's seed", setup);
+        let sealed = sealed.unwrap();
+        sealed.store(cx, &Permission::Standing).await.unwrap();
+        let address = sealed.planned.address().unwrap();
+        let invitations = sealed
+            .invitations()
+            .zip(Some(FOUNDING_WAIT.after(cx.now())));
+        let mut bylaws = sealed.bylaws.clone().unwrap();
+        bylaws.ballot_box = self.ballot_box(&address).await;
+        let set_up = sealed.set_up().unwrap().clone();
+        let founding = &sealed.planned.founding;
+        let messages = founding.with_set_up(invitations, Some(&bylaws), set_up);
+        self.create(&address, messages.unwrap()).await;
+        address
+    }
+
+    /// Returns the address of the ballot box, which the site deploys for its first group.
+    async fn ballot_box(&self, group: &str) -> String {
+        let send = |message| async move {
+            self.relayer.sponsor(group, vec![message]).await;
+            Ok::<_, FoundingError>(())
+        };
+        let sender = self.world.address("carrier");
+        let standard = StandardBox::new(BALLOT_BOX_WASM);
+        standard
+            .ensure_current(&self.world.client, &sender, send)
+            .await
+            .unwrap()
+    }
+
+    /// Has a member confirm every officer whom they can confirm now.
+    pub async fn confirm_officers(&self, name: &str, address: &str) {
+        let visit = self.visit(name).await;
+        let (cx, group) = visit.in_group(address);
+        let mut waiting = founding::first_officers(cx, group).await.unwrap().waiting;
+        waiting.retain(|officer| officer.may_confirm);
+        let seats: Vec<_> = waiting
+            .iter()
+            .filter_map(|officer| officer.member)
+            .collect();
+        if !seats.is_empty() {
+            let message = founding::confirm_officers(cx, group, &seats).unwrap();
+            self.sign(name, address, message).await;
+        }
     }
 
     /// Sends a new link to somebody whose founding invitation has expired, and has them join.
@@ -58,6 +111,10 @@ impl DefaultSite {
     /// Sends the messages that create a group, and serves the group from then on.
     pub(super) async fn create(&self, address: &str, messages: Vec<Any>) {
         self.relayer.sponsor(address, messages).await;
+        self.serve(address).await;
+    }
+
+    pub(super) async fn serve(&self, address: &str) {
         self.relayer.engine.host(address).await.unwrap();
         self.relayer.settle().await;
         self.site.follow(address).await;
@@ -94,31 +151,58 @@ impl DefaultSite {
     }
 }
 
-fn association(name: &str, founder: &str, invited: &[&str]) -> NewGroup {
-    let preset: Preset = "association".parse().unwrap();
+fn default_rules(club: &NewClub) -> Rulebook {
+    let preset: Preset = club.answer("preset").parse().unwrap();
+    let mut charter = preset.charter(&Setting::default());
+    JointRule::default().apply(&mut charter);
+    let choices = FounderChoices::default();
+    choices.add_offices(&mut charter);
+    choices.rules(&charter)
+}
+
+fn officers(club: &NewClub) -> Vec<PersonDetails> {
+    let positions = std::iter::once(Listed::Seat(0)).chain((0..).map(Listed::Invitee));
+    let whole_term = |role: &&str| FirstTerm {
+        role: (*role).to_owned(),
+        until: None,
+    };
+    positions
+        .zip(&club.people)
+        .map(|(person, member)| PersonDetails {
+            person,
+            offices: member.offices.iter().map(whole_term).collect(),
+            joined_on: None,
+            share: 0,
+            owed: 0,
+        })
+        .collect()
+}
+
+fn new_group(club: &NewClub, rules: Rulebook) -> NewGroup {
+    let (founder, invited) = club.people.split_first().unwrap();
     let founder = SeatSpec {
-        name: founder.to_owned(),
-        holder: Holder::person(vec![Passkey::of(founder).wallet()]),
+        name: founder.name.clone(),
+        holder: Holder::person(vec![Passkey::of(&founder.name).wallet()]),
         standing: Standing::Core,
         weight: None,
     };
-    let invitees = invited.iter().map(|name| Person {
-        name: (*name).to_owned(),
-        email: format!("{}@example.org", name.to_lowercase()),
+    let invitees = invited.iter().map(|person| Person {
+        name: person.name.clone(),
+        email: email_of(&person.name),
         standing: Standing::Core,
     });
     NewGroup {
         group: InstantiateMsg {
-            name: name.to_owned(),
-            charter: preset.charter(&Setting::default()),
+            name: club.answer("name").to_owned(),
+            charter: rules.charter,
             seats: vec![founder],
             founded: false,
         },
         invitees: invitees.collect(),
-        bylaws: None,
+        bylaws: rules.bylaws,
         profile: Profile {
-            privacy: Privacy::Members,
-            currency: "USD".to_owned(),
+            privacy: DEFAULT_PRIVACY,
+            currency: club.answer("currency").to_owned(),
             ..Profile::default()
         },
         founder_email: None,

@@ -16,7 +16,7 @@ use harness::world::World;
 pub struct Relayer {
     pub engine: Handle,
     pub intake: Intake,
-    _tasks: TaskGroup,
+    tasks: TaskGroup,
 }
 
 impl Relayer {
@@ -57,8 +57,13 @@ impl Relayer {
         Self {
             engine,
             intake,
-            _tasks: tasks,
+            tasks,
         }
+    }
+
+    pub async fn stop(self) {
+        self.engine.stop_token().cancel();
+        self.tasks.run().await.unwrap();
     }
 
     pub async fn settle(&self) {

@@ -49,7 +49,7 @@ async fn at_most_one_answer_gives_each_file_its_right_total() {
         (PENDING_ROWS, None, 3_000),
         (FEE_WITH_ITS_OWN_ROW, Some("fees-included"), 9_850),
     ] {
-        let club = Club::without_treasurer().await;
+        let club = Club::new().await;
         club.wait_until("2026-12-01").await;
         let visit = club.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&club.address);

@@ -43,7 +43,7 @@ async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
         club.correct(json!({ "credit": [{ "id": id, "parts": parts }] }))
             .await
     );
-    club.answer("Hugo", true).await.unwrap();
+    club.answer("Hedy", true).await.unwrap();
     site.request_payment("Hana", address, 300_000).await;
     assert_eq!(
         site.decide(address, voters, Choice::Yes).await,
@@ -86,7 +86,7 @@ async fn a_bounced_share_leaves_the_register() {
         let parts = json!([{ "account": 3, "fund": "capital", "amount": 50_000 }]);
         club.correct(json!({ "credit": [{ "id": id, "parts": parts }] }))
             .await;
-        club.answer("Hugo", true).await.unwrap();
+        club.answer("Hedy", true).await.unwrap();
         club.account("Hedy", 3).await.unwrap().capital
     };
     club.pay(3, 50_000).await;

@@ -77,7 +77,7 @@ async fn a_mistyped_rate_is_corrected_by_two_members() {
     club.set_dues(rate(60_000, "year", "2026-01-01")).await;
     assert!(club.set_dues(rate(6_000, "year", "2026-01-01")).await);
     assert_eq!(club.owed().await, [60_000; 3]);
-    club.answer("Hugo", true).await.unwrap();
+    club.answer("Hedy", true).await.unwrap();
     club.wait_until("2026-02-01").await;
     assert_eq!(club.owed().await, [6_000; 3]);
 }

@@ -35,7 +35,11 @@ async fn the_treasurer_corrects_others_alone_and_herself_with_a_second_member() 
         club.answer("Hana", true).await.unwrap_err().code,
         "correction-needs-another"
     );
-    club.answer("Hugo", false).await.unwrap();
+    assert!(
+        club.waiting("Hugo").await.is_empty(),
+        "the chair is asked first"
+    );
+    club.answer("Hedy", false).await.unwrap();
     assert_eq!(club.owed().await, [13_000, 16_000, 0]);
 
     // A correction for everybody can itself be corrected, and leaves Hedy's waiver alone.
@@ -84,7 +88,7 @@ async fn a_payment_is_split_and_its_reversal_takes_back_every_part() {
         .await;
     club.site.confirm("Hugo", &club.address).await;
     assert_eq!(
-        club.answer("Hugo", true).await.unwrap_err().code,
+        club.answer("Hedy", true).await.unwrap_err().code,
         "no-such-payment"
     );
     assert_eq!(club.owed().await, [1_000; 3]);
@@ -95,6 +99,7 @@ async fn a_vacancy_reveals_no_arrears_and_every_correction_needs_two() {
     let club = Club::without_treasurer().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     club.appoint(2).await;
+    club.resign("Hugo", "treasurer").await;
     club.wait_until("2027-02-01").await;
     for name in ["Hana", "Hugo"] {
         assert_eq!(
@@ -137,7 +142,7 @@ async fn erasure_removes_the_name_and_the_reasons_but_no_amount() {
     club.correct(add(3, 3_000)).await;
     club.correct(json!({ "add": [{ "account": 3, "fund": "capital", "amount": 50_000 }] }))
         .await;
-    club.answer("Hugo", true).await.unwrap();
+    club.answer("Hedy", true).await.unwrap();
     club.leave("Hedy").await;
     let visit = club.site.visit("Hedy").await;
     let cx = visit.context();

@@ -52,6 +52,10 @@ async fn taking_back_a_transfer_reopens_the_obligation_the_account_and_the_task(
 
     let dues = club.obligations().await.remove(1);
     let step = take_back(&dues, "It was for tickets");
+    let as_chair = club.step("Hedy", &dues, step.clone()).await;
+    assert_eq!(as_chair.unwrap_err().code, "treasurer-only");
+    // Without an office, she can't learn that Hugo has this obligation.
+    club.resign("Hedy", "chair").await;
     for (name, step, code) in [
         ("Hugo", step.clone(), "treasurer-only"),
         ("Hedy", step.clone(), "not-waiting"),
@@ -90,6 +94,6 @@ async fn the_treasurer_takes_back_her_own_transfer_only_with_a_second_member() {
     let waiting = club.obligations().await.remove(0);
     assert_eq!(waiting.sides[0].owed, 0);
     assert!(waiting.progress[0].contains("second member"));
-    club.answer("Hugo", true).await.unwrap();
+    club.answer("Hedy", true).await.unwrap();
     assert_eq!(club.owed().await, [1_000; 3]);
 }

@@ -51,6 +51,8 @@ async fn a_backdated_rate_shows_whose_debt_changes() {
         effect("Hana").await,
         "The debt falls by $20 for Hana, Hugo and Hedy."
     );
+    // Hugo has no office, so he is asked only if the treasurer is the last officer.
+    club.resign("Hedy", "chair").await;
     assert_eq!(
         effect("Hugo").await,
         "The debt falls by $20 for Hugo, Hana and 1 other member."

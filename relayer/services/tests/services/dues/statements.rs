@@ -1,10 +1,11 @@
 //! Credits one awkward month's statement to nine people.
 
 use folkmoot_services::books;
+use harness::club::NewClub;
 use serde_json::{Value, json};
 
 use super::{Club, rate};
-use crate::default_site::input;
+use crate::default_site::{DefaultSite, input};
 
 const PEOPLE: [&str; 9] = [
     "Ann Lee",
@@ -32,11 +33,15 @@ const MONTH: &str = "Date,Name,Description,Amount,Balance
 
 /// Kim is invited, and hasn't joined.
 async fn rowers() -> Club {
-    let mut club = Club::without_treasurer().await;
-    club.address = club.site.add_club_of_size("Rowers", &PEOPLE, 8).await;
-    club.voters = PEOPLE[..8].into();
+    let site = DefaultSite::empty().await;
+    let address = site.found(&NewClub::new("Rowers", &PEOPLE), 8).await;
+    let club = Club {
+        site,
+        address,
+        voters: PEOPLE[..8].into(),
+    };
     club.wait_until("2026-02-20").await;
-    club.appoint(1).await;
+
     club.set_dues(rate(12_000, "year", "2026-02-01")).await;
     club
 }

@@ -274,9 +274,11 @@ impl<'a> Club<'a> {
             return false;
         };
         let status = self.books(address).await;
-        let second = Box::pin(self.site.books(self.members[1], address)).await;
-        if second.to_confirm.iter().any(|entry| entry.may_confirm) {
-            Box::pin(self.site.confirm(self.members[1], address)).await;
+        let chair = Box::pin(self.site.books(self.members[2], address)).await;
+        if status.to_confirm.iter().any(|entry| entry.may_confirm) {
+            Box::pin(self.site.confirm(self.members[0], address)).await;
+        } else if chair.to_confirm.iter().any(|entry| entry.may_confirm) {
+            Box::pin(self.site.confirm(self.members[2], address)).await;
         } else if let Some(payment) = status.to_pay.iter().find(|payment| payment.may_pay) {
             Box::pin(books::mark_paid(cx, group, &payment.id, "TX"))
                 .await

@@ -107,8 +107,10 @@ async fn cancel(Party { site, club, .. }: Party<'_>) {
     let (cx, group) = visit.in_group(club);
     if payment.may_cancel {
         books::cancel_own(cx, group, &payment.id).await.unwrap();
+        let treasurer = site.visit("Hana").await;
+        let (cx, group) = treasurer.in_group(club);
         let draft = books::return_payment(cx, group, &payment.id, &random_token()).await;
-        sign(site, "Hedy", draft.unwrap().order).await;
+        sign(site, "Hana", draft.unwrap().order).await;
         site.confirm("Hugo", club).await;
     } else {
         let order = books::propose_cancellation(cx, group, &payment.id).await;

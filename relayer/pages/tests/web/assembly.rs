@@ -6,6 +6,7 @@ use folkmoot_group::charter::Delegating;
 use folkmoot_rules::SeatId;
 use serde::de::DeserializeOwned;
 
+use super::setup::Setup;
 use super::{Browser, Choice, Club, DAY, Filling, ProposalId, Role, charter, member, signer};
 
 /// The holders of seats 1 to 8. Ann has seat 9, and the first three become tellers.
@@ -27,7 +28,12 @@ fn code_of(teller: &str) -> TellerCode {
 
 impl Club {
     /// Creates the group, which adopts bylaws with these checkboxes as its first proposal. Votes last 3 days.
-    pub(super) async fn assembly(checked: &[&str]) -> Self {
+    pub(super) async fn assembly(checked: &'static [&'static str]) -> Self {
+        let setup = Setup::named(format!("assembly with {checked:?}"));
+        setup.copy(move || Self::build_assembly(checked)).await
+    }
+
+    async fn build_assembly(checked: &[&str]) -> Self {
         let (mut club, mut charter) = (Self::open().await, charter(3));
         charter.delegation = Delegating::InVotes;
         charter.roles.push(Role {

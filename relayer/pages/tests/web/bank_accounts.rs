@@ -40,20 +40,20 @@ pub(super) async fn set_account(
 #[tokio::test]
 async fn members_hear_of_a_change_and_one_objection_leads_to_a_vote() {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    let [ada, bo, _] = &mut members;
-    set_account(&mut coop.eve, ada, &coop.group, "First Bank 111").await;
-    set_account(&mut coop.eve, ada, &coop.group, "Second Bank 222").await;
-    bo.open("/")
+    let [_, bo, cy] = &mut members;
+    set_account(&mut coop.eve, bo, &coop.group, "First Bank 111").await;
+    set_account(&mut coop.eve, bo, &coop.group, "Second Bank 222").await;
+    cy.open("/")
         .await
         .shows(200, "bank account changes on")
         .lacks("Second Bank");
-    bo.open(&coop.at("bank-account")).await;
-    bo.send(&form(bo, "object-to-account"), &[])
+    cy.open(&coop.at("bank-account")).await;
+    cy.send(&form(cy, "object-to-account"), &[])
         .await
         .shows(200, "only if the group votes for it");
-    save_page(bo, "bank-account-disputed");
-    let propose = form(bo, "propose-account");
-    coop.act(bo, "bank-account", &propose, &[]).await;
+    save_page(cy, "bank-account-disputed");
+    let propose = form(cy, "propose-account");
+    coop.act(cy, "bank-account", &propose, &[]).await;
     coop.passes(&mut members, "").await;
 
     let ada = members[0].open(&coop.at("bank-account")).await;
@@ -72,19 +72,20 @@ async fn members_hear_of_a_change_and_one_objection_leads_to_a_vote() {
 
 #[tokio::test]
 async fn a_signature_over_rest_must_be_the_members_own() {
-    let (coop, [ada, bo, _]) = Coop::with_members("members").await;
+    let (coop, [_, bo, _]) = Coop::with_members("members").await;
     let route = coop.api("books/bank-account");
     let mistyped = json!({ "details": "NL91 ABNA 0417 1643 01" });
     assert_eq!(
-        ada.api_post(&route, &mistyped).await.1["type"],
+        coop.eve.api_post(&route, &mistyped).await.1["type"],
         "/problems/wrong-iban"
     );
-    let (_, accounts) = ada
+    let (_, accounts) = coop
+        .eve
         .api_post(&route, &json!({ "details": "First Bank" }))
         .await;
     let id = json!({ "id": accounts["current"]["id"] });
     let (_, message) = bo.api_post(&format!("{route}/form"), &id).await;
-    for (signer, expected) in [("Ada", 403), ("Bo", 200)] {
+    for (signer, expected) in [("Eve", 403), ("Bo", 200)] {
         assert_eq!(bo.api_get(&route).await.1["is_confirmed"], false);
         let signature = bo.sign_as(signer, message["text"].as_str().unwrap());
         let body = json!({ "request": message["request"], "signature": signature });
@@ -99,8 +100,8 @@ async fn a_signature_over_rest_must_be_the_members_own() {
 
 #[tokio::test]
 async fn an_archive_brings_the_account_but_cannot_confirm_it() {
-    let (mut coop, [mut ada, ..]) = Coop::with_members("members").await;
-    set_account(&mut coop.eve, &mut ada, &coop.group, "First Bank").await;
+    let (mut coop, [_, mut bo, _]) = Coop::with_members("members").await;
+    set_account(&mut coop.eve, &mut bo, &coop.group, "First Bank").await;
     let download = coop.at("move?download=archive");
     let mut archive: Value = serde_json::from_str(&coop.eve.open(&download).await.html).unwrap();
     let forged = json!({ "id": "1", "details": "Eve", "is_vouched_for": true, "entered_at": 1, "changed_at": 1 });
@@ -117,19 +118,19 @@ async fn an_archive_brings_the_account_but_cannot_confirm_it() {
 
 #[tokio::test]
 async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
-    let (sites, ([mut hana, mut hugo, _], [mut sam, ..])) =
+    let (sites, ([mut hana, _, mut hedy], [mut sam, ..])) =
         Box::pin(TwoSites::with_venture()).await;
     let hikers = &sites.town.hikers;
     follow(&mut sam, PAY_SHARE)
         .await
         .shows(200, "no confirmed bank account");
-    set_account(&mut hana, &mut hugo, hikers, "First Bank").await;
+    set_account(&mut hana, &mut hedy, hikers, "First Bank").await;
     sites.settles().await;
     follow(&mut sam, PAY_SHARE)
         .await
         .shows(200, "First Bank")
         .shows(200, "data-value=\"Swimmers / Summer Commi ");
-    set_account(&mut hana, &mut hugo, hikers, "Second Bank").await;
+    set_account(&mut hana, &mut hedy, hikers, "Second Bank").await;
     sites.settles().await;
     follow(&mut sam, PAY_SHARE)
         .await
@@ -149,19 +150,19 @@ async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
 
 #[tokio::test]
 async fn after_a_departure_only_the_debtor_gets_the_others_account() {
-    let (sites, ([mut hana, mut hugo, _], mut swimmers)) =
+    let (sites, ([mut hana, _, mut hedy], mut swimmers)) =
         Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
     Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
     sites.wait(1).await;
-    let [sam, sue, _] = &mut swimmers;
+    let [sam, _, sol] = &mut swimmers;
     sam.open("/").await.shows(200, "know where to pay");
-    set_account(sam, sue, &country.swimmers, "Lake Bank").await;
+    set_account(sam, sol, &country.swimmers, "Lake Bank").await;
     sites.wait(1).await;
     hana.open(&at(&town.hikers, "books"))
         .await
         .shows(200, "Lake Bank");
-    set_account(&mut hana, &mut hugo, &town.hikers, "Hill Bank").await;
+    set_account(&mut hana, &mut hedy, &town.hikers, "Hill Bank").await;
     sites.wait(1).await;
     assert!(!country.club.stores("Hill Bank").await);
 }

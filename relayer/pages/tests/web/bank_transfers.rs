@@ -195,7 +195,7 @@ async fn a_group_that_leaves_a_silent_venture_keeps_a_claim() {
         .leave(&country.swimmers, &mut swimmers, "$200")
         .await;
     country.wait(2 * DAY).await;
-    let [sam, sue, _] = &mut swimmers;
+    let [sam, _, sol] = &mut swimmers;
     let day = today(sam, &country.swimmers).await;
     follow(sam, DIFFERENCE)
         .await
@@ -206,7 +206,7 @@ async fn a_group_that_leaves_a_silent_venture_keeps_a_claim() {
     )
     .await;
     country.complete(sam, DIFFERENCE, "transfer-enter").await;
-    country.complete(sue, CONFIRM, "confirm-entry").await;
+    country.complete(sol, CONFIRM, "confirm-entry").await;
     assert_balance(sam, &country.swimmers, "$1,000").await;
     sam.open("/").await.lacks(DIFFERENCE);
 }

@@ -1,7 +1,10 @@
 //! The books: income, repayments, bank details and statements.
 
+use harness::club::NewClub;
+
 use super::coop::Coop;
-use super::{Browser, DAY, between, ethereum};
+use super::setup::array;
+use super::{Browser, DAY, between};
 
 /// Returns the ID of the first form on the page whose ID starts with this.
 pub(super) fn form(browser: &Browser, kind: &str) -> String {
@@ -46,14 +49,13 @@ async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
         .open(&format!("/groups/{}", coop.group))
         .await
         .shows(200, "€0");
-    coop.act(&mut members[0], "books", "record-income", &DUES)
-        .await;
-    members[0]
+    coop.record_income(&DUES).await;
+    coop.eve
         .open(&books)
         .await
-        .shows(200, "Ada Quill recorded €300")
+        .shows(200, "Evelyn Oakes recorded €300")
         .lacks("form-confirm-entry");
-    coop.eve
+    members[1]
         .open(&money)
         .await
         .lacks("€300")
@@ -172,8 +174,8 @@ async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
 }
 
 #[tokio::test]
-async fn a_mistake_is_reversed_and_then_counts_for_no_dues() {
-    let (mut coop, [mut ada, mut bo, _]) = Coop::with_members("names").await;
+async fn without_officers_a_member_reverses_a_mistake_which_then_counts_for_no_dues() {
+    let (mut coop, [mut ada, mut bo, _]) = Coop::with_vacant_offices("names").await;
     coop.act(&mut ada, "books", "record-income", &DUES).await;
     confirm(&coop, &mut bo).await;
     // Nobody holds a role, so only the founder sees who has paid.
@@ -236,30 +238,19 @@ async fn a_change_of_bank_details_is_announced_and_can_be_cancelled() {
 #[tokio::test]
 async fn a_payment_to_another_group_is_a_debt_until_that_group_confirms_it() {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    coop.act(&mut members[0], "books", "record-income", &DUES)
-        .await;
+    coop.record_income(&DUES).await;
     confirm(&coop, &mut members[1]).await;
-    let (mut fay, mut gus) = (
-        coop.club.member("Fay").await,
-        Browser::of(&coop.club.relay, "Gus").await,
-    );
-    let list = ["Fay", "Gus"]
-        .map(|name| format!("{name},{}", ethereum(name).address()))
-        .join("\n");
-    let fields = [
-        ("name", "The Mill"),
-        ("preset", "consumer-cooperative"),
-        ("budget", "100"),
-        ("currency", "EUR"),
-        ("privacy", "members"),
-        ("own-name", "Eve"),
-        ("members", &list),
-        ("button", "found"),
-    ];
-    coop.club
-        .while_polling(coop.eve.open("/found/group").await.send("plan", &fields))
-        .await;
-    let mill = between(&coop.eve.shows(200, "The Mill").path, "/groups/", "/").to_owned();
+    let mut millers = Vec::new();
+    let people = ["Fay", "Gus", "Eve"];
+    for name in people {
+        millers.push(coop.club.member(name).await);
+    }
+    let answers = NewClub::new("The Mill", &people)
+        .with_keys()
+        .with(&[("currency", "EUR"), ("own-name", "Eve")]);
+    let mill = coop.club.create(&answers, &mut coop.eve).await;
+    coop.club.confirm_officers(&mill, &mut millers).await;
+    let [mut fay, mut gus, _] = array(millers);
     let (form_page, theirs) = ("payments/new?payee=group", format!("/groups/{mill}/books"));
     let request = |group| [("title", "Flour"), ("amount", "80"), ("group", group)];
     (members[0].open(&coop.at(form_page)).await)
@@ -283,9 +274,7 @@ async fn a_payment_to_another_group_is_a_debt_until_that_group_confirms_it() {
     fay.send(&form(&fay, "record-received"), &[]).await;
     coop.club.while_polling(fay.sign()).await;
     coop.eve.open(&ours).await.shows(200, owed);
-    gus.sign_in("/my-data")
-        .await
-        .open(&theirs)
+    gus.open(&theirs)
         .await
         .shows(200, "Payment from “Corner Shop”");
     gus.send(&form(&gus, "confirm-entry"), &[]).await;
@@ -363,8 +352,7 @@ async fn erasing_bank_details_does_not_skip_the_notice_for_new_ones() {
 #[tokio::test]
 async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    coop.act(&mut members[0], "books", "record-income", &DUES)
-        .await;
+    coop.record_income(&DUES).await;
     confirm(&coop, &mut members[1]).await;
     let rows = format!("{} 40\n", coop.club.world.address("Ann")).repeat(2);
     let denom = folkmoot_api::books::denom("EUR");

@@ -44,12 +44,13 @@ async fn a_program_records_income_and_pays_a_supplier_with_a_receipt() {
     let income = json!({ "amount": 30_000, "description": "Market stall" });
     sign(
         &coop,
-        "Ada",
-        &post(&coop, &members[0], "books/income", income).await,
+        "Eve",
+        &post(&coop, &coop.eve, "books/income", income).await,
     )
     .await;
     let entry = json!({ "id": read("books").await["to_confirm"][0]["id"] });
-    let (_, own) = members[0]
+    let (_, own) = coop
+        .eve
         .api_post(&path(&coop, "books/confirm"), &entry)
         .await;
     assert_eq!(own["type"], "/problems/not-the-confirmer");

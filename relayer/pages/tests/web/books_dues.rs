@@ -4,13 +4,14 @@ use cosmwasm_std::Binary;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::SeatId;
+use harness::club::NewClub;
 use serde_json::json;
 
 use super::books_steps::{Books, column};
 use super::remote_steps::save_page;
 use super::{Club, DAY, between};
 
-pub(super) async fn make_treasurer(books: &mut Books, seat: SeatId) {
+async fn make_treasurer(books: &mut Books, seat: SeatId) {
     let appoint = Action::Appoint {
         seat,
         role: Some("treasurer".to_owned()),
@@ -35,7 +36,6 @@ pub(super) async fn make_treasurer(books: &mut Books, seat: SeatId) {
 #[tokio::test]
 async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
     let mut books = Books::new().await;
-    make_treasurer(&mut books, SeatId(1)).await;
     let page = books.coop.at("dues");
     let dues = [
         ("dues-amount", "10"),
@@ -107,7 +107,7 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
     books
         .post("Eve", "books/dues", json!({ "rate": rate }))
         .await;
-    books.coop.wait(50 * DAY).await;
+    books.coop.wait(64 * DAY).await;
     let own = books.get("Ada", "books/dues").await;
     assert_eq!(
         [&own["own"]["due"], &own["own"]["owed"]],
@@ -120,7 +120,7 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
 
 #[tokio::test]
 async fn without_a_treasurer_a_statement_tells_an_ordinary_member_nothing_about_payers() {
-    let mut books = Books::new().await;
+    let mut books = Books::with_vacant_offices().await;
     let rows = [
         "2026-01-01,Ada Quill,10.00",
         "2026-01-01,MARSH B dues,12.00",
@@ -158,7 +158,7 @@ async fn without_a_treasurer_a_statement_tells_an_ordinary_member_nothing_about_
 
 #[tokio::test]
 async fn once_dues_are_set_only_an_officer_downloads_the_archive() {
-    let mut books = Books::new().await;
+    let mut books = Books::with_vacant_offices().await;
     make_treasurer(&mut books, SeatId(2)).await;
     // Eve invited everybody, and so keeps the register without holding a role.
     books.get("Eve", "archive").await;
@@ -273,23 +273,10 @@ async fn books_can_be_kept_in_any_currency_with_its_own_decimals() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
     for (currency, typed, shown) in [("KWD", "12.5", "12.500 KWD"), ("UGX", "1500", "1,500 UGX")] {
-        let fields = [
-            ("name", currency),
-            ("preset", "association"),
-            ("currency", currency),
-            ("privacy", "members"),
-            ("own-name", "Evelyn Oakes"),
-            ("button", "found"),
-        ];
-        club.while_polling(eve.open("/found/group").await.send("plan", &fields))
+        let answers = NewClub::new(currency, &["Evelyn Oakes"]).with(&[("currency", currency)]);
+        let group = club.create(&answers, &mut eve).await;
+        club.confirm_officers(&group, std::slice::from_mut(&mut eve))
             .await;
-        let group = eve
-            .shows(200, currency)
-            .path
-            .split(['/', '?'])
-            .nth(2)
-            .unwrap()
-            .to_owned();
         let income = [
             ("amount", typed),
             ("income-for", "Tea"),

@@ -85,13 +85,6 @@ async fn assert_refused(
 #[tokio::test]
 async fn a_member_without_the_role_is_told_that_only_the_treasurer_keeps_the_books() {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    let appoint = Action::Appoint {
-        seat: SeatId(1),
-        role: Some("treasurer".to_owned()),
-        apprentice: false,
-    };
-    propose(&coop.club, &coop.eve, "Eve", &coop.group, appoint).await;
-    coop.passes(&mut members, "").await;
     let reason = "Only the treasurer can do this";
     assert_refused(&mut members[0], &coop.group, "1", "treasurer-only", reason).await;
     let books = coop.at("books");
@@ -135,6 +128,15 @@ async fn a_frozen_account_neither_sees_bank_details_nor_keeps_own_or_joint_books
     hana.open(&at(&site.hikers, "bank-details"))
         .await
         .shows(403, reason);
+
+    // She stays treasurer until the members release her.
+    hugo.open(&books).await.shows(200, "Lakeside").lacks("US12");
+    let release = json!({ "release": { "seat": 1, "role": "treasurer" } });
+    let release = serde_json::from_value(release).unwrap();
+    propose(&site.club, hugo, "Hugo", &site.hikers, release).await;
+    site.decide(&site.hikers, &mut hikers[1..], "yes").await;
+    let [hana, hugo, _] = &mut hikers;
+    assert_refused(hana, &site.hikers, payment, "account-frozen", reason).await;
     hugo.open(&books).await.shows(200, "US12 3456");
     hugo.send(&mark, &[("bank-reference", "TX-2")])
         .await

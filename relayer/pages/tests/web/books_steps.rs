@@ -19,6 +19,11 @@ impl Books {
         Self { coop, members }
     }
 
+    pub(super) async fn with_vacant_offices() -> Self {
+        let (coop, members) = Coop::with_vacant_offices("members").await;
+        Self { coop, members }
+    }
+
     fn browser(&self, name: &str) -> &Browser {
         let place = ["Ada", "Bo", "Cy"].iter().position(|known| *known == name);
         place.map_or(&self.coop.eve, |place| &self.members[place])

@@ -1,6 +1,7 @@
-//! Founds a complete group through the forms, and confirms its officers.
+//! Founds a club from a pasted list, which can name other officers and give dates and amounts.
 
 use folkmoot_input::members::{Member, MemberList};
+use harness::club::NewClub;
 
 use super::new_group::fields_of;
 use super::venture::{Venture, at};
@@ -16,6 +17,12 @@ fn rows(list: &str) -> Vec<Member> {
     MemberList::parse_with_details(list).take_invitees()
 }
 
+fn listed_club(answers: &[(&str, &str)], list: &str) -> NewClub {
+    NewClub::new("Riverside", &[&rows(list)[0].name])
+        .with(&[("members", list)])
+        .with(answers)
+}
+
 impl Venture {
     /// Creates a members-only association with books in dollars. `answers` add to the wizard's fields, or replace them.
     /// The list's first row is the founder, and every address must end in `@example.org`.
@@ -24,25 +31,9 @@ impl Venture {
         answers: &[(&str, &str)],
         list: &str,
     ) -> (String, Browser) {
-        let own = &rows(list)[0];
-        let mut founder = self.signed_in(browser_name(own)).await;
-        let mut fields = vec![
-            ("stage", "money"),
-            ("name", "Riverside"),
-            ("preset", "association"),
-            ("joint-rule", "ordinary"),
-            ("currency", "USD"),
-            ("privacy", "members"),
-            ("own-name", own.name.as_str()),
-            ("members", list),
-            ("button", "found"),
-        ];
-        fields.retain(|(name, _)| answers.iter().all(|(changed, _)| changed != name));
-        fields.extend(answers);
-        founder.open("/found/group").await;
-        self.club.while_polling(founder.send("plan", &fields)).await;
-        founder.shows(200, "has been created");
-        (between(&founder.path, "/groups/", "/").to_owned(), founder)
+        let mut founder = self.signed_in(browser_name(&rows(list)[0])).await;
+        let club = listed_club(answers, list);
+        (self.club.create(&club, &mut founder).await, founder)
     }
 
     /// Like [`Self::create_complete`], and everybody joins. The browsers and the seats are in the list's order.
@@ -51,11 +42,8 @@ impl Venture {
         answers: &[(&str, &str)],
         list: &str,
     ) -> (String, Vec<Browser>) {
-        let (group, mut founder) = Box::pin(self.create_complete(answers, list)).await;
-        let invited = Vec::from_iter(rows(list)[1..].iter().map(browser_name));
-        let mut members = Box::pin(self.club.invite(&mut founder, &group, &invited)).await;
-        members.insert(0, founder);
-        (group, members)
+        let people: Vec<_> = rows(list).iter().map(browser_name).collect();
+        Box::pin(self.gather(&listed_club(answers, list), &people)).await
     }
 
     /// Like [`Self::gather_complete`], and the officers take office.
@@ -67,20 +55,6 @@ impl Venture {
         let (group, mut members) = Box::pin(self.gather_complete(answers, list)).await;
         Box::pin(self.confirm_officers(&group, &mut members)).await;
         (group, members)
-    }
-
-    /// Has each of these members confirm every officer who still needs it.
-    pub(super) async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
-        let page = at(group, "officers");
-        for member in members {
-            let html = member.open(&page).await.shows(200, "").html.clone();
-            let boxes = html.split("type=\"checkbox\" name=\"").skip(1);
-            let ticks = Vec::from_iter(boxes.map(|rest| (between(rest, "", "\""), "on")));
-            if !ticks.is_empty() {
-                self.act(member, &page, "confirm-officers", &ticks).await;
-            }
-        }
-        self.wait(1).await;
     }
 
     /// Has the treasurer enter the founder's drafts, with `changes`. A second member has yet to confirm them.

@@ -1,6 +1,7 @@
 //! A co-op that Eve creates in the wizard, for the tests of invitations, privacy, recovery and the books.
 
 use folkmoot_group::msg::{GroupView, QueryMsg};
+use harness::club::NewClub;
 
 use super::joining::link_in;
 use super::setup::{Part, Parts, Setup, array};
@@ -38,44 +39,51 @@ impl Parts for (Coop, [Browser; 3]) {
     }
 }
 
+/// A consumer co-op with books in euros. Eve is its treasurer and secretary, and Bo its chair.
+pub(super) fn corner_shop(privacy: &str) -> NewClub {
+    let people = ["Evelyn Oakes", "Ada Quill", "Bo Marsh", "Cy Núñez"];
+    NewClub::new("Corner Shop", &people).with(&[
+        ("preset", "consumer-cooperative"),
+        ("budget", "100"),
+        ("currency", "EUR"),
+        ("privacy", privacy),
+    ])
+}
+
 impl Coop {
-    /// Creates the group, with books in euros and an invitation for each row.
+    /// Creates the group with an invitation for each row. Only the list can name officers.
     pub(super) async fn create(privacy: &str, list: &str) -> Self {
-        Self::from_preset("consumer-cooperative", privacy, list).await
+        Self::from_answers(&corner_shop(privacy).with(&[("members", list)])).await
     }
 
-    pub(super) async fn from_preset(preset: &str, privacy: &str, list: &str) -> Self {
+    pub(super) async fn from_answers(answers: &NewClub) -> Self {
         let club = Club::open().await;
         let mut eve = club.member("Eve").await;
-        let fields = [
-            ("name", "Corner Shop"),
-            ("preset", preset),
-            ("budget", if preset == "association" { "" } else { "100" }),
-            ("currency", "EUR"),
-            ("privacy", privacy),
-            ("own-name", "Evelyn Oakes"),
-            ("members", list),
-            ("button", "found"),
-        ];
-        club.while_polling(eve.open("/found/group").await.send("plan", &fields))
-            .await;
-        let group = between(&eve.shows(200, "Corner Shop").path, "/groups/", "/").to_owned();
+        let group = club.create(answers, &mut eve).await;
         Self { club, group, eve }
     }
 
-    /// Returns the group with the browsers of Ada, Bo and Cy, who were invited by email and have seats 2 to 4.
+    /// Returns the [`corner_shop`] with the browsers of Ada, Bo and Cy, who were invited by email and have seats 2 to 4.
     pub(super) async fn with_members(privacy: &str) -> (Self, [Browser; 3]) {
-        static SETUPS: [(&str, Setup); 3] = [
-            ("members", Setup::new()),
-            ("names", Setup::new()),
-            ("public", Setup::new()),
-        ];
-        let (privacy, setup) = SETUPS.iter().find(|(name, _)| *name == privacy).unwrap();
+        Self::gathered(corner_shop(privacy)).await
+    }
+
+    /// Like [`Self::with_members`], but Eve has named no officers. Every member may then keep the books.
+    pub(super) async fn with_vacant_offices(privacy: &str) -> (Self, [Browser; 3]) {
+        Self::gathered(corner_shop(privacy).without_officers()).await
+    }
+
+    pub(super) async fn gathered(answers: NewClub) -> (Self, [Browser; 3]) {
+        let setup = Setup::named(format!("co-op with {:?}", answers.fields()));
         let build = async move || {
-            let mut coop = Self::create(privacy, LIST).await;
-            let people = ["Ada", "Bo", "Cy"];
-            let members = coop.club.invite(&mut coop.eve, &coop.group, &people).await;
-            (coop, array(members))
+            let Self {
+                club,
+                group,
+                mut eve,
+            } = Self::from_answers(&answers).await;
+            let mut members = club.invite(&mut eve, &group, &["Ada", "Bo", "Cy"]).await;
+            club.confirm_officers(&group, &mut members).await;
+            (Self { club, group, eve }, array(members))
         };
         setup.copy(build).await
     }
@@ -103,6 +111,12 @@ impl Coop {
     ) {
         browser.open(&self.at(page)).await.send(form, fields).await;
         self.club.while_polling(browser.sign()).await;
+    }
+
+    /// Has Eve, the treasurer, record income. Another member has yet to confirm it.
+    pub(super) async fn record_income(&self, fields: &[(&str, &str)]) {
+        let mut eve = self.eve.copy_for(&self.club.relay);
+        self.act(&mut eve, "books", "record-income", fields).await;
     }
 
     /// Has Eve mail invitations, and returns their links in the order of the addresses.
@@ -150,8 +164,10 @@ impl Coop {
         for voter in voters {
             voter.open(&self.at(&page)).await;
             if voter.html.contains("id=\"form-vote\"") {
-                self.act(voter, &page, form, &[("choice", "yes"), ("reason", reason)])
+                voter
+                    .send(form, &[("choice", "yes"), ("reason", reason)])
                     .await;
+                self.club.while_polling(voter.sign()).await;
             }
         }
         self.wait(14 * DAY).await;

@@ -19,24 +19,24 @@ async fn correct<'b>(member: &'b mut Browser, group: &str, name: &str) -> &'b mu
 
 #[tokio::test]
 async fn a_member_corrects_her_name_and_officers_see_the_former_ones_until_she_erases_them() {
-    let (coop, [mut ada, mut bo, _]) = Box::pin(Coop::with_members("members")).await;
+    let (coop, [mut ada, _, mut cy]) = Box::pin(Coop::with_members("members")).await;
     let mut eve = coop.club.member("Eve").await;
     for name in ["Ada Quil", "Ada Quiller"] {
         correct(&mut ada, &coop.group, name).await.shows(200, name);
     }
     correct(&mut ada, &coop.group, "Ada <b>Stone").await;
     for page in ["seats", "invitations/1"] {
-        bo.open(&coop.at(page))
+        cy.open(&coop.at(page))
             .await
             .shows(200, "Stone")
             .lacks("<b>")
             .lacks("Ada Quil");
     }
-    bo.open(&coop.at("privacy?download=texts"))
+    cy.open(&coop.at("privacy?download=texts"))
         .await
         .shows(200, "Bo Marsh")
         .lacks("Quiller");
-    bo.open(&coop.at("former-names")).await.shows(403, "");
+    cy.open(&coop.at("former-names")).await.shows(403, "");
     let (_, list) = eve.api_get(&coop.api("former-names")).await;
     assert_eq!(
         list["items"][0]["former_names"],

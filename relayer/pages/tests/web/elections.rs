@@ -4,13 +4,13 @@ use folkmoot_api::changes::{Bylaw, BylawChange};
 use folkmoot_rules::Ratio;
 
 use super::assembly::{BYLAWS, NAMES};
-use super::coop::Coop;
+use super::coop::{Coop, corner_shop};
 use super::{Action, Browser, Club, DAY, between, charter};
 
 const ELECTION: &str = "proposals/2";
 
 /// Calls an election for two places, in which Eve, Fay and Gus stand.
-async fn call(method: &str) -> Club {
+pub(super) async fn call(method: &str) -> Club {
     let club = Club::assembly(&[]).await;
     let fields = [
         ("title", "Board"),
@@ -305,9 +305,13 @@ async fn the_bylaws_form_keeps_an_exact_share_that_was_not_edited() {
     assert_eq!(club.actions_of(3).await, actions);
 }
 
+async fn with_secret_elections() -> (Coop, [Browser; 3]) {
+    Coop::gathered(corner_shop("members").with(&[("election-ballots", "secret")])).await
+}
+
 #[tokio::test]
-async fn a_new_private_group_has_bylaws_and_is_told_what_an_election_needs() {
-    let (mut coop, _) = Coop::with_members("members").await;
+async fn a_new_group_with_secret_elections_is_told_what_an_election_needs() {
+    let (mut coop, _) = with_secret_elections().await;
     let [rules, election, tellers] =
         ["charter", "propose/election", "propose/tellers"].map(|page| coop.at(page));
     coop.eve
@@ -374,11 +378,11 @@ async fn candidacy(privacy: &str) -> (Coop, Browser) {
     coop.wait(2 * DAY).await;
     let [mut ada, ..] = members;
     let fields = [
-        ("title", "Chair"),
+        ("title", "Board"),
         ("places", "1"),
         ("voting-method", "up-to"),
     ];
-    coop.act(&mut ada, "propose/election", "review", &fields)
+    coop.act(&mut ada, "propose/election?role=board", "review", &fields)
         .await;
     ada.open(&coop.at(ELECTION))
         .await
@@ -427,7 +431,7 @@ async fn only_its_signer_reads_a_private_groups_request_to_the_ballot_box() {
 
 #[tokio::test]
 async fn a_small_consumer_cooperative_switches_to_open_elections_and_calls_one_for_its_board() {
-    let (coop, mut members) = Coop::with_members("members").await;
+    let (coop, mut members) = with_secret_elections().await;
     let (ada, board) = (&mut members[0], "propose/election?role=board");
     ada.open(&coop.at(board))
         .await

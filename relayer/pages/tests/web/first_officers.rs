@@ -4,8 +4,9 @@ use folkmoot_group::msg::{QueryMsg, RoleView};
 use folkmoot_pages::ANYBODY;
 use folkmoot_rules::Seconds;
 use serde_json::json;
+use test_support::effort::cases;
 
-use super::joining::link_in;
+use super::joining::{email_of, link_in};
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
@@ -182,28 +183,37 @@ async fn an_officer_can_decline_and_the_others_still_take_office() {
     members[4].open(&at(&group, "opening")).await.shows(403, "");
 }
 
-#[tokio::test]
-async fn forty_of_two_hundred_confirm_the_officers_after_two_weeks_and_everybody_is_told() {
-    let site = site().await;
-    let names = Vec::from_iter((1..=200).map(|number| &*format!("Person{number}").leak()));
-    let mut list = vec!["Name,Email,Office,Share\nMaya,maya@example.org,Chair,100".to_owned()];
-    for name in &names {
-        let office = match *name {
-            "Person1" => "Treasurer",
-            "Person200" => "Secretary",
+/// Maya is the chair, the first of the others the treasurer, and the last the secretary.
+fn list_with_shares(others: &[&str]) -> String {
+    let mut rows = vec!["Name,Email,Office,Share\nMaya,maya@example.org,Chair,100".to_owned()];
+    for (place, name) in others.iter().enumerate() {
+        let office = match place {
+            0 => "Treasurer",
+            _ if place + 1 == others.len() => "Secretary",
             _ => "",
         };
-        list.push(format!(
-            "{name},{}@example.org,{office},100",
-            name.to_lowercase()
-        ));
+        rows.push(format!("{name},{},{office},100", email_of(name)));
     }
+    rows.join("\n")
+}
+
+#[tokio::test]
+async fn a_fifth_of_the_invited_confirm_the_officers_after_two_weeks_and_everybody_is_told() {
+    let site = site().await;
+    let invited = cases(40, 200);
+    let joined = invited / 5;
+    let absent = invited - joined;
+    let names = Vec::from_iter((1..=invited).map(|number| &*format!("Person{number}").leak()));
+    let secretary = names[invited - 1];
     let (group, mut maya) = site
-        .create_complete(&[("preset", "consumer-cooperative")], &list.join("\n"))
+        .create_complete(
+            &[("preset", "consumer-cooperative")],
+            &list_with_shares(&names),
+        )
         .await;
-    let invitations = mail_invitations(&site, &group, &mut maya, 200).await;
+    let invitations = mail_invitations(&site, &group, &mut maya, invited).await;
     let mut members = Vec::new();
-    for name in &names[..40] {
+    for name in &names[..joined] {
         members.push(
             site.club
                 .try_to_join(&group, &link_in(mail_to(&invitations, name)), name)
@@ -229,20 +239,20 @@ async fn forty_of_two_hundred_confirm_the_officers_after_two_weeks_and_everybody
 
     site.wait(DAY + 3_600).await;
     let mails = site.club.mail().await;
-    assert_eq!(count(&mails, "has stopped waiting"), 160);
-    assert_eq!(count(&mails, "Confirm the officers"), 40);
+    assert_eq!(count(&mails, "has stopped waiting"), absent);
+    assert_eq!(count(&mails, "Confirm the officers"), joined);
     maya.open("/").await.shows(200, "Send new links");
 
     site.confirm_officers(&group, &mut members[5..7]).await;
     assert_eq!(holders(&site, &group, "treasurer").await, [2]);
-    // The limit for one minute interrupts this mailing.
+    // With 200 people, the limit for one minute interrupts this mailing.
     let mails = [site.club.mail().await, site.club.mail_after(2).await].concat();
-    assert_eq!(count(&mails, "have confirmed officers"), 160);
-    assert_eq!(count(&mails, "Now in office"), 40);
-    assert!(mail_to(&mails, "Person199").contains("Person1: treasurer"));
+    assert_eq!(count(&mails, "have confirmed officers"), absent);
+    assert_eq!(count(&mails, "Now in office"), joined);
+    assert!(mail_to(&mails, names[invited - 2]).contains("Person1: treasurer"));
     assert_eq!(site.club.mail().await.concat(), "");
     let (_, officers) = maya.api_get(&api("first-officers")).await;
-    assert_eq!(officers["waiting"][0]["name"], "Person200");
+    assert_eq!(officers["waiting"][0]["name"], secretary);
 
     site.enter_drafts(&group, &mut members[0], &[]).await;
     let (_, waiting) = maya.api_get(&api("books/corrections")).await;
@@ -252,22 +262,21 @@ async fn forty_of_two_hundred_confirm_the_officers_after_two_weeks_and_everybody
     members[0]
         .open(&at(&group, "dues/capital"))
         .await
-        .shows(200, "$20,100");
+        .shows(200, cases("$4,100", "$20,100"));
 
-    let renewed = mail_invitations(&site, &group, &mut maya, 160).await;
+    let renewed = mail_invitations(&site, &group, &mut maya, absent).await;
     let late = site
         .club
-        .try_to_join(
-            &group,
-            &link_in(mail_to(&renewed, "Person200")),
-            "Person200",
-        )
+        .try_to_join(&group, &link_in(mail_to(&renewed, secretary)), secretary)
         .await;
+    let seat = u32::try_from(joined + 2).unwrap();
     assert_eq!(
-        late.api_get(&api("books/accounts/42")).await.1["capital"],
+        late.api_get(&api(&format!("books/accounts/{seat}")))
+            .await
+            .1["capital"],
         10_000
     );
     site.confirm_officers(&group, &mut members[5..7]).await;
-    assert_eq!(holders(&site, &group, "secretary").await, [42]);
+    assert_eq!(holders(&site, &group, "secretary").await, [seat]);
     assert_eq!(site.view(&group).await.proposals, 0);
 }

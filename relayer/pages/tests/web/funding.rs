@@ -77,7 +77,7 @@ async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
         .await
         .lacks("form-record-missing");
 
-    bo.open("/").await.shows(200, "Start a funding round");
+    coop.eve.open("/").await.shows(200, "Start a funding round");
     bo.open(&coop.at("propose/cycle"))
         .await
         .shows(200, "€7,000")
@@ -172,8 +172,9 @@ async fn every_member_is_told_of_a_share_and_a_contested_one_needs_a_vote() {
     coop.act(ada, "funding/pay-in", "review", &[("amount", "100")])
         .await;
     ada.open(&money).await.lacks("form-confirm-stake");
-    bo.open("/").await.shows(200, "money has arrived");
-    answer(&coop, bo, "confirm-stake").await;
+    let mut eve = coop.eve.copy_for(&coop.club.relay);
+    eve.open("/").await.shows(200, "money has arrived");
+    answer(&coop, &mut eve, "confirm-stake").await;
     cy.open("/")
         .await
         .shows(200, "Ada Quill paid in €100. It counts");
@@ -185,7 +186,7 @@ async fn every_member_is_told_of_a_share_and_a_contested_one_needs_a_vote() {
         .shows(200, &row("Yours to take back", "€100"));
 
     coop.act(
-        ada,
+        &mut eve,
         "funding/record",
         "review",
         &[("seat", "3"), ("amount", "900")],
@@ -242,8 +243,7 @@ async fn found_committee(coop: &Coop, members: &mut [Browser]) -> String {
 #[tokio::test]
 async fn the_parents_treasurer_pays_for_a_committee_and_gets_the_rest_back() {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    coop.act(&mut members[0], "books", "record-income", &DUES)
-        .await;
+    coop.record_income(&DUES).await;
     confirm(&coop, &mut members[1]).await;
     coop.act(
         &mut members[0],

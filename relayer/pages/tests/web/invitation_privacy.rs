@@ -94,7 +94,7 @@ async fn places_are_shuffled_and_people_are_shown_by_name_in_parts() {
 
 #[tokio::test]
 async fn a_list_is_editable_by_its_author_and_expires_unless_signed() {
-    let (mut coop, [mut ada, mut bo, _]) = Coop::with_members("members").await;
+    let (mut coop, [mut ada, mut bo, _]) = Coop::with_vacant_offices("members").await;
     let page = coop.at("invitations");
     let handover = "also takes over the member list";
     let typo = [("members", "Hal Typo,hal@example.org")];

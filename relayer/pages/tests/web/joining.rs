@@ -1,24 +1,27 @@
-//! The steps with which the members of a set-up are invited by email, and join.
+//! Runs the steps of `harness::club` on a site whose clock is stopped, and reads its members' mail.
 
-use folkmoot_group::invitation::claim_text;
-use folkmoot_wallets::InvitationKey;
-use harness::keys::key_of;
-use serde_json::Value;
+use harness::club::{NewClub, confirm_officers, join, mail_invitations};
+pub(super) use harness::club::{email_of, link_in};
 
 use super::outbox::eventually;
 use super::{Browser, Club, between};
 
-/// Returns the address at which a person is invited.
-pub(super) fn email_of(name: &str) -> String {
-    format!("{}@example.org", name.to_lowercase())
-}
-
-/// Returns the path and the secret of the link in an invitation.
-pub(super) fn link_in(mail: &str) -> String {
-    format!("/join/{}", between(mail, "/join/", "\n"))
-}
-
 impl Club {
+    /// Has a signed-in founder send the wizard, and returns the new group's address.
+    pub(super) async fn create(&self, club: &NewClub, founder: &mut Browser) -> String {
+        self.while_polling(Box::pin(club.create(founder))).await
+    }
+
+    /// Has each of these members confirm every officer who still needs it.
+    pub(super) async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
+        for member in members {
+            self.while_polling(Box::pin(confirm_officers(member, group)))
+                .await;
+        }
+        self.world.advance(1).await;
+        self.settles().await;
+    }
+
     /// Has the founder mail a new group's invitations, and these people join in this order.
     pub(super) async fn invite(
         &self,
@@ -37,17 +40,15 @@ impl Club {
         batch: u32,
         people: &[&'static str],
     ) -> Vec<Browser> {
-        let page = format!("/groups/{group}/invitations/{batch}");
-        founder.open(&page).await;
-        founder.send("issue", &[("button", "mail")]).await;
-        self.while_polling(founder.sign()).await;
+        self.while_polling(mail_invitations(founder, group, batch))
+            .await;
         let mut invitations = Vec::new();
         while invitations.len() < people.len() {
             invitations.extend(self.mails(1).await);
             invitations.retain(|mail| mail.contains("/join/"));
         }
         // A member is subscribed only if the site has recorded that the link was mailed.
-        let batch = format!("/api/v1{page}");
+        let batch = format!("/api/v1/groups/{group}/invitations/{batch}");
         let is_recorded = async || founder.api_get(&batch).await.1["counts"]["sending"] == 0;
         eventually("the mailing to end", is_recorded).await;
         let mut members = Vec::new();
@@ -66,21 +67,10 @@ impl Club {
 
     /// Signs in, and sends what `assets/join.js` would.
     pub(super) async fn try_to_join(&self, group: &str, link: &str, name: &'static str) -> Browser {
-        let (path, key) = InvitationKey::from_link(link).unwrap();
         let mut browser = Browser::of(&self.relay, name).await;
         browser.sign_in("/my-data").await;
-        browser.open(&format!("{path}?format=json")).await;
-        let published: Value = serde_json::from_str(&browser.html).unwrap_or_default();
-        let number = |value: &Value| u32::try_from(value.as_u64().unwrap_or_default()).unwrap();
-        let text = claim_text(
-            self.world.client.chain_id(),
-            group,
-            number(&published["batch"]),
-            number(&published["invitation"]["index"]),
-            &key_of(name),
-        );
-        let fields = [("signature", &*hex::encode(key.sign(&text)))];
-        self.while_polling(browser.open(path).await.send("claim", &fields))
+        let chain_id = self.world.client.chain_id();
+        self.while_polling(join(&mut browser, chain_id, group, link))
             .await;
         browser
     }

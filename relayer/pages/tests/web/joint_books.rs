@@ -26,13 +26,13 @@ async fn one_partner_records_a_share_and_only_the_other_can_confirm_it() {
         .await
         .shows(200, "transfer it to the bank account of “Hikers”");
     site.complete(&mut sam, PAY_SHARE, "pay-share").await;
-    sue.open("/")
+    sam.open("/")
         .await
         .lacks(PAY_SHARE)
         .lacks(CONFIRM)
         .lacks(PAY);
     let confirm = form(follow(&mut hana, CONFIRM).await, "confirm-entry");
-    sue.open(&hana.path)
+    sam.open(&hana.path)
         .await
         .send(&confirm, &[])
         .await
@@ -41,12 +41,12 @@ async fn one_partner_records_a_share_and_only_the_other_can_confirm_it() {
     // A discarded share is due again.
     site.act(
         &mut hana,
-        &sue.path,
+        &sam.path,
         &confirm,
         &[("button", "discard-entry")],
     )
     .await;
-    site.complete(&mut sue, PAY_SHARE, "pay-share").await;
+    site.complete(&mut sam, PAY_SHARE, "pay-share").await;
     site.complete(&mut hana, CONFIRM, "confirm-entry").await;
     assert_bank_agrees(&mut hana, &site.hikers, "200.00", "1200.00").await;
     follow(&mut hana, PAY_SHARE)
@@ -109,7 +109,7 @@ async fn the_account_holder_pays_the_caterer_and_refunds_a_partner_that_leaves()
     assert_bank_agrees(&mut hikers[0], &site.hikers, "-33.33", "666.67").await;
 
     // The remaining partner confirms by decision.
-    site.record_tickets(&mut hikers[1], &site.venture, "10")
+    site.record_tickets(&mut hikers[0], &site.venture, "10")
         .await;
     follow(&mut hikers[0], CONFIRM)
         .await
@@ -215,14 +215,14 @@ async fn each_partner_decides_whether_to_pay_in_more() {
         (&site.swimmers, &mut swimmers, "$33.33", "no"),
     ] {
         let page = at(club, &format!("books/pay-in?venture={}", site.venture));
-        follow(&mut members[1], ASKED).await.shows(200, &page);
-        members[1]
+        follow(&mut members[0], ASKED).await.shows(200, &page);
+        members[0]
             .open(&page)
             .await
             .shows(200, &format!("Pay {part} into Summer Committee"));
-        site.act(&mut members[1], &page, "review", &[]).await;
+        site.act(&mut members[0], &page, "review", &[]).await;
         site.decide(club, members, choice).await;
-        members[1].open("/").await.lacks(ASKED);
+        members[0].open("/").await.lacks(ASKED);
     }
     site.complete(&mut hikers[0], PAY_SHARE, "pay-share").await;
     site.complete(&mut swimmers[0], CONFIRM, "confirm-entry")

@@ -61,17 +61,20 @@ async fn assert_refused(member: &mut Browser, group: &str) {
 }
 
 #[tokio::test]
+async fn any_member_acts_for_a_partner_without_a_treasurer() {
+    let (site, _, [mut sam, mut sue, _]) = Venture::running().await;
+    site.resign(&mut sam, &site.swimmers, "treasurer").await;
+    site.complete(&mut sue, PAY_SHARE, "pay-share").await;
+    sam.open("/").await.lacks(PAY_SHARE).lacks(CONFIRM);
+}
+
+#[tokio::test]
 async fn only_a_partners_treasurer_acts_for_it() {
-    let (site, _, [_, mut sue, mut sol]) = Venture::running().await;
-    sue.open("/").await.shows(200, PAY_SHARE);
-    sol.open(&at(&site.swimmers, "do/rotate")).await;
-    site.club
-        .while_polling(sol.send("call", &[("role", "treasurer")]))
-        .await;
+    let (site, _, [mut sam, mut sue, _]) = Venture::running().await;
     sue.open("/").await.lacks(PAY_SHARE);
     assert_refused(&mut sue, &site.venture).await;
     assert_refused(&mut sue, &site.swimmers).await;
-    site.complete(&mut sol, PAY_SHARE, "pay-share").await;
+    site.complete(&mut sam, PAY_SHARE, "pay-share").await;
     sue.open(&at(&site.venture, "treasury"))
         .await
         .shows(200, "Swimmers recorded $200")

@@ -168,11 +168,11 @@ impl Venture {
         self.pass_in(club, members).await;
     }
 
-    /// Has one member record another group's payment, and a second confirm it.
+    /// Has the treasurer record another group's payment, and the chair confirm it.
     pub(super) async fn receive(&self, members: &mut [Browser; 3]) {
         self.complete(&mut members[0], RECORD, "record-received")
             .await;
-        self.complete(&mut members[1], CONFIRM, "confirm-entry")
+        self.complete(&mut members[2], CONFIRM, "confirm-entry")
             .await;
     }
 

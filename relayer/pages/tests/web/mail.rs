@@ -4,6 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use harness::browser::{Browser, between};
+use harness::club::NewClub;
 
 use super::coop::Coop;
 use super::inventory::connect;
@@ -305,19 +306,9 @@ async fn data_version(db: &mut sqlx::AnyConnection) -> i64 {
 impl Coop {
     /// Has Eve create another members-only group, which becomes this co-op's group.
     async fn found_another(&mut self, name: &str, own_email: &str) {
-        let fields = [
-            ("name", name),
-            ("preset", "association"),
-            ("currency", "EUR"),
-            ("privacy", "members"),
-            ("own-name", "Evelyn Oakes"),
-            ("own-email", own_email),
-            ("members", ADA),
-            ("button", "found"),
-        ];
-        let wizard = self.eve.open("/found/group").await;
-        self.club.while_polling(wizard.send("plan", &fields)).await;
-        self.group = between(&self.eve.shows(200, name).path, "/groups/", "/").to_owned();
+        let club = NewClub::new(name, &["Evelyn Oakes"])
+            .with(&[("own-email", own_email), ("members", ADA)]);
+        self.group = self.club.create(&club, &mut self.eve).await;
     }
 
     async fn ada_joins(&mut self) -> Browser {

@@ -10,6 +10,7 @@ mod api_groups;
 mod api_sign_in;
 mod api_tokens;
 mod assembly;
+mod ballot_mail;
 mod bank_accounts;
 mod bank_transfers;
 mod board;
@@ -39,6 +40,7 @@ mod first_officers;
 mod forming;
 mod founder_links;
 mod founding;
+mod founding_defaults;
 mod funding;
 mod host;
 mod idle_mail;
@@ -55,13 +57,16 @@ mod joint_discussion;
 mod joint_privacy;
 mod joint_steps;
 mod joint_updates;
+mod key_links;
 mod landing;
 mod large_groups;
 mod large_mailing;
 mod list_review;
 mod logos;
 mod lost_devices;
+mod low_shares;
 mod mail;
+mod mail_histories;
 mod meeting_demands;
 mod meetings;
 mod member_accounts;
@@ -131,6 +136,7 @@ mod threads;
 mod transfer;
 mod turns;
 mod two_sites;
+mod units;
 mod unreached;
 mod unsigned;
 mod updates;
@@ -157,6 +163,8 @@ use harness::keys::key_of;
 use harness::world::{DAY, World};
 use tokio::sync::Notify;
 
+use self::setup::Setup;
+
 struct Club {
     world: World,
     relay: Relay,
@@ -169,12 +177,14 @@ impl Club {
     /// Creates a club with a proposed payment. Ann has a Cosmos account, Eve and Fay have Ethereum wallets, and a board
     /// seat needs the signatures of both Bea and Ben.
     async fn open() -> Self {
-        Self::with_charter(charter(3)).await
+        static SETUP: Setup = Setup::new();
+        SETUP.copy(|| Self::with_charter(charter(3))).await
     }
 
     /// Like `open`, for a test that works on the SQLite files.
     async fn on_files() -> Self {
-        Self::with(charter(3), None).await
+        static SETUP: Setup = Setup::new();
+        SETUP.copy(|| Self::with(charter(3), None)).await
     }
 
     /// Uses PostgreSQL when run by `scripts/commons-tests`.

@@ -276,7 +276,7 @@ async fn mail_to_ada(coop: &Coop, subject: &str) -> String {
 #[tokio::test]
 async fn a_private_group_lowers_a_payment_at_its_meeting_and_mails_each_notice() {
     let (mut coop, [mut ada, mut bo, mut cy]) = Coop::with_members("members").await;
-    coop.act(&mut ada, "books", "record-income", &DUES).await;
+    coop.record_income(&DUES).await;
     confirm(&coop, &mut bo).await;
     let start = coop.club.world.now().await + 5 * DAY;
     let id = call(&mut bo, &coop.group, start).await;

@@ -1,10 +1,8 @@
 //! The pages of members' accounts. Eve is the treasurer.
 
-use folkmoot_rules::SeatId;
 use serde_json::json;
 
 use super::books::upload;
-use super::books_dues::make_treasurer;
 use super::books_steps::{Books, column};
 use super::transfer::{IMPORT, new_host};
 use super::{Browser, between, ethereum};
@@ -12,8 +10,7 @@ use super::{Browser, between, ethereum};
 const REASON: (&str, &str) = ("correction-reason", "As <b>agreed");
 
 async fn with_dues() -> Books {
-    let mut books = Books::new().await;
-    make_treasurer(&mut books, SeatId(1)).await;
+    let books = Books::new().await;
     let rate = json!({ "amount": 12_000, "every": "year", "first_day": "2026-01-01" });
     let dues = json!({ "rate": rate, "bank_details": "111 222 333" });
     books.post("Eve", "books/dues", dues).await;
@@ -78,7 +75,7 @@ async fn a_member_sees_her_debt_how_to_pay_and_the_reason_for_a_correction() {
         json!(["12000", "6000", "15000", "12750"])
     );
 
-    let [ada, bo, _] = &mut books.members;
+    let [ada, _, cy] = &mut books.members;
     ada.open("/")
         .await
         .shows(200, "Your account has been corrected");
@@ -94,7 +91,7 @@ async fn a_member_sees_her_debt_how_to_pay_and_the_reason_for_a_correction() {
         .shows(200, "agreed")
         .lacks("<b>")
         .lacks("form-change-charge");
-    bo.open(&account).await.shows(403, "officers");
+    cy.open(&account).await.shows(403, "officers");
 }
 
 #[tokio::test]
@@ -164,6 +161,16 @@ async fn earlier_shares_need_a_second_member_and_stakes_must_be_switched_on() {
         .send("opening-capital", &shares)
         .await
         .shows(200, "once a second member");
+    books.members[1]
+        .open(&dues)
+        .await
+        .shows(200, "Ada Quill: add €500 of share capital");
+    // Without his office, Bo is still asked, but isn't told whose account it is.
+    let chair = [("role", "chair")];
+    books
+        .coop
+        .act(&mut books.members[1], "do/resign", "review", &chair)
+        .await;
     let id = books.get("Bo", "books/corrections").await["items"][0]["id"].to_string();
     let bo = books.members[1]
         .open(&dues)

@@ -30,7 +30,7 @@ async fn assert_record_verifies(club: &Club, group: &str, proposal: u64) {
 
 /// Proposes to pay €80 at a meeting in 20 days. Returns the motion's number and the meeting's start.
 async fn propose_shed(coop: &Coop, [ada, bo, _]: &mut [Browser; 3]) -> (u64, u64) {
-    coop.act(ada, "books", "record-income", &DUES).await;
+    coop.record_income(&DUES).await;
     confirm(coop, bo).await;
     let start = coop.club.world.now().await + 20 * DAY;
     let meeting = call(bo, &coop.group, start).await;

@@ -82,22 +82,26 @@ async fn new_has_four_choices_and_only_about_lists_unused_features() {
         "/ventures/new",
         "/oversight/new",
         "/propose/committee",
-        "/elections",
         "/dues",
         "/health",
         "/delegat",
-        "/meeting-rules",
     ];
+    assert_only_about_lists(&mut hana, club, &unused).await;
+    hana.open(&at(club, "seats")).await.shows(200, "/elections");
+}
+
+async fn assert_only_about_lists(member: &mut super::Browser, club: &str, unused: &[&str]) {
     for page in [
         "", "meetings", "treasury", "books", "seats", "seats/1", "seats/2", "polls", "talk",
         "about",
     ] {
-        hana.open(at(club, page).trim_end_matches('/'))
+        member
+            .open(at(club, page).trim_end_matches('/'))
             .await
             .shows(200, "");
         for feature in unused {
             assert_eq!(
-                hana.html.contains(feature),
+                member.html.contains(feature),
                 page == "about",
                 "{feature} on {page:?}"
             );
@@ -106,9 +110,13 @@ async fn new_has_four_choices_and_only_about_lists_unused_features() {
 }
 
 #[tokio::test]
-async fn a_feature_moves_from_about_to_its_own_place_once_it_is_used() {
-    let (site, mut hikers, _) = Box::pin(Venture::clubs()).await;
-    let club = site.hikers.as_str();
+async fn in_an_older_group_a_feature_moves_from_about_to_its_own_place_once_it_is_used() {
+    let site = super::first_officers::site().await;
+    let (address, mut hikers) = site
+        .found_older_group(&[("name", "Hikers")], harness::club::HIKERS)
+        .await;
+    let club = address.as_str();
+    assert_only_about_lists(&mut hikers[0], club, &["/elections", "/meeting-rules"]).await;
     let meeting = [("title", "Assembly"), ("when", "2026-03-01T19:30")];
     let list = at(club, "meetings");
     hikers[0].open(&list).await.send("meeting", &meeting).await;

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use harness::club::{HIKERS, SWIMMERS};
+
 use super::Browser;
 use super::setup::{Part, Parts, Setup, array};
 use super::two_sites::{TwoSites, heights, settle_clubs};
@@ -37,10 +39,9 @@ impl Venture {
 impl TwoSites {
     /// Creates `town.hikers` and `country.swimmers`, each with $1,000.
     pub(super) async fn add_clubs(&mut self) -> Members {
-        let (address, hikers) = self.town.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+        let (address, hikers) = self.town.add_club("Hikers", HIKERS).await;
         self.town.hikers = address;
-        let people = ["Sam", "Sue", "Sol"];
-        let (address, swimmers) = self.country.add_club("Swimmers", people).await;
+        let (address, swimmers) = self.country.add_club("Swimmers", SWIMMERS).await;
         self.country.swimmers = address;
         (hikers, swimmers)
     }

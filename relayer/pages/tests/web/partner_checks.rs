@@ -4,6 +4,7 @@ use harness::mutation::{change, mutate};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
+use test_support::effort::cases;
 
 use super::books::{form, upload};
 use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
@@ -93,7 +94,7 @@ fn movements<'a>(page: &'a mut Value, joint: &str) -> &'a mut Vec<Value> {
 async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     let (sites, mut members) = Box::pin(with_approved_payment()).await;
     let TwoSites { town, country } = &sites;
-    let (hikers, [sam, sue, _]) = &mut members;
+    let (hikers, [sam, _, sol]) = &mut members;
     hikers[1]
         .open(&at(&town.venture, "proposals/1"))
         .await
@@ -133,7 +134,7 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
 
     town.leave(&town.hikers, hikers, "$66.67").await;
     sites.wait(1).await;
-    confirm_twice(sam, sue, "a refund to a former partner").await;
+    confirm_twice(sam, sol, "a refund to a former partner").await;
     pay(sam, "Pay $66.67 to “Hikers”").await;
     sam.lacks(UNCONFIRMED);
 }
@@ -261,8 +262,8 @@ async fn the_account_holder_hands_over_only_what_two_members_have_confirmed() {
     let sam = swimmers[0].open(&books).await;
     save_page(sam, "unconfirmed-handover");
     sam.shows(200, UNCONFIRMED).lacks(HAND_OVER);
-    let [sam, sue, _] = &mut swimmers;
-    confirm_twice(sam, sue, "asks us to pay $600").await;
+    let [sam, _, sol] = &mut swimmers;
+    confirm_twice(sam, sol, "asks us to pay $600").await;
 
     country.accept_json(&honest.to_string()).await;
     country.set_connected(true).await;
@@ -272,8 +273,8 @@ async fn the_account_holder_hands_over_only_what_two_members_have_confirmed() {
         .await;
     sites.wait(1).await;
     // The confirmation of another amount doesn't carry over.
-    let [sam, sue, _] = &mut swimmers;
-    confirm_twice(sam, sue, "asks us to pay $400").await;
+    let [sam, _, sol] = &mut swimmers;
+    confirm_twice(sam, sol, "asks us to pay $400").await;
     sam.open(&books)
         .await
         .shows(200, "must transfer $400")
@@ -434,7 +435,8 @@ async fn no_changed_attachment_breaks_a_page() {
         "/".to_owned(),
     ];
     let mut runner = TestRunner::deterministic();
-    for (round, place) in (0..honest.items.len()).cycle().take(MUTATIONS).enumerate() {
+    let count = cases(honest.items.len(), MUTATIONS);
+    for (round, place) in (0..honest.items.len()).cycle().take(count).enumerate() {
         let mut page = honest.clone();
         let change = change().new_tree(&mut runner).unwrap().current();
         page.items[place].body = mutate(page.items[place].body.take(), change);

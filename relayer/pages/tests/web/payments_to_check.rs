@@ -66,11 +66,11 @@ async fn a_discarded_or_disputed_charge_blocks_no_refund() {
         .shows(200, "to $2 from “Hikers”")
         .lacks("$3.33");
 
-    confirm_twice(&mut sam, &mut sue, "We have recorded $600").await;
+    confirm_twice(&mut sam, &mut sol, "We have recorded $600").await;
     pay(&mut sam, "Pay $400 to “Hikers”").await;
-    sol.open("/")
+    sue.open("/")
         .await
-        .shows(200, "was confirmed by Sam and Sue")
+        .shows(200, "was confirmed by Sam and Sol")
         .lacks(CHECK);
 }
 

@@ -181,7 +181,7 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
     let mut hal = invite_hal(&mut coop, &mut members).await;
     let [ada, bo, _] = &mut members;
     let dues = [DUES[0], DUES[1], ("payer", "5"), DUES[3]];
-    coop.act(ada, "books", "record-income", &dues).await;
+    coop.record_income(&dues).await;
     confirm(&coop, bo).await;
     let closed_poll = take_part(&coop, ada, &mut hal).await;
     let token = json!({ "name": "A platypus" });

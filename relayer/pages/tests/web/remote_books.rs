@@ -38,10 +38,10 @@ async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
         .shows(200, "transfer it to the bank account of “Hikers”");
     country.complete(sam, PAY_SHARE, "pay-share").await;
     sites.settles().await;
-    sue.open("/").await.lacks(PAY_SHARE).lacks(CONFIRM);
+    sam.open("/").await.lacks(PAY_SHARE).lacks(CONFIRM);
     let money = at(&country.venture, "treasury");
-    let own_entry = form(sue.open(&money).await, "discard-entry").replace("discard", "confirm");
-    sue.send(&own_entry, &[])
+    let own_entry = form(sam.open(&money).await, "discard-entry").replace("discard", "confirm");
+    sam.send(&own_entry, &[])
         .await
         .shows(403, "Somebody else must confirm");
     town.complete(hana, CONFIRM, "confirm-entry").await;

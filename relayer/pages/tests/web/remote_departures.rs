@@ -151,7 +151,7 @@ async fn on_one_site_a_former_partner_reads_no_later_lines_of_others() {
     site.club.world.advance(60).await;
     site.record_tickets(&mut hikers[0], &site.venture, "77.31")
         .await;
-    site.complete(&mut hikers[1], CONFIRM, "confirm-entry")
+    site.complete(&mut hikers[0], CONFIRM, "confirm-entry")
         .await;
     open_copy(&site, &mut swimmers[2])
         .await

@@ -71,7 +71,6 @@ async fn admit_rowers(sites: &TwoSites, hikers: &mut [Browser]) -> (String, [Bro
     let holder = json!({ "group": { "address": address, "lead_time": lead_time } });
     for action in [
         json!({ "amend_charter": { "version": 1, "charter": charter } }),
-        json!({ "appoint": { "seat": 1, "role": "treasurer" } }),
         json!({ "admit_seat": { "seat": { "name": "Rowers", "holder": holder } } }),
     ] {
         Box::pin(decide(sites, &town.hikers, "Hana", hikers, action)).await;
@@ -132,8 +131,8 @@ async fn a_member_group_reads_its_own_account_on_its_own_site() {
     Box::pin(admit_rowers(&sites, &mut members.0)).await;
     Box::pin(admit_swimmers(&sites, &mut members)).await;
     let TwoSites { town, country } = &sites;
-    let ([hana, hugo, _], [sam, ..]) = &mut members;
-    Box::pin(set_account(hana, hugo, &town.hikers, "Hill Bank 111")).await;
+    let ([hana, _, hedy], [sam, ..]) = &mut members;
+    Box::pin(set_account(hana, hedy, &town.hikers, "Hill Bank 111")).await;
     let rate = json!({ "amount": 6_000, "every": "year", "first_day": "2026-01-01" });
     correct(
         &sites,

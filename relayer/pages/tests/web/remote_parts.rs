@@ -15,7 +15,7 @@ use super::{DAY, between};
 
 #[tokio::test]
 async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
-    let (sites, (mut hikers, [mut sam, mut sue, _])) = Box::pin(funded()).await;
+    let (sites, (mut hikers, [mut sam, _, mut sol])) = Box::pin(funded()).await;
     let TwoSites { town, country } = &sites;
     Box::pin(record_fee(country, &mut sam, "3")).await;
     sites.wait(1).await;
@@ -29,7 +29,7 @@ async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
     town.complete(&mut hikers[0], CONFIRM, "confirm-entry")
         .await;
     sites.wait(1).await;
-    confirm_twice(&mut sam, &mut sue, "$398").await;
+    confirm_twice(&mut sam, &mut sol, "$398").await;
     pay(&mut sam, "Pay $398 to “Hikers”").await;
     assert_plain(
         sam.open(&at(&country.venture, "treasury"))
@@ -96,7 +96,7 @@ async fn a_leaver_confirms_and_claims_from_its_own_site() {
         .complete(&mut swimmers[0], DIFFERENCE, "transfer-enter")
         .await;
     country
-        .complete(&mut swimmers[1], CONFIRM, "confirm-entry")
+        .complete(&mut swimmers[2], CONFIRM, "confirm-entry")
         .await;
     assert_balance(&mut swimmers[0], &country.swimmers, "$1,110").await;
     hikers[0]
@@ -132,8 +132,8 @@ async fn a_leaver_that_never_paid_owes_its_fraction_of_the_costs_directly() {
     Box::pin(country.leave(&country.swimmers, swimmers, "$0")).await;
     sites.wait(1).await;
     country.receive(swimmers).await;
-    let [sam, sue, _] = swimmers;
-    confirm_twice(sam, sue, "$80").await;
+    let [sam, _, sol] = swimmers;
+    confirm_twice(sam, sol, "$80").await;
     pay(sam, "Pay $80 to “Hikers”").await;
     assert_balance(sam, &country.swimmers, "$920").await;
     sites.wait(1).await;
@@ -158,9 +158,9 @@ async fn a_holder_that_leaves_a_vanished_venture_takes_its_own_part() {
     country.set_connected(false).await;
     Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
     country.wait(2 * DAY).await;
-    let [sam, sue, _] = &mut swimmers;
+    let [sam, _, sol] = &mut swimmers;
     country.complete(sam, DIFFERENCE, "transfer-enter").await;
-    country.complete(sue, CONFIRM, "confirm-entry").await;
+    country.complete(sol, CONFIRM, "confirm-entry").await;
     assert_balance(sam, &country.swimmers, "$1,000").await;
     sam.open(&at(&country.swimmers, "books"))
         .await
@@ -264,12 +264,12 @@ async fn a_holder_on_another_site_shares_a_bill_that_comes_after_closing() {
 async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its_claim() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
-    let [hana, hugo, _] = &mut hikers;
+    let [hana, _, hedy] = &mut hikers;
     Box::pin(record_fee(town, hana, "90")).await;
     sites.wait(1).await;
     Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
     sites.wait(31 * DAY).await;
-    set_account(hana, hugo, &town.hikers, "Hill Bank").await;
+    set_account(hana, hedy, &town.hikers, "Hill Bank").await;
     sites.wait(1).await;
     follow(&mut swimmers[0], DIFFERENCE)
         .await
@@ -301,8 +301,8 @@ async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its
     let id = form(hana, "transfer-arrived");
     hana.send(&id, &[("amount", "30"), ("date", &day)]).await;
 
-    set_account(hana, hugo, &town.hikers, "Dale Bank").await;
+    set_account(hana, hedy, &town.hikers, "Dale Bank").await;
     sites.wait(8 * DAY).await;
-    hugo.open("/").await.shows(200, "bank account has changed");
+    hedy.open("/").await.shows(200, "bank account has changed");
     assert!(!country.club.stores("Dale Bank").await);
 }

@@ -38,6 +38,15 @@ async fn a_roles_form_is_filled_in_and_changes_only_the_edited_field() {
 
     let edit = [("allowance".to_owned(), "1250.50".to_owned())];
     let values = fill_in(&cal.open(&form).await.html, "review", &edit).unwrap();
+    // A director who may spend can't stay after her term.
+    cal.send("review", &borrowed(&values))
+        .await
+        .shows(422, "must end with its term");
+    let edits = [
+        edit[0].clone(),
+        ("after-term".to_owned(), "ends".to_owned()),
+    ];
+    let values = fill_in(&cal.open(&form).await.html, "review", &edits).unwrap();
     site.act(cal, &form, "review", &borrowed(&values)).await;
     let decision = site.decide_on_rules(&shop, &mut members, "yes").await;
     let board = expected.iter_mut().find(|role| role.name == "board");

@@ -3,6 +3,9 @@
 //! To share a set-up, declare `static FUNDED: Setup = Setup::new()`, and return `FUNDED.copy(build).await`. A copy has
 //! the same chain, databases and sessions. It has a new web address and an empty mailbox.
 
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
 use folkmoot_daemon::config::{Config, Site};
 use folkmoot_pages::Mail;
 use futures::future::LocalBoxFuture;
@@ -33,6 +36,24 @@ pub(super) trait Parts: 'static {
     fn from_parts(parts: Vec<Part>) -> Self;
 }
 
+impl Parts for Club {
+    fn into_parts(self) -> Vec<Part> {
+        vec![Part {
+            club: self,
+            port: None,
+            groups: Vec::new(),
+            browsers: Vec::new(),
+        }]
+    }
+
+    fn from_parts(parts: Vec<Part>) -> Self {
+        let [Part { mut club, .. }] = array(parts);
+        // The port is no longer reserved, so a restart needs a new one.
+        club.config.listen.set_port(0);
+        club
+    }
+}
+
 /// Converts a list whose length is known.
 pub(super) fn array<T, const N: usize>(items: Vec<T>) -> [T; N] {
     items.try_into().ok().unwrap()
@@ -43,6 +64,14 @@ pub(super) struct Setup(OnceCell<Vec<SavedPart>>);
 impl Setup {
     pub(super) const fn new() -> Self {
         Self(OnceCell::const_new())
+    }
+
+    /// Returns the one set-up with this name. Use it if the result depends on arguments, and put them all in the name.
+    pub(super) fn named(name: String) -> &'static Self {
+        static ALL: Mutex<BTreeMap<String, &Setup>> = Mutex::new(BTreeMap::new());
+        let mut all = ALL.lock().unwrap();
+        all.entry(name)
+            .or_insert_with(|| Box::leak(Box::new(Self::new())))
     }
 
     /// Returns a copy of the result of `build`. On PostgreSQL, every test runs `build` itself.

@@ -49,8 +49,7 @@ async fn used(coop: &Coop) -> Value {
 
 async fn funded() -> (Coop, [Browser; 3]) {
     let (coop, mut members) = Coop::with_members("members").await;
-    coop.act(&mut members[0], "books", "record-income", &DUES)
-        .await;
+    coop.record_income(&DUES).await;
     confirm(&coop, &mut members[1]).await;
     (coop, members)
 }

@@ -17,8 +17,7 @@ pub(super) const IMPORT: [(&str, &str); 1] = [("form", "import-group")];
 /// Returns a group that has paid for flour and discussed it, with its archive.
 async fn exported() -> (Coop, String) {
     let (mut coop, mut members) = Coop::with_members("members").await;
-    coop.act(&mut members[0], "books", "record-income", &DUES)
-        .await;
+    coop.record_income(&DUES).await;
     confirm(&coop, &mut members[1]).await;
     let ada = &mut members[0];
     coop.act(
@@ -39,8 +38,9 @@ async fn exported() -> (Coop, String) {
     coop.passes(&mut members, "We need it").await;
 
     let [ada, bo, _] = &mut members;
-    ada.open(&coop.at("books")).await;
-    ada.send(&form(ada, "mark-paid"), &[("bank-reference", "TX-17")])
+    let books = coop.at("books");
+    let eve = coop.eve.open(&books).await;
+    eve.send(&form(eve, "mark-paid"), &[("bank-reference", "TX-17")])
         .await;
     let talk = coop.at("proposals/1/talk");
     ada.open(&talk)
@@ -336,8 +336,8 @@ async fn an_import_needs_the_new_hosts_permission() {
 #[tokio::test]
 async fn a_member_who_arrives_early_does_not_block_the_import() {
     for privacy in ["members", "public"] {
-        let (mut coop, [mut ada, mut witness, _]) = Coop::with_members(privacy).await;
-        coop.act(&mut ada, "books", "record-income", &DUES).await;
+        let (mut coop, [_, mut witness, _]) = Coop::with_members(privacy).await;
+        coop.record_income(&DUES).await;
         confirm(&coop, &mut witness).await;
         let download = coop.at("move?download=archive");
         let archive = coop.eve.open(&download).await.html.clone();

@@ -1,6 +1,6 @@
 //! Rotating roles in an association whose members join by invitation.
 
-use super::coop::{Coop, LIST};
+use super::coop::{Coop, corner_shop};
 use super::joint_steps::follow;
 use super::{Browser, DAY, between};
 
@@ -8,7 +8,13 @@ const START: &str = "Start my turn";
 
 /// Returns the association with Eve, Ada, Bo and Cy, who all get mail.
 async fn association() -> (Coop, [Browser; 4]) {
-    let mut coop = Coop::from_preset("association", "members", LIST).await;
+    let rotating = [
+        ("preset", "association"),
+        ("budget", ""),
+        ("rotation", "yes"),
+    ];
+    let answers = corner_shop("members").without_officers().with(&rotating);
+    let mut coop = Coop::from_answers(&answers).await;
     let mut members = vec![coop.club.member("Eve").await];
     let links = coop.mail_invitations(1, &[], 3).await;
 

@@ -11,6 +11,7 @@ use folkmoot_protocol::links::Links;
 use harness::builders::account;
 use harness::world::GENESIS;
 
+use super::setup::Setup;
 use super::venture::Venture;
 use super::{Club, World};
 
@@ -90,9 +91,14 @@ pub(super) async fn heights(clubs: &[&Club]) -> Vec<u64> {
 impl Venture {
     /// Starts an empty site on its own chain, whose clock is `skew` seconds ahead.
     pub(super) async fn on_chain(chain_id: &str, skew: u64) -> Self {
-        let world =
-            World::on_chain(&["founder", &carrier(chain_id)], chain_id, GENESIS + skew).await;
-        Self::in_world(world, vec![ANYBODY.to_owned()]).await
+        let setup = Setup::named(format!("empty site on {chain_id} with skew {skew}"));
+        let chain_id = chain_id.to_owned();
+        let build = async move || {
+            let names = ["founder", &carrier(&chain_id)];
+            let world = World::on_chain(&names, &chain_id, GENESIS + skew).await;
+            Self::in_world(world, vec![ANYBODY.to_owned()]).await
+        };
+        setup.copy(build).await
     }
 
     pub(super) fn links(&self) -> &dyn Links {
@@ -126,7 +132,9 @@ pub(super) async fn start_relay(world: &World, config: &Config, club: &str) -> R
     let key = Arc::new(account(&name));
     let mut signers = Signers::default().with_carrier(key.clone());
     if !club.is_empty() {
-        signers = signers.with_group(club, Arc::new(account("club's relayer")));
+        let view = world.contract(club).group().await.unwrap();
+        let relayer = account(&format!("{}'s relayer", view.name));
+        signers = signers.with_group(club, Arc::new(relayer));
     }
     // The site would find its groups itself, but in a task that `Relay::settle` doesn't wait for.
     let created = world

@@ -3,13 +3,13 @@
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_group::msg::{GroupView, QueryMsg};
 use folkmoot_pages::{ANYBODY, Mail};
+use harness::club::{HIKERS, NewClub, SWIMMERS};
 use harness::port::ReservedPort;
 
 use super::books::form;
-use super::joining::email_of;
 use super::setup::{Part, Parts, Setup, array};
 use super::two_sites::start_relay;
-use super::{Browser, Club, Mailbox, World, between, key_of};
+use super::{Browser, Club, Mailbox, World, between};
 
 /// The Hikers put in $400 and hold the account, and the Swimmers put in $200.
 pub(super) const TERMS: [(&str, &str); 4] = [
@@ -27,6 +27,17 @@ pub(super) struct Venture {
     pub(super) venture: String,
     /// A restart keeps the site's address.
     port: ReservedPort,
+}
+
+impl Parts for Venture {
+    fn into_parts(self) -> Vec<Part> {
+        vec![self.into_part(Vec::new())]
+    }
+
+    fn from_parts(parts: Vec<Part>) -> Self {
+        let [part] = array(parts);
+        Self::from_part(part).0
+    }
 }
 
 impl Parts for (Venture, [Browser; 3], [Browser; 3]) {
@@ -94,9 +105,9 @@ impl Venture {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
-            let (address, hikers) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+            let (address, hikers) = site.add_club("Hikers", HIKERS).await;
             site.hikers = address;
-            let (address, swimmers) = site.add_club("Swimmers", ["Sam", "Sue", "Sol"]).await;
+            let (address, swimmers) = site.add_club("Swimmers", SWIMMERS).await;
             site.swimmers = address;
             (site, hikers, swimmers)
         };
@@ -129,7 +140,11 @@ impl Venture {
     }
 
     pub(super) async fn empty(founders: Vec<String>) -> Self {
-        Self::in_world(World::with(&["founder", "carrier"]).await, founders).await
+        let setup = Setup::named(format!("empty site for {founders:?}"));
+        let build = async move || {
+            Self::in_world(World::with(&["founder", "carrier"]).await, founders).await
+        };
+        setup.copy(build).await
     }
 
     pub(super) async fn in_world(world: World, founders: Vec<String>) -> Self {
@@ -171,67 +186,73 @@ impl Venture {
         browser
     }
 
-    /// Creates a private association with $1,000 in its books. Its first member is the founder, and invites the others
-    /// by email, which also subscribes them to its mail.
+    /// Founds the [usual club](harness::club), with $1,000 in its books. Its first member invites the others by email,
+    /// which also subscribes them to its mail.
     pub(super) async fn add_club(
         &self,
         name: &str,
         people: [&'static str; 3],
     ) -> (String, [Browser; 3]) {
-        let [own_name, invited @ ..] = people;
-        let mut founder = self.signed_in(own_name).await;
-        let rows = invited.map(|name| format!("{name};{}", email_of(name)));
-        let answers = [("name", name), ("own-name", own_name)];
-        let group = self
-            .run_wizard(&mut founder, "/found/group", &rows.join("\n"), &answers)
-            .await;
-        let mut members = Box::pin(self.club.invite(&mut founder, &group, &invited)).await;
-        members.insert(0, founder);
+        let (group, mut members) = self.gather(&NewClub::new(name, &people), &people).await;
+        self.confirm_officers(&group, &mut members).await;
         self.fund(&group, &mut members).await;
         (group, array(members))
     }
 
-    /// Creates a group in the wizard, from a list of its members' keys. `changes` replace the usual answers.
+    /// Has the first person create a club, and the others join in order.
+    pub(super) async fn gather(
+        &self,
+        club: &NewClub,
+        people: &[&'static str],
+    ) -> (String, Vec<Browser>) {
+        let mut founder = self.signed_in(people[0]).await;
+        let group = self.club.create(club, &mut founder).await;
+        let mut members = Box::pin(self.club.invite(&mut founder, &group, &people[1..])).await;
+        members.insert(0, founder);
+        (group, members)
+    }
+
+    pub(super) async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
+        Box::pin(self.club.confirm_officers(group, members)).await;
+    }
+
+    /// Founds the usual club from a list of its members' keys. `changes` give its name, and replace other answers.
     pub(super) async fn found(
         &self,
         wizard: &str,
         changes: &[(&str, &str)],
         people: [&'static str; 3],
     ) -> (String, [Browser; 3]) {
+        let club = NewClub::new("", &people).with(changes);
+        let (group, mut members) = self.create_with_keys(wizard, club, people).await;
+        self.confirm_officers(&group, &mut members).await;
+        (group, members)
+    }
+
+    /// Like [`Self::found`], as release 0.1.1 did: the group has only its preset's roles and rules, and no officers.
+    pub(super) async fn found_older_group(
+        &self,
+        changes: &[(&str, &str)],
+        people: [&'static str; 3],
+    ) -> (String, [Browser; 3]) {
+        let club = NewClub::new("", &people).of_earlier_release().with(changes);
+        self.create_with_keys("/found/group", club, people).await
+    }
+
+    async fn create_with_keys(
+        &self,
+        wizard: &str,
+        club: NewClub,
+        people: [&'static str; 3],
+    ) -> (String, [Browser; 3]) {
         let mut members = Vec::new();
         for name in people {
             members.push(self.signed_in(name).await);
         }
-        let list = people
-            .map(|name| format!("{name};{}", key_of(name)))
-            .join("\n");
-        let group = self
-            .run_wizard(&mut members[0], wizard, &list, changes)
-            .await;
+        let club = club.with_keys();
+        let creating = Box::pin(club.create_at(wizard, &mut members[0]));
+        let group = self.club.while_polling(creating).await;
         (group, array(members))
-    }
-
-    /// Returns the new group's address.
-    async fn run_wizard(
-        &self,
-        founder: &mut Browser,
-        wizard: &str,
-        list: &str,
-        changes: &[(&str, &str)],
-    ) -> String {
-        let mut fields = vec![
-            ("preset", "association"),
-            ("joint-rule", "ordinary"),
-            ("currency", "USD"),
-            ("privacy", "members"),
-            ("members", list),
-            ("button", "found"),
-        ];
-        fields.retain(|(name, _)| changes.iter().all(|(changed, _)| changed != name));
-        fields.extend(changes);
-        founder.open(wizard).await;
-        self.club.while_polling(founder.send("plan", &fields)).await;
-        between(&founder.shows(200, "").path, "/groups/", "/").to_owned()
     }
 
     pub(super) async fn fund(&self, group: &str, members: &mut [Browser]) {
@@ -245,6 +266,16 @@ impl Venture {
             .await;
         let confirm = form(members[1].open(&books).await, "confirm-entry");
         self.act(&mut members[1], &books, &confirm, &[]).await;
+    }
+
+    pub(super) async fn resign(&self, officer: &mut Browser, group: &str, role: &str) {
+        self.act(
+            officer,
+            &at(group, "do/resign"),
+            "review",
+            &[("role", role)],
+        )
+        .await;
     }
 
     pub(super) async fn plan(
@@ -313,7 +344,11 @@ impl Venture {
                     "vote{}",
                     between(&voter.html, "name=\"form\" value=\"vote", "\"")
                 );
-                self.act(voter, &path, &id, &[("choice", choice)]).await;
+                voter
+                    .send(&id, &[("choice", choice)])
+                    .await
+                    .shows(200, "<pre lang=\"en\">");
+                self.club.while_polling(voter.sign()).await;
             }
         }
         self.wait(1).await;

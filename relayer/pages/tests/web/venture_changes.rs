@@ -98,14 +98,14 @@ async fn a_partner_on_another_site_becomes_the_account_holder_by_a_decision() {
         .shows(200, "$600");
 
     // The handover includes both shares, whose entries Sam has also signed.
-    let (hikers, [sam, sue, _]) = &mut members;
+    let (hikers, [sam, _, sol]) = &mut members;
     let accept = "Confirm that a venture&#39;s money has arrived";
     sites.wait(1).await;
     country.complete(sam, accept, "accept-handover").await;
     sites.wait(1).await;
     Box::pin(town.leave(&town.hikers, hikers, "$400")).await;
     sites.wait(1).await;
-    confirm_twice(sam, sue, "We have recorded $600").await;
+    confirm_twice(sam, sol, "We have recorded $600").await;
 }
 
 #[tokio::test]

@@ -148,7 +148,7 @@ pub(super) const CASES: &[Case] = &[
     case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"notice\":86400")).on("propose/bylaws"),
     case("propose/tellers", &[("tellers-1", "on"), ("tellers-2", "on"), ("tellers-3", "on")], More("bylaws", "\"threshold\"")).on("elections"),
     case("elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
-    case("propose/election", &[], More("roles", HOLDERS)).on("roles").with(Extra::Election),
+    case("propose/election", &[], More("roles", "\"seat\":1")).on("roles").with(Extra::Election),
 
     case("funding/round", &[("ends-on", "{date}")], ROUNDS).on("treasury").with(Extra::Stake),
     // This follows the payments, because nobody accepts the handover, and it can't be spent until then.

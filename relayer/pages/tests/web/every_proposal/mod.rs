@@ -31,7 +31,6 @@ async fn in_a_single_group() {
         "propose/suspend",
         "propose/change",
         "propose/role",
-        "propose/meeting-rules",
         "propose/appoint",
         "propose/release",
         "propose/settle-recovery",
@@ -55,6 +54,16 @@ async fn in_a_single_group() {
         "/oversight/new",
     ];
     Box::pin(scene.check(&expected)).await;
+}
+
+#[tokio::test]
+async fn an_older_group_adopts_the_rules_that_a_new_one_starts_with() {
+    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let (club, _) = site
+        .found_older_group(&[("name", "Hikers")], harness::club::HIKERS)
+        .await;
+    let scene = Scene::new(site, &club, "Hana", &[(&club, HIKERS)]).await;
+    Box::pin(scene.check_only(&["propose/meeting-rules", "propose/tellers", "elections"])).await;
 }
 
 #[tokio::test]

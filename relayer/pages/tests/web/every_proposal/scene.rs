@@ -102,6 +102,17 @@ impl Scene {
         assert!(problems.is_empty(), "\n{}", problems.join("\n"));
     }
 
+    /// Runs only the cases of these kinds, which the group must offer.
+    pub(super) async fn check_only(mut self, kinds: &[&str]) {
+        let mut member = self.site.signed_in(self.proposer).await;
+        for kind in kinds {
+            let case = CASES.iter().find(|case| case.kind == *kind).unwrap();
+            Box::pin(self.run(&mut member, case)).await.expect(kind);
+            assert!(self.covered.contains(*kind), "{kind} isn't offered");
+        }
+        assert_eq!(self.findings.problems, BTreeSet::new());
+    }
+
     async fn run(&mut self, proposer: &mut Browser, case: &Case) -> Result<(), String> {
         match case.extra {
             Extra::FailedPayment => self.overspend(proposer).await?,
@@ -143,6 +154,10 @@ impl Scene {
         };
         if !has_effect {
             return Err(format!("no {:?}: {before} became {after}", case.effect));
+        }
+        if case.kind == "funding/round" {
+            // Until the round ends, payments come from its small pool.
+            self.site.wait(31 * DAY).await;
         }
         if case.extra == Extra::Committee {
             let committees = self.query("subgroups").await;

@@ -300,7 +300,7 @@ async fn a_venture_joins_a_federation_and_its_clubs_members_vote() {
         .shows(200, "Summer Committee owes $120")
         .shows(200, "Pay from Summer Committee");
     // The Hikers hold the venture's bank account.
-    hikers[1].open("/").await.shows(200, "/dues/accounts/7");
+    hikers[0].open("/").await.shows(200, "/dues/accounts/7");
 
     valley.propose(&site, "propose/statement", &FAIR).await;
     valley.agree(&site, 1).await;

@@ -1,13 +1,14 @@
 //! The Valley Federation. Fern founded it, Tess is its treasurer and Cora its chair. Dana is the delegate of the Bakery,
 //! Milo of the Mill, and Hana of the Hikers. Each co-op owes $120 a year, apart from the Bakery's $300.
 
+use harness::club::NewClub;
 use serde_json::{Value, json};
 
+use crate::Browser;
 use crate::bank_accounts::set_account;
 use crate::books_api::submit;
 use crate::setup::{Part, Parts, Setup, array};
 use crate::venture::{Venture, at};
-use crate::{Browser, between};
 
 pub(super) const BAKERY: u32 = 4;
 pub(super) const MILL: u32 = 5;
@@ -91,19 +92,9 @@ impl Valley {
     /// Founds it without a vote, with reserves of $6,000.
     pub(super) async fn found(site: &Venture) -> Self {
         let mut fern = site.signed_in("Fern").await;
-        let fields = [
-            ("name", "Valley Federation"),
-            ("preset", "federation-with-dues"),
-            ("own-name", "Fern"),
-            ("members", PEOPLE),
-            ("currency", "USD"),
-            ("privacy", "members"),
-            ("stage", "money"),
-            ("button", "found"),
-        ];
-        fern.open("/found/group").await;
-        site.club.while_polling(fern.send("plan", &fields)).await;
-        let address = between(&fern.shows(200, "").path, "/groups/", "/").to_owned();
+        let answers = [("preset", "federation-with-dues"), ("members", PEOPLE)];
+        let federation = NewClub::new("Valley Federation", &["Fern"]).with(&answers);
+        let address = site.club.create(&federation, &mut fern).await;
         let people = ["Tess", "Cora", "Dana", "Milo", "Hana"];
         let browsers = Box::pin(site.club.invite(&mut fern, &address, &people)).await;
         let mut valley = Self::of(address, browsers);

@@ -10,6 +10,10 @@ use super::clubs::{Club, cents};
 use crate::between;
 use crate::joint_steps::{CONFIRM, PAY, RECORD};
 
+/// Positions among a club's members.
+const TREASURER: usize = 0;
+const CHAIR: usize = 2;
+
 const PAY_SHARE: &str = "Pay in your group's share";
 const RECORD_SHARE: &str = "Record your group's paid share in the joint books";
 const REVERSE_SHARE: &str = "Reverse a share that bounced";
@@ -36,10 +40,7 @@ impl History {
                 title: item["title"].as_str().unwrap().to_owned(),
                 url: item["url"].as_str().unwrap().to_owned(),
             });
-        // The offices rotate by themselves, and nobody takes one.
-        tasks
-            .filter(|task| !task.title.starts_with("Your turn as"))
-            .collect()
+        tasks.collect()
     }
 
     /// Each treasurer may be late.
@@ -71,9 +72,10 @@ impl History {
     /// Returns whether anybody did anything.
     async fn work(&mut self, club: Club) -> bool {
         let mut has_worked = self.bank.unread.remove(&club) && self.read_statement(club).await;
-        for number in 0..2 {
+        for number in [TREASURER, CHAIR] {
             for task in self.tasks(club, number).await {
-                let is_theirs = number == 0 || [CONFIRM, CHECK].contains(&task.title.as_str());
+                let is_theirs =
+                    number == TREASURER || [CONFIRM, CHECK].contains(&task.title.as_str());
                 if is_theirs && Box::pin(self.do_task(club, number, &task)).await {
                     has_worked = true;
                     // The Swimmers see what they have done only once the venture's site has answered.

@@ -4,7 +4,8 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
 
 /// The repository root, two folders above this crate.
 pub fn root() -> Result<PathBuf> {
@@ -33,4 +34,13 @@ pub fn cargo(root: &Path) -> Command {
     }
     cargo.current_dir(root);
     cargo
+}
+
+/// Returns Cargo's description of the workspace's own packages.
+pub fn metadata(root: &Path) -> Result<Value> {
+    let output = cargo(root)
+        .args(["metadata", "--no-deps", "--format-version=1"])
+        .output()?;
+    ensure!(output.status.success(), "`cargo metadata` failed");
+    Ok(serde_json::from_slice(&output.stdout)?)
 }

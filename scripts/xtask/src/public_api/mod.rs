@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
 use self::items::{Descriptions, Form, Items, Support};
@@ -110,12 +110,7 @@ fn released_shapes(root: &Path) -> Result<String> {
 
 /// Returns the names of the workspace's libraries that can be published.
 fn libraries(root: &Path) -> Result<Vec<String>> {
-    let mut cargo = workspace::cargo(root);
-    let output = cargo
-        .args(["metadata", "--no-deps", "--format-version=1"])
-        .output()?;
-    ensure!(output.status.success(), "`cargo metadata` failed");
-    let metadata: Value = serde_json::from_slice(&output.stdout)?;
+    let metadata = workspace::metadata(root)?;
     let packages = metadata["packages"].as_array().into_iter().flatten();
     let published = packages.filter(|package| package["publish"].is_null());
     let targets = published.filter_map(|package| package["targets"].as_array());

@@ -1,16 +1,20 @@
 //! Repository checks that the compiler and Clippy don't cover.
 
 mod cycles;
+mod files;
 mod functions;
 mod imports;
 mod layers;
 mod lexer;
 mod markdown;
+mod unrun_tests;
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+
+use self::files::files;
 
 /// The limit for files other than tests. `docs/development/style.md` must state the same number.
 const MAX_LINES: usize = 500;
@@ -28,8 +32,6 @@ const CODE: [&str; 6] = [
     "tests",
     ".ci",
 ];
-/// Folders that hold no hand-written sources.
-const SKIPPED: [&str; 5] = [".git", "artifacts", "generated", "node_modules", "target"];
 
 /// Checks the whole tree and reports every problem.
 pub fn run(root: &Path) -> Result<()> {
@@ -41,6 +43,7 @@ pub fn run(root: &Path) -> Result<()> {
     }
     cycles::check(root, &mut problems)?;
     layers::check(root, &mut problems)?;
+    unrun_tests::check(root, &mut problems)?;
     check_movements(root, &mut problems)?;
     check_style(root, &mut problems)?;
     for file in files(root, &["md"])? {
@@ -67,31 +70,6 @@ fn check_movements(root: &Path, problems: &mut Vec<String>) -> Result<()> {
         }
     }
     Ok(())
-}
-
-fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    let mut folders = vec![folder.to_path_buf()];
-    while let Some(folder) = folders.pop() {
-        let entries = fs::read_dir(&folder).with_context(|| folder.display().to_string())?;
-        for entry in entries {
-            let path = entry?.path();
-            let name = path
-                .file_name()
-                .unwrap_or_default()
-                .to_string_lossy()
-                .into_owned();
-            if path.is_dir() && !SKIPPED.contains(&name.as_str()) {
-                folders.push(path);
-            } else if path
-                .extension()
-                .is_some_and(|end| extensions.iter().any(|wanted| end == *wanted))
-            {
-                found.push(path);
-            }
-        }
-    }
-    Ok(found)
 }
 
 fn check_code(root: &Path, file: &Path, problems: &mut Vec<String>) -> Result<()> {

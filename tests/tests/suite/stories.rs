@@ -1,5 +1,5 @@
-//! Runs each story on three hosts: `in_process` on an in-memory chain, `over_rpc` on the embedded chain with signed
-//! transactions, and `on_wasmd` on real nodes. On the last two, each transaction's result must match the in-memory one.
+//! Runs each story on two hosts: `over_rpc` on the embedded chain with signed transactions, and `on_wasmd` on real
+//! nodes. Each test also plays its story on an in-memory chain, where every transaction must have the same result.
 
 use folkmoot_daemon::log;
 use folkmoot_stories::variations::*;
@@ -19,15 +19,6 @@ macro_rules! stories {
 
             $(pub async fn $test($host: &dyn Host) -> StoryResult<()> {
                 $play.await
-            })*
-        }
-
-        mod in_process {
-            use super::*;
-
-            $(#[tokio::test]
-            async fn $test() {
-                record(InProcess::new(), played::$test).await;
             })*
         }
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 /// The folders that have tests.
 const TEST_FOLDERS: [&str; 5] = ["contracts", "localnet", "relayer", "scripts", "tests"];
 /// The modules in which the `stories!` macro generates a test for each story.
-const HOSTS: [&str; 3] = ["in_process", "over_rpc", "on_wasmd"];
+const HOSTS: [&str; 2] = ["over_rpc", "on_wasmd"];
 
 /// A test's path: its folders, file and modules, followed by its name.
 type TestPath = Vec<String>;

@@ -90,7 +90,7 @@ async fn new_has_four_choices_and_only_about_lists_unused_features() {
     hana.open(&at(club, "seats")).await.shows(200, "/elections");
 }
 
-async fn assert_only_about_lists(member: &mut super::Browser, club: &str, unused: &[&str]) {
+async fn assert_only_about_lists(member: &mut Browser, club: &str, unused: &[&str]) {
     for page in [
         "", "meetings", "treasury", "books", "seats", "seats/1", "seats/2", "polls", "talk",
         "about",

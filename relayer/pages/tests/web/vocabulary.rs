@@ -189,6 +189,7 @@ async fn a_technical_field_appears_when_it_has_a_value_or_a_fault() {
 async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
     let (site, [mut hana, ..], mut overseers) = Venture::clubs().await;
     hana.open(&at(&site.hikers, "charter")).await;
+    super::remote_steps::save_page(&hana, "rules");
     let words = unfolded_words(&hana.html);
     let text = words.join(" ");
     assert!(words.len() < 180 && text.contains("Two thirds"), "{text}");

@@ -21,9 +21,12 @@ mod elections;
 mod error;
 mod federation;
 mod founding;
+mod future;
 mod groups;
 mod home;
 mod host_page;
+#[doc(hidden)]
+pub mod internal;
 mod invitations;
 mod meetings;
 mod members;

@@ -34,7 +34,7 @@ pub(super) struct Operation {
 macro_rules! operation {
     ($route:expr, $handler:path) => {
         Operation::new(&$route, |req, body| {
-            Box::pin(async move {
+            $crate::future::boxed(async move {
                 let input = Operation::parse(&$route, req, &body)?;
                 let output = $handler(req, input).await?;
                 Ok(Operation::serialize(&$route, &output))

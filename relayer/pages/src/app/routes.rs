@@ -20,6 +20,7 @@ use crate::demo::playground;
 use crate::describe::invited_names;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
+use crate::future::boxed;
 use crate::groups::health;
 use crate::home::search;
 use crate::host_page::setup;
@@ -55,7 +56,7 @@ fn get_or_post(page: Handler) -> MethodRouter<Pages> {
 /// Routes both GET and POST to a handler. A page handles its own forms, so errors appear next to the input.
 macro_rules! page {
     ($show:path $(, $wait:tt)?) => {
-        get_or_post(|req| Box::pin(async move { $show(req)$(.$wait)? }))
+        get_or_post(|req| boxed(async move { $show(req)$(.$wait)? }))
     };
 }
 

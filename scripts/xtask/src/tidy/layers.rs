@@ -12,6 +12,7 @@ const WEB_APP: &str = "relayer/pages/src";
 const PARTS: &[&str] = &[
     // Shared state, and the request
     "error",
+    "future",
     "site",
     "request",
     "assets",
@@ -51,6 +52,7 @@ const PARTS: &[&str] = &[
     "api",
     "app",
     "compat",
+    "internal",
 ];
 
 pub fn check(root: &Path, problems: &mut Vec<String>) -> Result<()> {

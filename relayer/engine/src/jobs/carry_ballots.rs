@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
 use folkmoot_chain::{Included, WriteError, Writer};
@@ -12,7 +11,7 @@ use folkmoot_store::{Ballot, BallotState};
 use tracing::info;
 
 use super::error::{JobError, Reason};
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use super::results::{
     ReceiptResult, decode_results, pair_results, recorded_if_sent, recorded_result, settle,
 };
@@ -30,8 +29,7 @@ pub(super) struct CarryBallots {
     pub then_roll_up: bool,
 }
 
-#[async_trait]
-impl Perform for CarryBallots {
+impl Job for CarryBallots {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let ballots = self.waiting(context).await?;
         if ballots.is_empty() {

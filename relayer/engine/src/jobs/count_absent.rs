@@ -1,12 +1,11 @@
 //! Counts seats that have left as not voting, so that the proposal stops waiting for them.
 
-use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_plan::Key;
 use folkmoot_rules::{Heard, ProposalId, SeatId, Status};
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 use crate::groups::convert::heard;
 
@@ -16,8 +15,7 @@ pub(super) struct CountAbsent {
     pub seats: Vec<SeatId>,
 }
 
-#[async_trait]
-impl Perform for CountAbsent {
+impl Job for CountAbsent {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if contract.proposal(self.proposal).await?.status != Status::Open {

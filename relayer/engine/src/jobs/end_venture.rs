@@ -1,10 +1,9 @@
 //! Gives the partners their money back when a joint venture was refused, has expired or has reached its end date.
 
-use async_trait::async_trait;
 use folkmoot_plan::Key;
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 use crate::contract::VentureEnd;
 
@@ -12,8 +11,7 @@ pub(super) struct EndVenture {
     pub group: String,
 }
 
-#[async_trait]
-impl Perform for EndVenture {
+impl Job for EndVenture {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let Some(end) = VentureEnd::read(&context.client, &self.group).await? else {
             return context.already().await;

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use folkmoot_api::events::Attention;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Event, SimulationCheck};
@@ -11,7 +10,7 @@ use folkmoot_rules::{ProposalId, Status};
 
 use super::error::{JobError, Reason};
 use super::events::attention_reason;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 
 /// A failed execution has no effect. Until the execution window ends, it is retried whenever a simulation predicts
@@ -21,8 +20,7 @@ pub(super) struct Execute {
     pub proposal: ProposalId,
 }
 
-#[async_trait]
-impl Perform for Execute {
+impl Job for Execute {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         let status = contract.proposal(self.proposal).await?.status;

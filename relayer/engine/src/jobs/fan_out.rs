@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use folkmoot_api::events::Attention;
 use folkmoot_api::limits::MAX_ASKED_A_CALL;
 use folkmoot_api::msg::{AskState, AskView, ExecuteMsg};
@@ -12,7 +11,7 @@ use folkmoot_rules::{ProposalId, SeatId, Status};
 
 use super::error::{JobError, Reason};
 use super::events::{attention_reason, events_of};
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 
 /// Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
@@ -22,8 +21,7 @@ pub(super) struct FanOut {
     pub proposal: ProposalId,
 }
 
-#[async_trait]
-impl Perform for FanOut {
+impl Job for FanOut {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let asks = self.left(context).await?;
         // Seats that failed before come last, so that they don't hold up the others.

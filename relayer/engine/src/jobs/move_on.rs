@@ -1,12 +1,11 @@
 //! Advances a proposal: to its delay if it was decided early, or to resolving if it is blocked.
 
-use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_plan::Key;
 use folkmoot_rules::{ProposalId, Status};
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 
 pub(super) struct MoveOn {
@@ -14,8 +13,7 @@ pub(super) struct MoveOn {
     pub proposal: ProposalId,
 }
 
-#[async_trait]
-impl Perform for MoveOn {
+impl Job for MoveOn {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let view = context
             .contract(&self.group)

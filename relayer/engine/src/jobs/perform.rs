@@ -19,3 +19,25 @@ pub trait Perform: Send + Sync {
     /// Does the work, unless the contract shows that it is already done.
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError>;
 }
+
+/// [`Perform`] with a plain `async fn`, which is much quicker to compile than a body under `#[async_trait]`.
+pub(super) trait Job: Send + Sync {
+    fn run(
+        &self,
+        context: &Context,
+        key: &Key,
+    ) -> impl Future<Output = Result<Done, JobError>> + Send;
+}
+
+pub(super) fn boxed(job: impl Job + 'static) -> Box<dyn Perform> {
+    Box::new(Performer(job))
+}
+
+struct Performer<J>(J);
+
+#[async_trait]
+impl<J: Job> Perform for Performer<J> {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        self.0.run(context, key).await
+    }
+}

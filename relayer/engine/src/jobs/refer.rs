@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use folkmoot_api::events::Attention;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Event, SimulationCheck};
@@ -11,7 +10,7 @@ use folkmoot_rules::ProposalId;
 
 use super::error::{JobError, Reason};
 use super::events::attention_reason;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 
 /// While time remains, a rejected referral is retried whenever a simulation predicts success. The chain counts
@@ -21,8 +20,7 @@ pub(super) struct Refer {
     pub proposal: ProposalId,
 }
 
-#[async_trait]
-impl Perform for Refer {
+impl Job for Refer {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if !contract.proposal(self.proposal).await?.is_untold() {

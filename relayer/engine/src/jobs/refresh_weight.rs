@@ -1,12 +1,11 @@
 //! Updates a group seat's weight to match that group's member count.
 
-use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_plan::Key;
 use folkmoot_rules::SeatId;
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 
 /// Running it twice is harmless.
@@ -15,8 +14,7 @@ pub(super) struct RefreshWeight {
     pub seat: SeatId,
 }
 
-#[async_trait]
-impl Perform for RefreshWeight {
+impl Job for RefreshWeight {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let seat = context.contract(&self.group).seat(self.seat).await?;
         if seat.left_at.is_some() {

@@ -1,11 +1,10 @@
 //! Rejects pending ballots that can no longer be submitted.
 
-use async_trait::async_trait;
 use folkmoot_plan::{Key, Refused};
 use folkmoot_store::ReceiptId;
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use super::results::{ReceiptResult, on_chain, settle};
 use crate::context::Context;
 
@@ -15,8 +14,7 @@ pub(super) struct RefuseBallots {
     pub refused: Vec<(String, Refused)>,
 }
 
-#[async_trait]
-impl Perform for RefuseBallots {
+impl Job for RefuseBallots {
     async fn run(&self, context: &Context, _key: &Key) -> Result<Done, JobError> {
         let done = context.already().await?;
         let mut results = Vec::new();

@@ -1,12 +1,11 @@
 //! Notifies an overseen group that its oversight group's veto has failed.
 
-use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_plan::Key;
 use folkmoot_rules::ProposalId;
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 
 /// Without the report, the overseen group would wait until the hold expires.
@@ -15,8 +14,7 @@ pub(super) struct ReportVeto {
     pub proposal: ProposalId,
 }
 
-#[async_trait]
-impl Perform for ReportVeto {
+impl Job for ReportVeto {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if !contract.holds_by_veto(self.proposal).await? {

@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Event, SimulationCheck, WriteError};
 use folkmoot_plan::Key;
@@ -11,7 +10,7 @@ use folkmoot_rules::ProposalId;
 
 use super::error::{JobError, Reason};
 use super::events::events_of;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use super::transactions::call;
 use crate::context::Context;
 
@@ -21,8 +20,7 @@ pub(super) struct RollUp {
     pub mirror: ProposalId,
 }
 
-#[async_trait]
-impl Perform for RollUp {
+impl Job for RollUp {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let writer = context.own_writer(&self.group)?;
         let mirror = self.mirror;

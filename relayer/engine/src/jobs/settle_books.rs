@@ -1,11 +1,10 @@
 //! Counts stakes after their notice, and gives money in the books back when a member leaves or a cycle or committee ends.
 
-use async_trait::async_trait;
 use folkmoot_chain::Node;
 use folkmoot_plan::Key;
 
 use super::error::JobError;
-use super::perform::{Done, Perform};
+use super::perform::{Done, Job};
 use crate::context::Context;
 use crate::contract::next_books_step;
 
@@ -17,8 +16,7 @@ pub(super) struct SettleBooks {
     pub group: String,
 }
 
-#[async_trait]
-impl Perform for SettleBooks {
+impl Job for SettleBooks {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let Some(step) = next_books_step(context.contract(&self.group)).await? else {
             return context.already().await;

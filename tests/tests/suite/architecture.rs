@@ -67,8 +67,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     ("model", &["folkmoot-group", "folkmoot-rules"]),
     ("folkmoot-plan", &["folkmoot-rules"]),
-    ("folkmoot-database", &[]),
-    ("folkmoot-store", &["folkmoot-database"]),
+    // These two use only `folkmoot_chain::private_files`, which gives a new file its mode and owner.
+    ("folkmoot-database", &["folkmoot-chain"]),
+    ("folkmoot-store", &["folkmoot-chain", "folkmoot-database"]),
     ("folkmoot-ecdsa", &[]),
     ("folkmoot-localnet", &["folkmoot-chain", "folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),

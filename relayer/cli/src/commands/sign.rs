@@ -54,7 +54,7 @@ enum Command {
     #[command(
         after_help = "Without --key or --signature, this prints the message to sign. A signature can be hexadecimal, base64, or the JSON\nthat the wallet returned.\n\nExample:\n  folkmoot sign add order.json --key eve\n  folkmoot sign add order.json --wallet 0x… --signature 0x…\n  folkmoot sign add order.json --format passkey"
     )]
-    Add(AddArgs),
+    Add(Box<AddArgs>),
 }
 
 #[derive(Args, Debug)]
@@ -165,7 +165,7 @@ pub async fn run(args: SignArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Order(args) => order(*args, output).await,
         Command::Ballot(args) => ballot(*args, output).await,
-        Command::Add(args) => add(args, output).await,
+        Command::Add(args) => add(*args, output).await,
     }
 }
 

@@ -46,7 +46,7 @@ impl Terms {
     }
 }
 
-/// Returns a preset of `folkmoot group create --preset`, adjusted by [`by_time_alone`].
+/// Returns a preset of `folkmoot group create --preset`, adjusted by `by_time_alone`.
 pub fn preset(name: &str, setting: &Setting) -> StoryResult<CharterSpec> {
     let preset: Preset = name
         .parse()

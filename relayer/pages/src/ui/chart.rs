@@ -38,7 +38,7 @@ struct Label {
 #[doc(hidden)]
 pub struct StepChart {
     description: String,
-    /// The outline, in a box that is [`WIDTH`] wide and 100 high.
+    /// The outline, in a box that is `WIDTH` wide and 100 high.
     pub line: String,
     /// The labels of the top, the middle and the bottom.
     pub amounts: [String; 3],

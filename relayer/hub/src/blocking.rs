@@ -61,7 +61,7 @@ pub(crate) fn lock<G>(
 
 /// Threads for work that allocates a lot. They start on first use.
 ///
-/// Allocators keep freed memory for the thread that used it. [`offload`] runs on a different thread each time, so every
+/// Allocators keep freed memory for the thread that used it. `offload` runs on a different thread each time, so every
 /// thread of the runtime would end up holding enough memory for the largest batch.
 #[doc(hidden)]
 pub struct DedicatedThreads {
@@ -80,7 +80,7 @@ impl DedicatedThreads {
         }
     }
 
-    /// Like [`offload`], on one of these threads.
+    /// Like `offload`, on one of these threads.
     pub fn run<T: Send>(&self, work: impl FnOnce() -> T + Send) -> T {
         let Some(runtime) = multi_thread_runtime() else {
             return work();

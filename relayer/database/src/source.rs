@@ -120,7 +120,7 @@ impl Source {
 fn file_url(path: &Path) -> std::io::Result<String> {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/');
 
-    folkmoot_chain::private_files::create_if_missing(path)?;
+    folkmoot_private_files::create_if_missing(path)?;
     let path = std::path::absolute(path)?;
     let path = percent_encode(path.as_os_str().as_encoded_bytes(), ESCAPED);
     Ok(format!("sqlite://{path}"))

@@ -4,7 +4,7 @@ use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
-use folkmoot_chain::private_files;
+use folkmoot_private_files as private_files;
 
 use crate::StoreError;
 

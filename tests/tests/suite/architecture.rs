@@ -67,16 +67,16 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     ("model", &["folkmoot-group", "folkmoot-rules"]),
     ("folkmoot-plan", &["folkmoot-rules"]),
-    // These two use only `folkmoot_chain::private_files`, which gives a new file its mode and owner.
-    ("folkmoot-database", &["folkmoot-chain"]),
-    ("folkmoot-store", &["folkmoot-chain", "folkmoot-database"]),
+    ("folkmoot-private-files", &[]),
+    ("folkmoot-database", &["folkmoot-private-files"]),
+    ("folkmoot-store", &["folkmoot-private-files", "folkmoot-database"]),
     ("folkmoot-ecdsa", &[]),
     ("folkmoot-localnet", &["folkmoot-chain", "folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("test-support", &[]),
     ("outline", &[]),
-    ("folkmoot-chain", &[]),
+    ("folkmoot-chain", &["folkmoot-private-files"]),
     (
         "folkmoot-protocol",
         &[

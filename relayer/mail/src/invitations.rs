@@ -87,7 +87,7 @@ pub fn send_once_issued(
         corrected_email,
         seed: draft.seed.clone(),
         expires: draft.expires,
-        registration: cx.invitations.mailings.register(&draft.seed),
+        registration: cx.invitations().mailings.register(&draft.seed),
     };
     let group = view.group.address().to_owned();
     let root = draft.root.clone();

@@ -4,64 +4,35 @@
 //!
 //! An operation takes a [`Context`], which names the caller, and typed input. It checks the caller's permission, and
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
+//!
+//! Each layer imports only those before it: `base`, `links`, `signing`, `books`, `forum`, `governance`, `sites` and
+//! `overview`. Other crates name a feature without its layer, through the re-exports below.
 #![doc(hidden)]
 
-pub mod addresses;
-pub mod api_tokens;
-pub mod archive;
-pub mod backups;
+mod base;
 pub mod books;
-pub mod borrowers;
-pub mod committees;
-mod context;
-pub mod database;
-pub mod deciding;
-pub mod delegations;
-pub mod deletion;
-pub mod discussion;
-pub mod dues_cache;
-mod error;
-pub mod federation;
-pub mod file_store;
-pub mod founding;
-pub mod group_names;
-pub mod groups;
-pub mod health;
-pub mod hosting;
+mod forum;
+mod governance;
 pub mod internal;
-pub mod invitations;
-pub mod ledger_cache;
-pub mod link_vectors;
-pub mod mail;
-pub mod meetings;
-pub mod member_names;
-pub mod membership;
-pub mod notices;
-pub mod oversight;
-pub mod paging;
-pub mod paths;
-pub mod permissions;
-pub mod personal_data;
-mod photos;
-pub mod preflight;
-pub mod query;
-pub mod register;
-pub mod remote;
-pub mod restores;
-pub mod restrictions;
-pub mod rules;
-pub mod seal;
-pub mod secret;
-pub mod sessions;
-pub mod site_names;
-pub mod storage;
-pub mod subscriptions;
-pub mod terms;
-pub mod texts;
-pub mod trust;
-pub mod turns;
-pub mod updates;
-pub mod ventures;
+mod links;
+mod overview;
+mod signing;
+mod sites;
 
-pub use context::{Caller, Context};
-pub use error::Error;
+pub use base::context::{Caller, Context};
+pub use base::error::Error;
+pub use base::{
+    addresses, api_tokens, backups, caches, committees, database, file_store, group_names, health,
+    mail, member_names, membership, paging, paths, permissions, query, register, restores,
+    restrictions, secret, sessions, site_names,
+};
+pub use books::accounts::dues_cache;
+pub use books::ledger::cache as ledger_cache;
+pub use forum::{deletion, discussion, meetings, subscriptions};
+pub use governance::{
+    borrowers, delegations, federation, founding, groups, invitations, oversight, rules, updates,
+    ventures,
+};
+pub use overview::{archive, hosting, link_health, notices, personal_data, storage};
+pub use signing::{deciding, preflight, seal, terms, texts, turns};
+pub use sites::{link_vectors, remote, trust};

@@ -272,7 +272,7 @@ mod tests {
             "../daemon/src/api",
             "../engine/src/intake",
             "../hub/src",
-            "../services/src/archive",
+            "../services/src/overview/archive",
             "../wallets/src",
         ]
         .map(|path| sources(path.as_ref()))

@@ -7,7 +7,7 @@ use folkmoot_engine::links::TransportSettings;
 use folkmoot_outbound::{GuardedClient, Policy};
 use folkmoot_pages::Pages;
 use folkmoot_protocol::links::Links;
-use folkmoot_services::health;
+use folkmoot_services::link_health;
 
 use super::error::RelayError;
 use crate::api::AppState;
@@ -43,8 +43,8 @@ pub(super) fn spawn(state: &AppState, pages: Option<&Pages>, tasks: &mut TaskGro
     let attachments = pages.map(Pages::attachments);
     tasks.spawn("links", state.links.start(attachments, restored_at));
     let links = state.links.clone();
-    state.checks.watch_all(health::links::NAME, move || {
+    state.checks.watch_all(link_health::NAME, move || {
         let statuses = links.statuses().into_iter();
-        statuses.map(health::links::check).collect()
+        statuses.map(link_health::check).collect()
     });
 }

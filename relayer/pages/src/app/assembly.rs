@@ -7,10 +7,10 @@ use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
 use folkmoot_mail::{Mail, Mailer, Outbox, health};
 use folkmoot_services::backups::Backups;
+use folkmoot_services::caches::Caches;
 use folkmoot_services::discussion::anchors::anchor_older_posts;
 use folkmoot_services::health::Checks;
-use folkmoot_services::invitations::{InvitationCache, forget_unclaimed};
-use folkmoot_services::ledger_cache::LedgerCache;
+use folkmoot_services::invitations::forget_unclaimed;
 use folkmoot_services::register::{AllowanceReasons, Registers, unsigned};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::sessions::MemberCredentials;
@@ -65,8 +65,8 @@ impl Pages {
         restrictions.map_err(DatabaseError::at(db.source()))?;
         let copies = Arc::<Copies>::default();
         (copies.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
-        let ledgers = Arc::<LedgerCache>::default();
-        let exchange = Exchange::new((*db).clone(), &registers, &copies, &ledgers, model.clone());
+        let caches = Arc::<Caches>::default();
+        let exchange = Exchange::new((*db).clone(), &registers, &copies, &caches, model.clone());
         let checks = Checks::default();
         checks.watch("registers", {
             let (registers, model) = (Arc::clone(&registers), model.clone());
@@ -88,9 +88,8 @@ impl Pages {
             checks,
             backups: OnceLock::new(),
             logos,
-            ledgers,
+            caches,
             seat_summaries: SeatSummaries::default(),
-            invitations: InvitationCache::default(),
             registers,
             copies,
             exchange: Arc::new(exchange),

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_protocol::links::{LinkError, LinkFault, LinkStatus, Stage};
-use folkmoot_services::health;
+use folkmoot_services::link_health;
 use folkmoot_words::say;
 
 use super::access::admit;
@@ -51,7 +51,7 @@ impl<'v> Row<'v> {
                 own = words.foreign(&link.own().name),
                 partner = words.foreign(&link.partner().name)
             ),
-            state: health::links::check(link.clone()).report(words).found,
+            state: link_health::check(link.clone()).report(words).found,
             new_epoch: (link.fault == Some(LinkFault::OwnConflict)).then(|| form(NEW_EPOCH)),
             revoke: form(REVOKE),
         }

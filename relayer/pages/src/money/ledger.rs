@@ -203,7 +203,7 @@ fn export(page: &mut Page<'_>, group: &Group) {
 /// Charts the balance over time. Returns `None` if the history has gaps, or the balance has never changed.
 pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<StepChart> {
     let (words, history, now) = (&req.words, &group.history, req.now());
-    let balances = req.site.ledgers.balances.get(group, balances);
+    let balances = req.services().ledgers().balances.get(group, balances);
     let BalanceHistory { levels, highest } = balances.get(denom)?;
     if history.missing_to.is_some() || levels.len() < 2 {
         return None;

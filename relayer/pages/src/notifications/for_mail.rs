@@ -56,7 +56,7 @@ impl folkmoot_mail::Site for Site {
     }
 
     fn invitations(&self) -> &InvitationCache {
-        &self.invitations
+        self.caches.get()
     }
 
     fn is_suspended(&self, group: &str) -> bool {

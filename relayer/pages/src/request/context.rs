@@ -247,8 +247,7 @@ impl RequestContext {
         Context {
             db: &self.site.db,
             registers: &self.site.registers,
-            ledgers: &self.site.ledgers,
-            invitations: &self.site.invitations,
+            caches: &self.site.caches,
             links: self.site.intake.links(),
             chain: &self.chain,
             model: &self.model,

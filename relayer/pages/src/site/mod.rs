@@ -27,9 +27,8 @@ use folkmoot_journal::Model;
 use folkmoot_mail::{Mail, Mailer, Outbox};
 use folkmoot_rules::Seconds;
 use folkmoot_services::backups::Backups;
+use folkmoot_services::caches::Caches;
 use folkmoot_services::health::Checks;
-use folkmoot_services::invitations::InvitationCache;
-use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::register::{AllowanceReasons, Registers};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::restores::Restore;
@@ -140,9 +139,8 @@ pub(crate) struct Site {
     /// Set if `folkmoot serve` runs the web app.
     pub(crate) backups: OnceLock<Arc<dyn Backups>>,
     pub(crate) logos: Arc<LogoCache>,
-    pub(crate) ledgers: Arc<LedgerCache>,
+    pub(crate) caches: Arc<Caches>,
     pub(crate) seat_summaries: SeatSummaries,
-    pub(crate) invitations: InvitationCache,
     pub(crate) registers: Arc<Registers>,
     /// Read-only copies of the groups on other sites, which `model` lacks.
     pub(crate) copies: Arc<Copies>,

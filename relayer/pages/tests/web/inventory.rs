@@ -10,7 +10,7 @@ use sqlx::{AnyConnection, AssertSqlSafe};
 
 use super::between;
 
-const ADVICE: &str = "classify it in relayer/services/src/personal_data/inventory";
+const ADVICE: &str = "classify it in relayer/services/src/overview/personal_data/inventory";
 
 pub(super) async fn connect(file: &Path) -> AnyConnection {
     let source = Source::File(file.to_owned());

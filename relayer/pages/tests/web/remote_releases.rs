@@ -1,6 +1,7 @@
 //! Content that a site can't read or has no room for, and content that arrives late.
 
-use folkmoot_services::health::{self, Level};
+use folkmoot_services::health::Level;
+use folkmoot_services::link_health;
 use serde_json::{Value, json};
 
 use super::books::upload;
@@ -42,7 +43,7 @@ impl Venture {
     }
 
     fn link_health(&self) -> Level {
-        health::links::check(self.link()).level
+        link_health::check(self.link()).level
     }
 
     async fn accept_with(&self, honest: &str, attachments: &[Value]) {

@@ -1,153 +1,82 @@
 //! A group's books: income, payments, debts between groups, joint books and the bank's statement.
 //!
 //! The contract keeps the balance and enforces the rules. Names, descriptions and receipts are private records, which
-//! the chain refers to by hash. `access` says who may do what, and `custody` whose bank account holds the money.
-//! Only `movements` reads the journal's list of movements.
-//! `obligations` lists who owes what, and `transfers` stores what has really moved at the bank.
+//! the chain refers to by hash. Each folder has one topic, which its first line names. Only `ledger::movements` reads
+//! the journal's list of movements.
 
-mod access;
 pub mod accounts;
-mod after_restore;
-mod amounts;
-mod announcements;
-mod balance;
 pub mod bank_account;
-mod bank_balances;
-pub mod bank_details;
-pub mod bank_ledger;
-mod cancellable;
-mod cancellations;
-mod cancelling;
-mod claims;
-pub(crate) mod claims_cache;
-mod committee_returns;
-mod confirmation;
-mod custody;
-pub(crate) mod dated;
-mod debts;
-mod decisions;
-mod differences;
-mod discards;
-mod doubts;
-mod dues_reference;
-mod entries;
-mod expected;
-pub mod former;
+mod common;
 pub mod funding;
-mod group_payment;
-mod handover_steps;
-mod handovers;
-mod holder_evidence;
-mod iban;
-mod import;
-mod income;
-mod input;
-pub(crate) mod invited;
-pub(crate) mod key;
-mod late_entries;
-mod late_gains;
-pub(crate) mod late_money;
-mod ledger;
-mod ledger_index;
-mod lines;
-mod loss_limit;
-mod lost;
-mod matching;
-mod movements;
-mod names;
-mod obligation;
-mod obligation_types;
-mod obligation_views;
-mod obligations;
-pub mod opening;
-mod parts;
-mod payee_seat;
-mod payer;
-mod payment_selection;
+pub(crate) mod joint;
+pub(crate) mod ledger;
+pub(crate) mod obligations;
 mod payments;
-mod periods;
-mod position;
-mod previews;
-mod ratio;
-mod reconcile;
-mod records;
-mod repeats;
-mod report;
-mod report_bank;
-mod request;
-mod review;
+mod reports;
 pub mod routes;
-mod second_member;
-mod set_off;
-mod settlement_notes;
-mod shares;
-mod side;
-mod statement;
-mod statement_types;
-mod status;
-mod store;
-mod suggestions;
-mod tasks;
-pub mod to_check;
-mod transfer_cache;
-mod transfer_steps;
-pub(crate) mod transfers;
-mod types;
-mod updates;
+mod statements;
+mod views;
 
-pub use access::{denom, require_recorder, require_running, require_statement};
-pub use accounts::has_dues;
+pub use crate::base::member_names::member_name;
 pub use accounts::{
-    DuesAccount, DuesRate, DuesTerms, Frequency, NewDues, OwnDues, arrears_page, own_dues, set_dues,
+    DuesAccount, DuesRate, DuesTerms, Frequency, NewDues, OwnDues, arrears_page, has_dues,
+    own_dues, set_dues,
 };
-pub use announcements::announcements;
-pub use cancelling::{
+pub use common::access::{denom, require_recorder, require_running, require_statement};
+pub(crate) use common::decisions::titled;
+pub use common::decisions::{decision, partners_denom, propose};
+pub(crate) use common::input::check_line;
+pub use common::input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
+pub(crate) use common::store::Setting;
+pub use common::types::*;
+pub use joint::former;
+pub use joint::handover_steps::accept_handover;
+pub use joint::parts::joint_summary;
+pub use joint::periods::awaits_holder;
+pub(crate) use joint::ratio::newcomer_fraction;
+pub use joint::shares::partners;
+pub use joint::to_check;
+pub use ledger::discards::discard_with_reason;
+pub use ledger::entries::{confirm_entry, discard_entry};
+pub use ledger::income::{
+    record_charge, record_income, reverse_income, reversible, reversible_page,
+};
+pub use ledger::lines::{Line, itemise, latest_lines};
+pub(crate) use ledger::movements::{ENTRY, movements_for, names_partner};
+pub use ledger::opening;
+pub use ledger::records::Payment;
+pub(crate) use ledger::records::names_payer;
+pub use obligations::differences::{enter_difference, propose_paying_claim, propose_write_off};
+pub(crate) use obligations::list::has_to_transfer;
+pub(crate) use obligations::side::written_off;
+pub(crate) use obligations::transfer_cache::transfers_of;
+pub use obligations::transfer_steps::update_transfers;
+pub use obligations::types::*;
+pub use obligations::views::{obligation_path, obligation_view, obligations_page};
+pub use payments::bank_details;
+pub use payments::cancelling::{
     cancel_own, cancellation_notices, is_payment_cancelled, propose_cancellation, return_payment,
 };
-pub use debts::{record_debt, unconfirmed_payments};
-pub(crate) use decisions::titled;
-pub use decisions::{decision, partners_denom, propose};
-pub use differences::{enter_difference, propose_paying_claim, propose_write_off};
-pub use discards::discard_with_reason;
-pub use entries::{confirm_entry, discard_entry};
-pub use handover_steps::accept_handover;
-pub use import::{UNREADABLE_STATEMENT, correct_reading, import_statement};
-pub use income::{record_charge, record_income, reverse_income, reversible, reversible_page};
-pub(crate) use input::check_line;
-pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
-pub use ledger::{ledger, ledger_page};
-pub use lines::{Line, itemise, latest_lines};
-pub(crate) use movements::ENTRY;
-pub use names::member_name;
-pub use obligation_types::*;
-pub use obligation_views::{obligation_path, obligation_view, obligations_page};
-pub(crate) use obligations::has_to_transfer;
-pub use parts::joint_summary;
-pub(crate) use payee_seat::{is_payee_seat, payee_name_of};
-pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
-pub use periods::awaits_holder;
-pub use previews::consequences;
-pub(crate) use ratio::newcomer_fraction;
-pub use records::Payment;
-pub(crate) use records::names_payer;
-pub use report::{
-    FinancialYear, ReportMonth, ReportQuery, ReportRow, YearReport, current_year_start,
-    may_set_year, set_financial_year, year_report,
-};
-pub use report_bank::{BankPosition, StatementCheck};
-pub use request::{
+pub use payments::debts::{record_debt, unconfirmed_payments};
+pub(crate) use payments::payee_seat::{is_payee_seat, payee_name_of};
+pub use payments::paying::{is_unpaid, mark_paid, receipt, require_payer};
+pub use payments::request::{
     allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warning,
     request_payment,
 };
-pub use review::{held_ventures, record_rows, statement_view, update_row};
-pub use shares::partners;
-pub(crate) use side::written_off;
-pub use statement_types::*;
-pub use status::{Status, held_balances, released_status, status};
-pub(crate) use store::Setting;
-pub use tasks::tasks;
-pub(crate) use transfer_cache::transfers_of;
-pub use transfer_steps::update_transfers;
-pub use types::*;
-pub(crate) use updates::new_debts;
-pub use updates::updates;
+pub use reports::bank_ledger;
+pub use reports::bank_position::{BankPosition, StatementCheck};
+pub use reports::ledger::{ledger, ledger_page};
+pub use reports::year::{
+    FinancialYear, ReportMonth, ReportQuery, ReportRow, YearReport, current_year_start,
+    may_set_year, set_financial_year, year_report,
+};
+pub use statements::import::{UNREADABLE_STATEMENT, correct_reading, import_statement};
+pub use statements::review::{held_ventures, record_rows, statement_view, update_row};
+pub use statements::types::*;
+pub use views::announcements::announcements;
+pub use views::previews::consequences;
+pub use views::status::{Status, held_balances, released_status, status};
+pub use views::tasks::tasks;
+pub(crate) use views::updates::new_debts;
+pub use views::updates::updates;

@@ -8,14 +8,16 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::accounts::{DuesAccount, NewDues, OwnDues};
+use super::common::types::{
+    Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome,
+};
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
-use super::obligation_types::{ObligationSide, ObligationView, TransferUpdate};
-use super::report::{FinancialYear, ReportQuery, YearReport};
-use super::statement_types::{Correction, RowSelection, RowUpdate, StatementView};
-use super::status::Status;
-use super::types::{Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome};
-use crate::paging::{PageQuery, Paged};
-use crate::preflight::routes::PreparedAct;
+use super::obligations::types::{ObligationSide, ObligationView, TransferUpdate};
+use super::reports::year::{FinancialYear, ReportQuery, YearReport};
+use super::statements::types::{Correction, RowSelection, RowUpdate, StatementView};
+use super::views::status::Status;
+use crate::base::paging::{PageQuery, Paged};
+use crate::signing::preflight::routes::PreparedAct;
 
 pub const STATUS: Route<(), Status> = Route::get(
     "/api/v1/groups/{group}/books",

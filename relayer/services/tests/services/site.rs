@@ -5,9 +5,8 @@ use std::sync::Arc;
 
 use folkmoot_database::Source;
 use folkmoot_journal::{Follower, Group, Model, SqlStore};
+use folkmoot_services::caches::Caches;
 use folkmoot_services::database::{Database, schema};
-use folkmoot_services::invitations::InvitationCache;
-use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::notices::NextDeadline;
 use folkmoot_services::register::{Privacy, Profile, Readable, Registers, inherit_privacy};
 use folkmoot_services::site_names::SiteNames;
@@ -19,8 +18,7 @@ use tokio::sync::Mutex;
 pub struct Site {
     db: Database,
     registers: Registers,
-    ledgers: LedgerCache,
-    invitations: InvitationCache,
+    caches: Caches,
     follower: Mutex<Follower>,
     groups: Mutex<BTreeSet<String>>,
 }
@@ -49,8 +47,7 @@ impl Site {
         Self {
             db,
             registers,
-            ledgers: LedgerCache::default(),
-            invitations: InvitationCache::default(),
+            caches: Caches::default(),
             follower: Mutex::new(follower.unwrap()),
             groups: Mutex::new(groups.iter().map(ToString::to_string).collect()),
         }
@@ -124,8 +121,7 @@ impl Visit<'_> {
             links: None,
             db: &self.site.db,
             registers: &self.site.registers,
-            ledgers: &self.site.ledgers,
-            invitations: &self.site.invitations,
+            caches: &self.site.caches,
             chain: &self.chain,
             model: &self.model,
             readable: &self.readable,

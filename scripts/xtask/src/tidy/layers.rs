@@ -1,4 +1,4 @@
-//! Checks that the parts of the web app import each other in one direction only.
+//! Checks that the parts of the web app, and the layers of the services, import each other in one direction only.
 
 use std::path::Path;
 
@@ -7,6 +7,20 @@ use anyhow::Result;
 use super::cycles::local_imports;
 
 const WEB_APP: &str = "relayer/pages/src";
+const SERVICES: &str = "relayer/services/src";
+
+/// The layers of the services, from the lowest.
+const LAYERS: &[&str] = &[
+    "base",
+    "links",
+    "signing",
+    "books",
+    "forum",
+    "governance",
+    "sites",
+    "overview",
+    "internal",
+];
 
 /// The web app's top-level modules. Each may import only those that are listed before it.
 const PARTS: &[&str] = &[
@@ -56,8 +70,10 @@ const PARTS: &[&str] = &[
 ];
 
 pub fn check(root: &Path, problems: &mut Vec<String>) -> Result<()> {
-    for problem in misplaced(&root.join(WEB_APP), PARTS)? {
-        problems.push(format!("{WEB_APP}: {problem} (see PARTS in {})", file!()));
+    for (folder, order) in [(WEB_APP, PARTS), (SERVICES, LAYERS)] {
+        for problem in misplaced(&root.join(folder), order)? {
+            problems.push(format!("{folder}: {problem} (see {})", file!()));
+        }
     }
     Ok(())
 }

@@ -4,7 +4,8 @@ use folkmoot_chain::Signer;
 use folkmoot_protocol::links::proxy::msg::{Conflict, LinkView, ProxyQuery};
 use folkmoot_protocol::links::{LinkError, LinkFault, LinkKind, Stage, Terms};
 use folkmoot_rules::Choice;
-use folkmoot_services::health::{self, Level};
+use folkmoot_services::health::Level;
+use folkmoot_services::link_health;
 use harness::builders::account;
 
 use super::gate::Mode;
@@ -65,7 +66,7 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
     let upper = &terms.upper.proxy;
     town.links().create(&terms, &salt).await.unwrap();
     assert_eq!(fault_after_404(&town, upper).await, None);
-    let health = || health::links::check(town.status(upper)).level;
+    let health = || link_health::check(town.status(upper)).level;
     assert_eq!(health(), Level::Ok);
 
     country.links().create(&terms, &salt).await.unwrap();

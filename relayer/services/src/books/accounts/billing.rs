@@ -14,8 +14,8 @@ use super::ledger::{Charge, Ledger};
 use super::line::{Batch, Event, Line};
 use super::period::{Offset, Period};
 use super::rates::{Rates, Stretch};
-use crate::books::invited;
-use crate::membership::{has_joined, stands_for_coop};
+use crate::base::membership::{has_joined, stands_for_coop};
+use crate::base::people::invited;
 
 /// Each stretch that has begun, with those of its periods that may be uncharged.
 type Schedule<'a> = Vec<(Stretch<'a>, Vec<(Period, i64)>)>;

@@ -8,7 +8,7 @@ use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 
 use super::ledger::Ledger;
-use crate::register::{Reference, Register};
+use crate::base::register::{Reference, Register};
 
 #[derive(Default)]
 pub(crate) struct AccountsCache(Mutex<HashMap<String, Arc<tokio::sync::Mutex<Cached>>>>);

@@ -15,13 +15,13 @@ use super::types::{
     AccountAmount, AccountChange, Corrected, CorrectionAnswer, Fund, NewCorrection,
 };
 use super::waiting::visible;
-use crate::books::access::{require_books, require_statement};
-use crate::books::input::{check_line, invalid};
-use crate::books::invited;
-use crate::books::second_member::{endorse, require_session, require_voter};
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::{Office, Operation};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::base::permissions::{Office, Operation};
+use crate::books::common::access::{require_books, require_statement};
+use crate::books::common::input::{check_line, invalid};
+use crate::books::common::second_member::{endorse, require_session, require_voter};
 
 const MAX_WAITING: usize = 100;
 

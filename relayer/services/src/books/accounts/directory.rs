@@ -7,18 +7,19 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use crate::books::access::{belongs_to, denom, has_own_account};
-use crate::books::custody::{bank_of, is_same, joint_groups};
-use crate::books::names::member_name;
-use crate::books::payer::Payers;
-use crate::books::{dues_reference, invited};
-use crate::context::Context;
-use crate::error::Error;
-use crate::federation::succession::Succession;
-use crate::membership::{group_in_seat, has_joined};
-use crate::permissions::Operation;
-use crate::query::simplified;
-use crate::register::Reference;
+use super::dues_reference;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::membership::{group_in_seat, has_joined};
+use crate::base::people::invited;
+use crate::base::people::succession::Succession;
+use crate::base::permissions::Operation;
+use crate::base::query::simplified;
+use crate::base::register::Reference;
+use crate::books::common::access::{belongs_to, denom, has_own_account};
+use crate::books::common::custody::{bank_of, is_same, joint_groups};
+use crate::books::statements::payer::Payers;
 
 /// Returns the caller's accounts, newest first, and then those of their groups.
 pub fn own_accounts(cx: Context<'_>, group: &Group) -> Vec<SeatId> {

@@ -21,16 +21,18 @@ use super::types::{
     AccountChange, Corrected, DuesAccount, DuesRate, DuesTerms, Fund, NewCorrection, NewDues,
     OwnDues,
 };
-use super::{store, unconfirmed, wording};
-use crate::books::access::{require_books, require_statement};
-use crate::books::names::member_name;
-use crate::books::{bank_account, dues_reference, invited, transfers};
-use crate::context::Context;
-use crate::error::Error;
-use crate::membership::stands_for_coop;
-use crate::paging::{PageQuery, PageRequest, Paged};
-use crate::permissions::Operation;
-use crate::query::Query;
+use super::{dues_reference, store, unconfirmed, wording};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::membership::stands_for_coop;
+use crate::base::paging::{PageQuery, PageRequest, Paged};
+use crate::base::people::invited;
+use crate::base::permissions::Operation;
+use crate::base::query::Query;
+use crate::books::bank_account;
+use crate::books::common::access::{require_books, require_statement};
+use crate::books::obligations::transfers;
 
 /// The most periods that a form offers.
 const MAX_PERIODS: usize = 120;

@@ -15,11 +15,11 @@ use super::opening::{callers_offset, first_lines};
 use super::period::Offset;
 use super::types::{AccountAmount, AccountChange, DuesRate, Fund, PaymentCredit};
 use super::wording::money;
-use crate::books::amounts::total;
-use crate::books::input::{check_amount, invalid};
-use crate::books::invited;
-use crate::context::Context;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::books::common::amounts::total;
+use crate::books::common::input::{check_amount, invalid};
 
 /// The most accounts or payments that one correction lists.
 pub const MAX_PARTS: usize = 1_000;

@@ -7,10 +7,11 @@ use folkmoot_rules::SeatId;
 
 use super::line::{Event, Line};
 use super::{reading, store};
-use crate::books::records::Income;
-use crate::books::{invited, movements};
-use crate::database::Database;
-use crate::register::{Reference, Register};
+use crate::base::database::Database;
+use crate::base::people::invited;
+use crate::base::register::{Reference, Register};
+use crate::books::ledger::movements;
+use crate::books::ledger::records::Income;
 
 /// Returns the invited people's accounts that have a charge, a correction or a payment, confirmed or not.
 pub(crate) async fn invited_with_lines(

@@ -8,17 +8,17 @@ use folkmoot_journal::{Group, Seats};
 use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 
+use super::dues_cache::RunningReport;
 use super::item::{Basis, Item};
 use super::line::{Event, Line};
 use super::period::{Offset, Period};
 use super::rates::Rates;
 use super::types::{AccountAmount, Fund};
-use crate::books::balance::Balance;
-use crate::books::invited;
-use crate::books::transfers::TransferKind;
-use crate::dues_cache::RunningReport;
-use crate::federation::succession::Succession;
-use crate::secret::id_of;
+use crate::base::people::invited;
+use crate::base::people::succession::Succession;
+use crate::base::secret::id_of;
+use crate::books::obligations::balance::Balance;
+use crate::books::obligations::transfers::TransferKind;
 
 /// A line with more accounts than this isn't listed in each of them, to save memory.
 const MAX_LISTED: usize = 16;

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::period::{Offset, Period, day};
 use super::types::{AccountAmount, AccountChange, DuesRate, Fund};
-use crate::books::balance::carry;
-use crate::books::transfers::{Transfer, TransferKind};
+use crate::books::obligations::balance::carry;
+use crate::books::obligations::transfers::{Transfer, TransferKind};
 
 /// The ranges are part of the row's key, whose size PostgreSQL limits.
 const MAX_RANGES: usize = 80;

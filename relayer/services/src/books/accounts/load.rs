@@ -15,15 +15,16 @@ use super::line::{Event, Line};
 use super::opening::{self, ReleasedPlan};
 use super::types::Fund;
 use super::{reading, store};
-use crate::books::access::denom;
-use crate::books::movements::{self, positioned};
-use crate::books::second_member::Endorsements;
-use crate::books::store::Setting;
-use crate::books::{invited, transfers};
-use crate::context::Context;
-use crate::error::Error;
-use crate::federation::succession::Succession;
-use crate::register::{Reference, Register};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::base::people::succession::Succession;
+use crate::base::register::{Reference, Register};
+use crate::books::common::access::denom;
+use crate::books::common::second_member::Endorsements;
+use crate::books::common::store::Setting;
+use crate::books::ledger::movements::{self, positioned};
+use crate::books::obligations::transfers;
 
 /// How often the lines are computed again because another process has written first.
 const MAX_CONFLICTS: usize = 5;
@@ -209,7 +210,7 @@ pub(super) enum Purpose {
 
 async fn update(cx: Context<'_>, group: &Group, purpose: Purpose) -> Result<Arc<Ledger>, Error> {
     let address = group.address();
-    let slot = cx.ledgers.accounts.of(group);
+    let slot = cx.ledgers().accounts.of(group);
     let mut cached = slot.lock().await;
     if purpose == Purpose::Change {
         cached.next_check = 0;

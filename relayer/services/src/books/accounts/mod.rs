@@ -11,6 +11,8 @@ mod cache;
 mod corrections;
 mod directory;
 mod dues;
+pub mod dues_cache;
+pub(super) mod dues_reference;
 mod effects;
 mod in_use;
 mod item;
@@ -46,10 +48,9 @@ pub use corrections::{answer_correction, correct};
 pub use directory::{Directory, own_accounts};
 pub(crate) use dues::latest_rate;
 pub use dues::{
-    CorrectionChoices, DuesAccounts, accounts_page, arrears_page, correction_choices, own_dues,
-    set_dues,
+    CorrectionChoices, DuesAccounts, accounts_page, arrears_page, correction_choices, has_dues,
+    own_dues, set_dues, unused_funds,
 };
-pub use dues::{has_dues, unused_funds};
 pub use effects::MAX_PARTS;
 pub(crate) use in_use::invited_with_lines;
 pub(super) use load::capital_in;

@@ -5,9 +5,9 @@ use folkmoot_rules::SeatId;
 
 use super::directory::{accounts_of_group, has_accounts, with_ventures};
 use super::load::{Purpose, load};
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
 
 /// Covers the caller's own account, and for a treasurer the accounts that the group has in other groups.
 pub(crate) async fn note_next_charges(cx: Context<'_>, home: &Group) -> Result<(), Error> {

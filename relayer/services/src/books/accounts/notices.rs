@@ -12,12 +12,11 @@ use super::review::open_questions;
 use super::views::account_path;
 use super::waiting::visible;
 use super::wording;
-use crate::context::Context;
-use crate::error::Error;
-use crate::notices::Notice;
-use crate::paths;
-use crate::permissions::Operation;
-use crate::updates::RECENT;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::notices::notice::{Notice, RECENT};
+use crate::base::paths;
+use crate::base::permissions::Operation;
 
 /// Returns the tasks to confirm a correction, and to say whose a payment is.
 pub(in crate::books) async fn review_tasks(

@@ -12,17 +12,16 @@ use super::directory::{accounts_of_group, own_accounts, with_ventures};
 use super::ledger::Ledger;
 use super::line::Event;
 use super::load::{Purpose, load};
-use super::received;
 use super::types::{AccountChange, Fund, MemberAccount, NewCorrection, PaymentCredit};
-use crate::books::access::denom;
-use crate::books::dues_reference;
-use crate::books::obligation::{Debtor, Obligation};
-use crate::books::obligation_types::{ObligationKind, Role};
-use crate::books::side::Side;
-use crate::books::transfers::{Transfer, TransferKind};
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use super::{dues_reference, received};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::books::common::access::denom;
+use crate::books::obligations::obligation::{Debtor, Obligation};
+use crate::books::obligations::side::Side;
+use crate::books::obligations::transfers::{Transfer, TransferKind};
+use crate::books::obligations::types::{ObligationKind, Role};
 
 /// The start of an obligation's key and ID. The account's number follows, padded so that IDs sort by it.
 const KEY: &str = "dues-";

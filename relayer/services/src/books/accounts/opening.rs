@@ -12,7 +12,7 @@ use super::line::{Batch, Event, Line};
 use super::period::Offset;
 use super::rates::Rates;
 use super::types::{AccountAmount, AccountChange, DuesRate, Fund};
-use crate::context::Context;
+use crate::base::context::Context;
 
 /// How many days before the first dues a payment counts towards them without a question.
 const EARLY_DAYS: i32 = 31;

@@ -9,17 +9,17 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 
+use super::dues_cache::{DuesKey, DuesReport, RunningReport};
 use super::item::Item;
 use super::ledger::Ledger;
 use super::load::{Purpose, load};
 use super::types::Fund;
-use crate::books::access::denom;
-use crate::books::input::date_of;
-use crate::books::movements;
-use crate::context::Context;
-use crate::dues_cache::{DuesKey, DuesReport, RunningReport};
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::books::common::access::denom;
+use crate::books::common::input::date_of;
+use crate::books::ledger::movements;
 
 /// `period` is in Unix seconds.
 pub async fn dues(
@@ -50,7 +50,7 @@ pub async fn dues(
             period,
         )
     };
-    Ok(cx.ledgers.dues.get(key, compute))
+    Ok(cx.ledgers().dues.get(key, compute))
 }
 
 /// Unlike an account, the report also counts the payments from before the group had dues.

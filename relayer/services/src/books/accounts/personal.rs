@@ -8,9 +8,10 @@ use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::AccountLine;
 use super::{store, views};
-use crate::books::{invited, transfers};
-use crate::context::Context;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::books::obligations::transfers;
 
 pub(crate) async fn export_lines(
     cx: Context<'_>,

@@ -12,8 +12,8 @@ use super::ledger::Preview;
 use super::line::Line;
 use super::types::AccountChange;
 use super::wording;
-use crate::books::balance::Balance;
-use crate::permissions::Operation;
+use crate::base::permissions::Operation;
+use crate::books::obligations::balance::Balance;
 
 /// The most accounts that a sentence names, besides the reader's and the author's.
 const MAX_NAMED: usize = 20;

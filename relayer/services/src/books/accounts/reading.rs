@@ -3,16 +3,16 @@
 use folkmoot_journal::{Group, Movement};
 use serde::{Deserialize, Serialize};
 
+use super::dues_reference;
 use super::item::{Basis, Item};
 use super::period::Offset;
 use super::types::Fund;
-use crate::books::amounts::units;
-use crate::books::dues_reference;
-use crate::books::key::{PaymentPosition, key};
-use crate::books::movements::{self, ENTRY, is_payment};
-use crate::books::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment};
-use crate::books::statement::short_id;
-use crate::register::{Reference, Register};
+use crate::base::register::{Reference, Register};
+use crate::books::common::amounts::units;
+use crate::books::ledger::key::{PaymentPosition, key};
+use crate::books::ledger::movements::{self, ENTRY, is_payment};
+use crate::books::ledger::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment};
+use crate::books::statements::statement::short_id;
 
 /// The record of a payment that returns a member's share capital, or dues that she has overpaid.
 #[derive(Serialize, Deserialize)]

@@ -11,11 +11,11 @@ use sqlx::AnyConnection;
 use super::directory::{Directory, own_accounts};
 use super::shared_dues::SharedDues;
 use super::types::{AccountLine, MemberAccount};
-use crate::books::access::denom;
+use crate::base::context::Context;
+use crate::base::error::Error;
 use crate::books::bank_account::pay_to;
-use crate::books::store::Setting;
-use crate::context::Context;
-use crate::error::Error;
+use crate::books::common::access::denom;
+use crate::books::common::store::Setting;
 
 /// With these limits, no sum of an account's amounts overflows.
 const MAX_LINES: usize = 1 << 14;

@@ -11,16 +11,16 @@ use super::load::{Purpose, load};
 use super::reading::Repayment;
 use super::types::{AccountAmount, Fund};
 use super::wording::money;
-use crate::books::access::require_running;
-use crate::books::amounts::{total, units};
-use crate::books::decisions::{proposal_of, propose};
-use crate::books::input::invalid;
-use crate::books::records::{Party, Payment};
-use crate::books::types::Order;
-use crate::context::Context;
-use crate::error::Error;
-use crate::preflight::require_proposer;
-use crate::register::{PrivateText, Reference};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::register::{PrivateText, Reference};
+use crate::books::common::access::require_running;
+use crate::books::common::amounts::{total, units};
+use crate::books::common::decisions::{proposal_of, propose};
+use crate::books::common::input::invalid;
+use crate::books::common::types::Order;
+use crate::books::ledger::records::{Party, Payment};
+use crate::signing::preflight::require_proposer;
 
 /// Sums the repayments that are being voted on, or have yet to be carried out.
 fn proposed(cx: Context<'_>, group: &Group, account: SeatId, fund: Fund) -> i64 {

@@ -13,15 +13,15 @@ use super::ledger::Ledger;
 use super::line::Event;
 use super::load::{Purpose, load};
 use super::types::{AccountAmount, AccountChange, Fund, MemberPayment};
-use crate::books::access::require_books;
-use crate::books::amounts::total;
-use crate::books::movements;
-use crate::books::payer::{by_reference, suggests_dues};
-use crate::books::records::{Income, IncomeItem, describe};
-use crate::context::Context;
-use crate::error::Error;
-use crate::paging::{PageQuery, PageRequest, Paged};
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::paging::{PageQuery, PageRequest, Paged};
+use crate::base::permissions::Operation;
+use crate::books::common::access::require_books;
+use crate::books::common::amounts::total;
+use crate::books::ledger::movements;
+use crate::books::ledger::records::{Income, IncomeItem, describe};
+use crate::books::statements::payer::{by_reference, suggests_dues};
 
 /// How many days after a member's payment a charge of the same amount may be its return.
 const RETURN_DAYS: i32 = 90;

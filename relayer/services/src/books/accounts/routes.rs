@@ -6,8 +6,8 @@ use super::types::{
     AccountAmount, Corrected, CorrectionAnswer, DuesAccount, MemberAccount, MemberPayment,
     NewCorrection, StakesSwitch, WaitingCorrection,
 };
-use crate::paging::{PageQuery, Paged};
-use crate::preflight::routes::PreparedAct;
+use crate::base::paging::{PageQuery, Paged};
+use crate::signing::preflight::routes::PreparedAct;
 
 pub const ACCOUNTS: Route<PageQuery, Paged<DuesAccount>> = Route::get(
     "/api/v1/groups/{group}/books/accounts",

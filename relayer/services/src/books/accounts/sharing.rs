@@ -8,9 +8,9 @@ use super::load::{Purpose, load};
 use super::shared_dues::SharedDues;
 use super::types::MemberAccount;
 use super::views::view;
-use crate::context::Context;
-use crate::error::Error;
-use crate::membership::has_joined;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::membership::has_joined;
 
 /// Writes the charges that have fallen due, and returns a number that changes with every line.
 pub(crate) async fn current_revision(cx: Context<'_>, group: &Group) -> Result<i64, Error> {

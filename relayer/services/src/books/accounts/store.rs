@@ -6,10 +6,10 @@ use sqlx::AnyConnection;
 use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::types::DuesRate;
-use crate::books::store::Setting;
-use crate::books::transfers::{self, Transfer, TransferKind};
-use crate::database::Database;
-use crate::error::Error;
+use crate::base::database::Database;
+use crate::base::error::Error;
+use crate::books::common::store::Setting;
+use crate::books::obligations::transfers::{self, Transfer, TransferKind};
 
 /// Returns the rows' payer. It is no group's address, so no partner and no other member is sent them.
 pub(super) fn payer(group: &str) -> String {

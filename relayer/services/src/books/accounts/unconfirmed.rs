@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use crate::books::amounts::units;
-use crate::books::invited;
-use crate::books::records::{Income, payer_of};
-use crate::context::Context;
+use crate::base::context::Context;
+use crate::base::people::invited;
+use crate::books::common::amounts::units;
+use crate::books::ledger::records::{Income, payer_of};
 
 /// Returns each account's total. It checks no permission.
 pub(super) fn by_account(cx: Context<'_>, group: &Group) -> BTreeMap<SeatId, i64> {

@@ -14,15 +14,15 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountLine, Fund, MemberAccount};
-use super::{received, unconfirmed, wording};
-use crate::books::access::denom;
-use crate::books::names::member_name;
-use crate::books::{bank_account, dues_reference};
-use crate::context::Context;
-use crate::error::Error;
-use crate::membership::stands_for_coop;
-use crate::paths;
-use crate::permissions::Operation;
+use super::{dues_reference, received, unconfirmed, wording};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::membership::stands_for_coop;
+use crate::base::paths;
+use crate::base::permissions::Operation;
+use crate::books::bank_account;
+use crate::books::common::access::denom;
 
 pub fn account_path(group: &Group, account: SeatId) -> String {
     paths::below(group.address(), &format!("dues/accounts/{account}"))

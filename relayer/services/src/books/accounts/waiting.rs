@@ -11,12 +11,12 @@ use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountAmount, AccountChange, PaymentCredit, WaitingCorrection};
 use super::{preview, wording};
-use crate::books::access::require_books;
-use crate::books::invited;
-use crate::books::second_member::Endorsements;
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::base::permissions::Operation;
+use crate::books::common::access::require_books;
+use crate::books::common::second_member::Endorsements;
 
 /// How long only the other officers are asked. Afterwards any voter can confirm.
 const OFFICERS_FIRST: Seconds = Seconds::days(14);

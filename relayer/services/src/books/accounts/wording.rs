@@ -7,8 +7,8 @@ use jiff::civil::Date;
 
 use super::period::Period;
 use super::types::DuesRate;
-use crate::books::access::denom;
-use crate::context::Context;
+use crate::base::context::Context;
+use crate::books::common::access::denom;
 
 /// Formats an amount without its sign.
 pub(super) fn money(cx: Context<'_>, group: &Group, amount: i64) -> String {

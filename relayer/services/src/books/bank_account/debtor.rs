@@ -4,17 +4,17 @@ use folkmoot_journal::{Group, home_number};
 use folkmoot_words::say;
 
 use super::published::{PayTo, pay_to};
-use crate::books::access::keeper;
-use crate::books::custody::is_same;
-use crate::books::key::Key;
-use crate::books::names::quoted;
-use crate::books::obligation::Obligation;
-use crate::context::Context;
-use crate::error::Error;
-use crate::notices::Notice;
-use crate::paths;
-use crate::permissions::Operation;
-use crate::secret::id_of;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::notices::notice::Notice;
+use crate::base::paths;
+use crate::base::permissions::Operation;
+use crate::base::secret::id_of;
+use crate::books::common::access::keeper;
+use crate::books::common::custody::is_same;
+use crate::books::common::names::quoted;
+use crate::books::ledger::key::Key;
+use crate::books::obligations::obligation::Obligation;
 
 /// In characters. Two names and the code then fit the 35 that many banks allow for a reference.
 const MAX_NAME: usize = 12;

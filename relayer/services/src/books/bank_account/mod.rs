@@ -21,4 +21,3 @@ pub(super) use steps::set_with_dues;
 pub use steps::{apply_decision, object, put_to_vote, request, sign, to_sign, withdraw};
 pub(super) use view::for_dues;
 pub use view::{AccountStep, BankAccount, BankAccounts, show};
-pub(crate) use vote::is_vote_on_account;

@@ -7,15 +7,14 @@ use folkmoot_words::say;
 use super::state::{Change, State};
 use super::view::require_account;
 use super::vote;
-use crate::books::custody::joint_groups;
-use crate::books::names::member_name;
-use crate::context::Context;
-use crate::error::Error;
-use crate::membership::has_joined;
-use crate::notices::Notice;
-use crate::paths;
-use crate::permissions::Operation;
-use crate::updates::RECENT;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::membership::has_joined;
+use crate::base::notices::notice::{Notice, RECENT};
+use crate::base::paths;
+use crate::base::permissions::Operation;
+use crate::books::common::custody::joint_groups;
 
 /// A partner's seat dates from its invitation, and its vote to join can take weeks.
 const JOINING_TIME: Seconds = Seconds::days(60);

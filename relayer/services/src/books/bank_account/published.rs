@@ -8,12 +8,12 @@ use serde_json::json;
 use sqlx::AnyConnection;
 
 use super::state::{State, write_setting};
-use crate::books::custody::bank_of;
-use crate::books::names::quoted;
-use crate::books::store::{read_setting, setting};
-use crate::context::Context;
-use crate::database::Database;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::database::Database;
+use crate::base::error::Error;
+use crate::books::common::custody::bank_of;
+use crate::books::common::names::quoted;
+use crate::books::common::store::{read_setting, setting};
 
 /// The name of a copy's row in `books_settings`.
 const RECEIVED: &str = "received-account";

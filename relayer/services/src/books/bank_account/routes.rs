@@ -7,7 +7,7 @@ use crate::books::routes::{
     BankDetailsForm, BankDetailsSignature, BooksItemId, BooksStep, MissingSignatures,
     NewBankDetails,
 };
-use crate::preflight::routes::PreparedAct;
+use crate::signing::preflight::routes::PreparedAct;
 
 pub const SHOW: Route<(), BankAccounts> = Route::get(
     "/api/v1/groups/{group}/books/bank-account",

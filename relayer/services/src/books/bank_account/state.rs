@@ -6,13 +6,13 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::AnyConnection;
 
-use crate::books::second_member::Endorsements;
-use crate::books::store::{read_setting, setting};
-use crate::context::Context;
-use crate::database::Database;
-use crate::error::Error;
-use crate::restores;
-use crate::secret::random_token;
+use crate::base::context::Context;
+use crate::base::database::Database;
+use crate::base::error::Error;
+use crate::base::restores;
+use crate::base::secret::random_token;
+use crate::books::common::second_member::Endorsements;
+use crate::books::common::store::{read_setting, setting};
 
 /// The name of its row in `books_settings`.
 pub(crate) const SETTING: &str = "account";

@@ -7,13 +7,13 @@ use serde_json::json;
 use super::state::{Account, Change, State, normalise};
 use super::view::{AccountStep, require_step};
 use super::vote;
-use crate::books::access::require_statement;
-use crate::books::decisions::propose;
-use crate::books::input::{check_bank_details, invalid};
-use crate::books::second_member::{self, require_session};
-use crate::books::types::Order;
-use crate::context::Context;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::common::access::require_statement;
+use crate::books::common::decisions::propose;
+use crate::books::common::input::{check_bank_details, invalid};
+use crate::books::common::second_member::{self, require_session};
+use crate::books::common::types::Order;
 
 /// Sets the first account, or requests a change. Returns the ID for the caller to sign.
 pub async fn request(cx: Context<'_>, group: &Group, details: &str) -> Result<String, Error> {

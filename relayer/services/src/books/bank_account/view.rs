@@ -9,12 +9,13 @@ use serde::{Deserialize, Serialize};
 use super::published::change_warning;
 use super::state::{Account, Change, State, notice_period};
 use super::vote;
-use crate::books::access::{has_own_account, require_books};
-use crate::books::names::{member_name, member_names};
-use crate::books::second_member::{Endorsements, require_session, require_voter};
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::permissions::Operation;
+use crate::books::common::access::{has_own_account, require_books};
+use crate::books::common::names::member_names;
+use crate::books::common::second_member::{Endorsements, require_session, require_voter};
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct BankAccounts {

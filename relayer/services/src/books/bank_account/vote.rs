@@ -6,8 +6,8 @@ use folkmoot_rules::Status;
 use folkmoot_words::{Language, Words, say};
 
 use super::state::Account;
-use crate::books::decisions::titled;
-use crate::secret::id_of;
+use crate::base::secret::id_of;
+use crate::books::common::decisions::titled;
 
 const CODE_LENGTH: usize = 8;
 
@@ -21,11 +21,6 @@ pub(super) fn motion(words: &Words, account: &Account) -> ProposalSpec {
         text: Text::Stored(say!(words, "group-account-motion-text")),
         ..titled((title, Vec::new()))
     }
-}
-
-/// Whether a new proposal is this vote. No board decides it, because it overrules a member's objection.
-pub(crate) fn is_vote_on_account(words: &Words, spec: &ProposalSpec) -> bool {
-    spec.text == Text::Stored(say!(words, "group-account-motion-text"))
 }
 
 pub(super) const fn has_passed(proposal: &Proposal) -> bool {

@@ -2,10 +2,10 @@
 
 use folkmoot_journal::Group;
 
-use crate::books::access::require_statement;
-use crate::books::store::Setting;
-use crate::context::Context;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::common::access::require_statement;
+use crate::books::common::store::Setting;
 
 /// Whether the group holds stakes, or has funders or rules that need them.
 pub fn uses_stakes(group: &Group) -> bool {

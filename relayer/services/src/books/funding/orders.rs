@@ -9,12 +9,12 @@ use folkmoot_rules::SeatId;
 use super::rounds::{require_stakes, stake_of, waiting_of};
 use super::summary::describe;
 use super::types::StakeStep;
-use crate::books::access::own_order;
-use crate::books::input::{check_amount, invalid};
-use crate::books::types::Order;
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::books::common::access::own_order;
+use crate::books::common::input::{check_amount, invalid};
+use crate::books::common::types::Order;
 
 pub fn take_step(cx: Context<'_>, group: &Group, step: &StakeStep) -> Result<Order, Error> {
     let operation = match step {

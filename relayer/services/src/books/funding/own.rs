@@ -6,11 +6,11 @@ use folkmoot_api::msg::Claimant;
 
 use super::rounds::{stake_of, waiting_of};
 use super::types::{OwnMoney, RoundShare};
-use crate::books::access::denom;
-use crate::books::payments;
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::books::common::access::denom;
+use crate::books::payments::paying as payments;
 
 pub async fn own_money(cx: Context<'_>, address: &str) -> Result<OwnMoney, Error> {
     let group = cx.chain.group(address).ok_or_else(Error::members_only)?;

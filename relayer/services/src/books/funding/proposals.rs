@@ -13,10 +13,10 @@ use super::orders::waiting;
 use super::rounds::{
     can_start_round, joining, needs_decision, pledged, require_stakes, waiting_of,
 };
-use crate::books::input::invalid;
-use crate::books::names::member_name;
-use crate::context::Context;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::books::common::input::invalid;
 
 /// Returns the title, and the actions that accept the stakes committed to a round and then open it.
 pub(in crate::books) fn start_round(

@@ -8,9 +8,9 @@ use folkmoot_api::msg::{CycleView, StakeView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::SeatId;
 
-use crate::books::access::{denom, has_own_account};
-use crate::context::Context;
-use crate::error::Error;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::common::access::{denom, has_own_account};
 
 /// Returns the denomination in which members can pay in. A joint group and a committee have no bank account to pay into.
 pub fn stakes_denom(cx: Context<'_>, group: &Group) -> Option<String> {

@@ -13,11 +13,11 @@ use super::rounds::{
     running_round,
 };
 use super::types::{FundingRound, FundingSummary, WaitingStake};
-use crate::books::access::require_books;
-use crate::books::names::member_name;
-use crate::context::Context;
-use crate::error::Error;
-use crate::permissions::Operation;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::permissions::Operation;
+use crate::books::common::access::require_books;
 
 pub fn summary(cx: Context<'_>, group: &Group) -> Result<FundingSummary, Error> {
     require_books(cx, group)?;

@@ -6,7 +6,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::books::types::Money;
+use crate::books::common::types::Money;
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct FundingSummary {

@@ -1,0 +1,31 @@
+//! What every operation needs: its context, permissions, the register, files, names and the type of a notice.
+
+pub mod addresses;
+pub(crate) mod admin;
+pub mod api_tokens;
+pub mod backups;
+pub mod caches;
+pub mod committees;
+pub(crate) mod context;
+pub mod database;
+pub(crate) mod error;
+pub mod file_store;
+pub mod group_names;
+pub mod health;
+pub mod mail;
+pub mod member_names;
+pub mod membership;
+pub(crate) mod notices;
+pub mod paging;
+pub mod paths;
+pub(crate) mod people;
+pub mod permissions;
+pub(crate) mod photos;
+pub(crate) mod posts;
+pub mod query;
+pub mod register;
+pub mod restores;
+pub mod restrictions;
+pub mod secret;
+pub mod sessions;
+pub mod site_names;

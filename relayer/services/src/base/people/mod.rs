@@ -1,0 +1,5 @@
+//! Identifies people before they have a seat, and after their seat has changed hands.
+
+pub(crate) mod invited;
+pub(crate) mod invitee;
+pub(crate) mod succession;

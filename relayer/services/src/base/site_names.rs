@@ -1,0 +1,39 @@
+//! Supplies the names in the web app's sentences.
+
+use std::sync::Arc;
+
+use cosmwasm_std::HexBinary;
+use folkmoot_journal::{Group, Model};
+use folkmoot_rules::SeatId;
+use folkmoot_words::{Names, Words};
+
+use super::member_names::member_name;
+
+/// Names the members that a reader may see, and every group.
+pub struct SiteNames {
+    pub model: Arc<Model>,
+    pub chain: Arc<Model>,
+    /// The checksum of the standard proxy.
+    pub proxy_code: Option<HexBinary>,
+}
+
+impl Names for SiteNames {
+    fn is_proxy_code(&self, checksum: &[u8]) -> bool {
+        self.proxy_code.as_deref() == Some(checksum)
+    }
+
+    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
+        self.model.of_seat(group, seat)
+    }
+
+    fn distinct_name(&self, words: &Words, seat: SeatId) -> Option<String> {
+        let group = self.model.group(&words.group)?;
+        let member = group.state.seats.get(seat)?;
+        Some(member_name(words, group, member.seat))
+    }
+
+    fn of_address(&self, group: &str, address: &str) -> Option<&str> {
+        let name = self.chain.group(address).map(Group::name);
+        name.or_else(|| self.model.of_address(group, address))
+    }
+}

@@ -1,0 +1,94 @@
+//! Checks the texts, amounts and dates that callers put into the books.
+
+use folkmoot_rules::visible;
+use folkmoot_words::say;
+use jiff::civil::Date;
+
+use super::iban::wrong_iban;
+use crate::base::context::Context;
+use crate::base::error::Error;
+
+/// The longest bank details, in bytes.
+pub const MAX_DETAILS: usize = 500;
+/// The longest explanation of a payment, in bytes.
+pub const MAX_TEXT: usize = 4_000;
+/// The largest receipt, in bytes.
+pub const MAX_RECEIPT: usize = 2_000_000;
+/// Statements are compared in signed 64-bit numbers.
+const MAX_AMOUNT: u64 = i64::MAX.cast_unsigned();
+
+pub(crate) fn invalid(detail: String) -> Error {
+    Error::invalid("refused").because(detail)
+}
+
+/// Checks a required line of text.
+pub(crate) fn check_line(field: &str, text: &str, limit: usize) -> Result<(), Error> {
+    if text.trim().is_empty() || text.contains('\n') {
+        return Err(invalid(format!("the {field} must be one line of text")));
+    }
+    check_text(field, text, limit)
+}
+
+pub(crate) fn check_text(field: &str, text: &str, limit: usize) -> Result<(), Error> {
+    let bytes = text.len();
+    if bytes > limit {
+        return Err(invalid(format!(
+            "the {field} has {bytes} bytes, and the limit is {limit}"
+        )));
+    }
+    match visible(text, true) == text {
+        true => Ok(()),
+        false => Err(invalid(format!("the {field} has an invisible character"))),
+    }
+}
+
+/// Checks the text that says where to send money.
+pub(crate) fn check_bank_details(cx: Context<'_>, details: &str) -> Result<(), Error> {
+    check_text("text of the bank details", details, MAX_DETAILS)?;
+    match iban_fault(cx, details) {
+        Some(fault) => Err(Error::invalid("wrong-iban").because(fault)),
+        None => Ok(()),
+    }
+}
+
+/// Returns a sentence that points out a mistyped IBAN.
+pub fn iban_fault(cx: Context<'_>, details: &str) -> Option<String> {
+    let iban = cx.words.foreign(&wrong_iban(details)?);
+    Some(say!(cx.words, "fault-iban", iban = iban))
+}
+
+pub(crate) fn check_amount(amount: u64) -> Result<(), Error> {
+    match amount {
+        1..=MAX_AMOUNT => Ok(()),
+        _ => Err(invalid(format!(
+            "the amount is {amount}, and must be from 1 to {MAX_AMOUNT}"
+        ))),
+    }
+}
+
+/// Returns the day of a Unix time in the caller's zone.
+pub fn date_of(cx: Context<'_>, at: u64) -> Date {
+    let instant = jiff::Timestamp::from_second(at.cast_signed()).unwrap_or_default();
+    cx.words.zone.to_datetime(instant).date()
+}
+
+/// Parses a date from 1970 up to today.
+pub fn past_date(cx: Context<'_>, text: &str) -> Option<Date> {
+    let allowed = date_of(cx, 0)..=date_of(cx, cx.now());
+    text.parse()
+        .ok()
+        .filter(|date: &Date| allowed.contains(date))
+}
+
+/// Returns a caller's date, or today if there is none.
+pub(crate) fn checked_date(cx: Context<'_>, text: Option<&str>) -> Result<Date, Error> {
+    let today = date_of(cx, cx.now());
+    let Some(text) = text else {
+        return Ok(today);
+    };
+    past_date(cx, text).ok_or_else(|| {
+        invalid(format!(
+            "the date is {text:?}, and must be from 1970-01-01 to {today}"
+        ))
+    })
+}

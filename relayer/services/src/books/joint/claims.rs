@@ -1,0 +1,179 @@
+//! The claims that no contract records: to late or disputed money, and to a refund from a site that no longer answers.
+
+use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::accounts::Exit;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::{Group, LateClaim};
+use folkmoot_words::say;
+
+use super::{late_money, parts, periods};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::common::access::is_running;
+use crate::books::common::amounts::units;
+use crate::books::common::custody::{bank_of, is_same};
+use crate::books::common::names::quoted;
+use crate::books::ledger::key::{CLAIM, Key};
+use crate::books::ledger::records::Income;
+use crate::books::obligations::obligation::Obligation;
+use crate::books::obligations::side::Side;
+use crate::books::obligations::transfers::Transfers;
+use crate::books::obligations::types::{ObligationKind, Role};
+
+/// How long the venture's site has to answer a departure, in seconds.
+const ANSWER_TIME: u64 = 86_400;
+
+/// Returns the claims that arise from a joint group's books.
+pub(crate) async fn of<'a>(
+    cx: Context<'a>,
+    venture: &'a Group,
+    transfers: &Transfers,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut all = Vec::from_iter(of_leaver(cx, venture, transfers));
+    for claim in late_money::claims(cx, venture, transfers).await? {
+        all.push(to_late_money(cx, venture, &claim, transfers));
+    }
+    Ok(all)
+}
+
+fn to_late_money<'a>(
+    cx: Context<'a>,
+    venture: &'a Group,
+    claim: &LateClaim,
+    transfers: &Transfers,
+) -> Obligation<'a> {
+    let words = cx.words;
+    let mut new = Obligation::new(
+        ObligationKind::Claim,
+        venture,
+        late_money::key(claim),
+        claim.amount.clone(),
+        claim.at,
+    );
+    let is_own_cost = claim.debtor == claim.creditor;
+    let mut entries = venture.history.entries().iter();
+    let bill = entries.find(|recorded| {
+        recorded.height == claim.height
+            && recorded.entry.amount == claim.whole
+            && periods::of_late_cost(venture, recorded).is_some()
+    });
+    let message = match claim.is_disputed {
+        _ if is_own_cost => "parts-cost-of-holder",
+        _ if late_money::is_for_deficit(claim) => "parts-claim-deficit",
+        _ if bill.is_some() => "parts-claim-bill",
+        true => "parts-claim-disputed",
+        false => "parts-claim-late",
+    };
+    let mut sentences = vec![say!(
+        words,
+        message,
+        venture = quoted(cx, venture),
+        amount = words.money(&claim.whole)
+    )];
+    if let Some(record) =
+        bill.and_then(|bill| Income::find(cx, venture, &bill.entry.reference, &claim.whole))
+    {
+        sentences.extend(record.in_words(cx, venture, &claim.whole.denom));
+    }
+    new.explanation = Some(sentences.join(" "));
+    for (role, address) in [(Role::Payer, &claim.debtor), (Role::Payee, &claim.creditor)] {
+        // A former partner's site doesn't know the groups that joined later.
+        let Some(group) = cx.chain.group(address) else {
+            continue;
+        };
+        let bank = bank_of(cx.chain, group);
+        let stored = match role {
+            Role::Payer => transfers.side(&new.key, ""),
+            Role::Payee => transfers.side(&new.key, bank.address()),
+        };
+        let mut side = Side::new(cx, role, (group, bank), units(&claim.amount), stored);
+        side.booked = 0;
+        if is_own_cost {
+            // Nobody is owed anything. The books need only follow the bank, unless the treasurer takes the line back.
+            side.imply(venture, &new.key, side.due, claim.at);
+            side.due = side.paid();
+            side.is_ended = true;
+            new.sides.push(side);
+            break;
+        }
+        new.sides.push(side);
+    }
+    new
+}
+
+/// The refund of this site's group, which a venture's site should have reported by now.
+pub(crate) struct LastKnownRefund<'a> {
+    leaver: &'a Group,
+    pub(crate) amount: Coin,
+    left_at: u64,
+}
+
+pub(crate) fn last_known_refund<'a>(
+    cx: Context<'a>,
+    venture: &Group,
+) -> Option<LastKnownRefund<'a>> {
+    let books = venture.joint_books().filter(|_| is_running(venture))?;
+    let proxy = cx.chain.proxy(venture.address())?;
+    let leaver = cx.chain.group(&proxy.own().group)?;
+    let mut requests = proxy.requests.iter();
+    let farewell = requests.find(|request| matches!(request.message, ExecuteMsg::Unlink { .. }))?;
+    let waiting = venture
+        .accounts()
+        .into_iter()
+        .flat_map(|accounts| &accounts.waiting);
+    let due_at = waiting
+        .filter_map(|period| period.settles_at(books))
+        .fold(farewell.at, u64::max);
+    if !cx.has_reached(due_at.saturating_add(ANSWER_TIME)) {
+        return None;
+    }
+    let refund = parts::refund(venture, leaver.address(), Exit::Left);
+    (refund > Uint128::zero()).then(|| LastKnownRefund {
+        leaver,
+        amount: books.coin(refund.u128()),
+        left_at: farewell.at,
+    })
+}
+
+fn of_leaver<'a>(
+    cx: Context<'a>,
+    venture: &'a Group,
+    transfers: &Transfers,
+) -> Option<Obligation<'a>> {
+    let LastKnownRefund {
+        leaver,
+        amount,
+        left_at,
+    } = last_known_refund(cx, venture)?;
+    let bank = bank_of(cx.chain, leaver);
+    let key = Key {
+        payee: leaver.address(),
+        height: 0,
+        proposal: None,
+        amount: amount.amount,
+        suffix: Some(CLAIM),
+    };
+    // The account holder needs no transfer, but its own books lack the amount.
+    let (due, booked, message) = match is_same(bank, bank_of(cx.chain, venture)) {
+        true => (0, -units(&amount), "parts-claim-of-holder"),
+        false => (units(&amount), 0, "transfer-is-claim"),
+    };
+    let mut claim = Obligation::new(
+        ObligationKind::Claim,
+        venture,
+        key.to_string(),
+        amount,
+        left_at,
+    );
+    let mut side = Side::new(
+        cx,
+        Role::Payee,
+        (leaver, bank),
+        due,
+        transfers.side(&claim.key, bank.address()),
+    );
+    side.booked = booked;
+    claim.sides.push(side);
+    claim.explanation = Some(say!(cx.words, message));
+    Some(claim)
+}

@@ -1,0 +1,16 @@
+//! Who owes what, and the bank transfers that settle it.
+
+pub(super) mod after_restore;
+pub(super) mod balance;
+pub(super) mod differences;
+pub(super) mod list;
+mod lost;
+pub(super) mod obligation;
+pub(super) mod payment_selection;
+mod set_off;
+pub(super) mod side;
+pub(super) mod transfer_cache;
+pub(super) mod transfer_steps;
+pub(crate) mod transfers;
+pub(super) mod types;
+pub(super) mod views;

@@ -1,0 +1,353 @@
+//! The approved payments that a treasurer makes at the bank, and then marks as paid.
+
+use std::collections::HashMap;
+
+use cosmwasm_std::Uint256;
+use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
+use folkmoot_api::funding::payee_seat;
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_journal::{Group, Movement, Proposal};
+use folkmoot_rules::{SeatId, Status};
+use folkmoot_words::say;
+
+use super::cancellable::is_cancellable;
+use super::repeats::Receipts;
+use super::{bank_details, cancellations};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::base::register::Reference;
+use crate::books::common::access::{
+    belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books,
+};
+use crate::books::common::input::{check_line, iban_fault};
+use crate::books::common::names::named;
+use crate::books::common::store;
+use crate::books::common::types::PaymentToMake;
+use crate::books::ledger::key::PaymentPosition;
+use crate::books::ledger::lines::{self, Source};
+use crate::books::ledger::movements;
+use crate::books::ledger::records::Payment;
+use crate::books::obligations::after_restore::Repeats;
+use crate::books::obligations::list as obligations;
+use crate::books::obligations::obligation::Obligation;
+use crate::books::obligations::transfer_cache::transfers_of;
+use crate::books::obligations::transfer_steps::Target;
+use crate::books::obligations::types::{ObligationKind, Role};
+use crate::books::obligations::views::progress;
+use crate::links::trust::findings;
+use crate::signing::preflight::require_proposer;
+
+/// An obligation under **To pay**.
+pub(crate) struct Due<'a> {
+    pub(crate) obligation: &'a Obligation<'a>,
+    pub(crate) payer: &'a Group,
+    bank: &'a Group,
+    pub(crate) movement: &'a Movement,
+    pub(crate) position: PaymentPosition,
+}
+
+impl<'a> Due<'a> {
+    /// A share isn't listed here, because its payer records an entry in the joint books.
+    pub(crate) fn of(group: &Group, obligation: &'a Obligation<'a>) -> Option<Self> {
+        let sent = obligation.side(Role::Payer)?;
+        let is_due = sent.belongs_to(group)
+            && sent.owed() > 0
+            && obligation.kind != ObligationKind::Share
+            && !obligation.is_withheld();
+        is_due.then_some(Self {
+            obligation,
+            payer: obligation.payer,
+            bank: sent.bank,
+            movement: obligation.movement()?,
+            position: obligation.position?,
+        })
+    }
+
+    pub(crate) fn find(group: &Group, list: &'a [Obligation<'a>], id: &str) -> Option<Self> {
+        due(group, list)
+            .into_iter()
+            .find(|payment| payment.id() == id)
+    }
+
+    pub(crate) fn id(&self) -> String {
+        self.obligation.payment_id()
+    }
+
+    /// False once either side has recorded that money has moved.
+    pub(crate) fn can_be_cancelled(&self, cx: Context<'_>) -> bool {
+        let between = self.obligation.between.as_ref();
+        is_running(self.payer)
+            && is_cancellable(cx, self.payer, self.movement)
+            && self.obligation.sides.iter().all(|side| side.paid() == 0)
+            && between.is_none_or(|between| between.recorded().is_none())
+    }
+
+    /// Returns the caller's seat in their own group, if they are the payee and can cancel the payment.
+    pub(crate) fn own_seat(&self, cx: Context<'_>) -> Option<SeatId> {
+        let record = Payment::find(cx, self.payer, &self.movement.other);
+        let (home, payee) = match record {
+            Some(record) => record.payee.member(cx, self.payer)?,
+            None => (self.payer, self.payer.state.seats.of(&self.movement.other)?),
+        };
+        let own = cx.member_of(home).ok()?.seat;
+        let is_own = own == payee.seat && !home.is_frozen(own, cx.now());
+        // The mark is kept on this site, so a treasurer on another site would never see it.
+        let is_paid_here = self.bank.remote().is_none();
+        (is_own && is_paid_here && self.can_be_cancelled(cx)).then_some(own)
+    }
+}
+
+/// Returns a group's payments, and those that it makes for joint groups and committees.
+pub(crate) fn due<'a>(group: &Group, list: &'a [Obligation<'a>]) -> Vec<Due<'a>> {
+    list.iter()
+        .filter_map(|obligation| Due::of(group, obligation))
+        .collect()
+}
+
+/// Returns the total that the treasurer has yet to transfer to one member: repayments, and approved expenses.
+pub(crate) async fn owed_to(
+    cx: Context<'_>,
+    group: &Group,
+    seat: SeatId,
+    denom: &str,
+) -> Result<Uint256, Error> {
+    let mut unpaid = obligations::open(cx, group).await?;
+    unpaid.retain(|obligation| {
+        obligation.payer.address() == group.address() && obligation.amount.denom == denom
+    });
+    if unpaid.is_empty() {
+        return Ok(Uint256::zero());
+    }
+    let requests = store::requests_for(cx.db, group.address(), seat).await?;
+    let is_own = |to: &str| {
+        payee_seat(to) == Some(seat)
+            || Reference::from_address(to).is_some_and(|record| requests.contains(&record.hex()))
+    };
+    let own = unpaid
+        .iter()
+        .filter(|obligation| is_own(obligation.payee_address()));
+    Ok(own
+        .map(|obligation| Uint256::from(obligation.to_pay().unsigned_abs()))
+        .sum())
+}
+
+/// Returns a warning for each partner whose vote on a payment has no matching record.
+async fn flagged_votes(cx: Context<'_>, payment: &Due<'_>) -> Result<Vec<String>, Error> {
+    let payer = cx.chain.group(payment.payer.address());
+    let Some((payer, proposal)) = payer.zip(payment.movement.proposal) else {
+        return Ok(Vec::new());
+    };
+    let votes = findings::votes(cx, payer, proposal).await?;
+    let flagged = votes.iter().filter(|vote| vote.is_flagged);
+    let sentences = flagged.map(|vote| {
+        say!(
+            cx.words,
+            "payment-vote-flagged",
+            group = cx.words.quoted(&vote.partner.name)
+        )
+    });
+    Ok(sentences.collect())
+}
+
+pub(crate) async fn list(
+    repeats: &Repeats<'_>,
+    group: &Group,
+) -> Result<Vec<PaymentToMake>, Error> {
+    let cx = repeats.cx;
+    let mut all = Vec::new();
+    let mut receipts = HashMap::new();
+    for payment in due(group, repeats.list) {
+        let mut item = describe(cx, &payment).await?;
+        let payer = payment.payer;
+        if item.receipt.is_some() && !receipts.contains_key(payer.address()) {
+            let transfers = transfers_of(cx, payer).await?;
+            let cancelled = transfers
+                .keys()
+                .filter(|key| transfers.is_cancelled_by_payee(key));
+            let cancelled = cancelled.map(str::to_owned).collect();
+            receipts.insert(payer.address(), Receipts::of(cx, payer, &cancelled));
+        }
+        let flagged = flagged_votes(cx, &payment).await?;
+        let warnings = [
+            (!flagged.is_empty()).then(|| flagged.join(" ")),
+            repeats.warning(payment.obligation),
+            item.warning.take(),
+            cancellations::is_on_hold(payer, payment.position)
+                .then(|| say!(cx.words, "cancel-is-proposed")),
+            receipts
+                .get(payer.address())
+                .and_then(|used| used.of_payment(cx, payment.position.index)),
+            item.bank_details
+                .as_deref()
+                .and_then(|details| iban_fault(cx, details)),
+        ];
+        item.warning = warnings
+            .into_iter()
+            .flatten()
+            .reduce(|first, second| format!("{first} {second}"));
+        all.push(item);
+    }
+    Ok(all)
+}
+
+async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error> {
+    let words = cx.words;
+    let line = lines::payment(cx, due.payer, due.position);
+    let shown = line
+        .party
+        .unwrap_or_else(|| words.foreign(&due.movement.other));
+    let payee = cx.chain.group(&due.movement.other);
+    let rest = due.obligation.coin(due.obligation.to_pay());
+    let mut item = PaymentToMake {
+        id: due.id(),
+        heading: say!(
+            words,
+            "pay-member",
+            coins = words.money(&rest),
+            name = shown
+        ),
+        money: (&rest).into(),
+        payee: payee.map_or(shown, |payee| payee.name().to_owned()),
+        payer: named(due.payer),
+        account_holder: named(due.bank),
+        description: line.description.unwrap_or_default(),
+        proposal: due.movement.proposal,
+        receipt: None,
+        bank_details: None,
+        warning: None,
+        progress: progress(cx, due.obligation),
+        may_pay: keeper(cx, due.bank, Operation::MarkPaid).is_some(),
+        may_cancel: due.own_seat(cx).is_some(),
+        may_propose_cancelling: due.can_be_cancelled(cx)
+            && !cancellations::is_proposed(due.payer, &due.obligation.key)
+            && require_proposer(cx, due.payer).is_ok(),
+    };
+    let Source::Payment(payment) = line.source else {
+        item.bank_details = due.obligation.bank_details();
+        return Ok(item);
+    };
+    item.receipt = payment.receipt_file();
+    item.payee = payment.payee.plain_name(cx, due.payer);
+    let sent = payment
+        .member_details
+        .and_then(|copy| cx.record::<String>(due.payer.address(), copy));
+    let mut details = sent.unwrap_or(payment.bank_details);
+    if let Some((home, member)) = payment.payee.member(cx, due.payer) {
+        let (home, member) = bank_details::seat_to_repay(cx, home, member).await?;
+        let saved = bank_details::load(cx, home, member).await?;
+        details = saved.current.unwrap_or(details);
+        item.warning = match saved.changes_at {
+            _ if home.is_frozen(member.seat, cx.now()) => Some(say!(words, "payee-is-frozen")),
+            Some(at) => Some(say!(
+                words,
+                "bank-details-changing",
+                at = words.moment(at, cx.now())
+            )),
+            None => None,
+        };
+    }
+    if details.is_empty() {
+        details = say!(words, "no-bank-details");
+    }
+    item.bank_details = item.may_pay.then_some(details);
+    Ok(item)
+}
+
+/// Returns the payer's side of a waiting payment that the caller may make.
+fn find_own<'a>(
+    cx: Context<'a>,
+    group: &Group,
+    list: &'a [Obligation<'a>],
+    id: &str,
+) -> Result<Target<'a>, Error> {
+    let Some(payment) = Due::find(group, list, id) else {
+        return Err(match recorder(cx, group) {
+            Some(_) => Error::missing("not-waiting"),
+            None => not_the_treasurer(cx, group),
+        });
+    };
+    keeper(cx, payment.bank, Operation::MarkPaid).ok_or_else(|| not_the_treasurer(cx, group))?;
+    Target::new(cx, payment.obligation, Role::Payer)
+}
+
+/// Refuses a caller who can't mark this payment as paid.
+pub async fn require_payer(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    find_own(cx, group, &list, id).map(drop)
+}
+
+/// Records a transfer of all that is left to pay. `group` is the payer or its account holder, and `reference` is the
+/// bank's.
+pub async fn mark_paid(
+    cx: Context<'_>,
+    group: &Group,
+    id: &str,
+    reference: &str,
+) -> Result<(), Error> {
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    let target = find_own(cx, group, &list, id)?;
+    check_line("reference", reference, MAX_NAME)?;
+    match target.record(target.side.owed(), None, reference).await {
+        Err(error) if error.code == "transfers-changed" => Err(Error::missing("not-waiting")),
+        result => result,
+    }
+}
+
+/// Returns the keys and positions of an executed proposal's payments from the books.
+pub(crate) fn positions_of(group: &Group, proposal: &Proposal) -> Vec<(String, PaymentPosition)> {
+    let pays = |action: &Action| action.coins().iter().any(is_booked);
+    if proposal.view.status != Status::Executed || !proposal.content.actions.iter().any(pays) {
+        return Vec::new();
+    }
+    movements::paid_by(group, proposal)
+}
+
+/// Whether an executed proposal is waiting for a transfer. The books are private, so this is false for a non-member.
+pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Result<bool, Error> {
+    let keys = positions_of(group, proposal);
+    if keys.is_empty() || !belongs_to(cx, group) {
+        return Ok(false);
+    }
+    let transfers = transfers_of(cx, group).await?;
+    for (_, position) in keys {
+        let mut obligation = Obligation::of_payment(cx, group, position, &transfers);
+        obligations::end_sides(cx, &mut obligation).await?;
+        if obligation.to_pay() > 0 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Returns a receipt to those who may read the group's register, and to a former account holder that must pay it.
+pub async fn receipt(cx: Context<'_>, group: &str, id: &str) -> Result<Vec<u8>, Error> {
+    let wallet = cx.wallet()?;
+    if !cx.readable.contains_key(group) && !must_pay(cx, group, id).await? {
+        return Err(Error::members_only());
+    }
+    let content = store::receipt(cx.db, group, id, wallet).await?;
+    content.ok_or_else(|| match cx.chain.group(group) {
+        Some(joint) if crate::links::status::spans_sites(cx.chain, joint) => {
+            Error::missing("receipt-not-arrived")
+        }
+        _ => Error::missing("no-such-path"),
+    })
+}
+
+async fn must_pay(cx: Context<'_>, group: &str, receipt: &str) -> Result<bool, Error> {
+    let Some(payer) = cx.chain.group(group) else {
+        return Ok(false);
+    };
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let list = obligations::open(cx, payer).await?;
+    let payments = due(payer, &list).into_iter();
+    let mut files = payments
+        .filter(|payment| cx.member_of(payment.bank).is_ok())
+        .filter_map(|payment| Payment::find(cx, payer, &payment.movement.other)?.receipt_file());
+    Ok(files.any(|file| file.id == receipt))
+}

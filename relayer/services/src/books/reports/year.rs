@@ -1,0 +1,360 @@
+//! A year's income and spending.
+
+use std::collections::BTreeMap;
+
+use folkmoot_api::action::Action;
+use folkmoot_api::books::currency;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_words::say;
+use jiff::Span;
+use jiff::civil::Date;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::bank_position::{self as report_bank, BankPosition};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::accounts::capital_in;
+use crate::books::common::access::{
+    acts_for, has_own_account, not_the_treasurer, recorder, require_books,
+};
+use crate::books::common::amounts::total;
+use crate::books::common::input::{date_of, invalid};
+use crate::books::common::store::Setting;
+use crate::books::ledger::index::{self as ledger_index, around, signed};
+use crate::books::ledger::key::{Key, key};
+use crate::books::ledger::lines::{Line, Source};
+use crate::books::ledger::movements::{self, ENTRY};
+use crate::books::ledger::position::LinePosition;
+use crate::books::ledger::records::{EntryKind, payer_of};
+
+const MONTHS: usize = 12;
+/// The most rows for income and for spending, so that the report fits on a page.
+const MAX_ROWS: usize = 10;
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReportQuery {
+    /// The year in which the twelve months begin. By default, the months include today.
+    pub year: Option<i16>,
+    /// The first month of the group's financial year, from 1 to 12. By default, the month that the
+    /// treasurer has set, or else January.
+    pub first_month: Option<i8>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FinancialYear {
+    /// From 1 to 12.
+    pub first_month: i8,
+}
+
+/// Amounts are in the currency's smallest unit. The opening balance, the income and members' own money, less the spending,
+/// give the closing balance.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct YearReport {
+    pub currency: String,
+    /// Such as `2027-01-01`.
+    pub first_day: String,
+    pub last_day: String,
+    pub opening_balance: i64,
+    pub income: i64,
+    /// A payment counts on the day of its approval.
+    pub spending: i64,
+    /// The stakes and share capital that members paid in, less the repayments.
+    pub members_money: i64,
+    /// The part of `members_money` that is share capital. Omitted if it is 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub share_capital: Option<i64>,
+    pub closing_balance: i64,
+    pub months: Vec<ReportMonth>,
+    /// Largest first.
+    pub income_by_source: Vec<ReportRow>,
+    pub spending_by_payee: Vec<ReportRow>,
+    /// Omitted for a joint group or a committee, whose money is in another group's account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank: Option<BankPosition>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ReportMonth {
+    /// Such as `2027-01`.
+    pub month: String,
+    pub income: i64,
+    pub spending: i64,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ReportRow {
+    pub label: String,
+    pub amount: i64,
+}
+
+/// Where a line of the ledger counts.
+enum Part {
+    Opening,
+    MembersMoney,
+    Income(String),
+    Spending(String),
+}
+
+/// Whether an entry is for a partner's ordinary payment, such as for tickets. Unlike a share, that is income.
+fn is_purchase(cx: Context<'_>, joint: &Group, reference: &str) -> bool {
+    if joint.remote().is_none() || joint.accounts().is_some() {
+        let shares = &joint.history.settlements().share_references;
+        return shares.iter().all(|(share, _)| share != reference);
+    }
+    // A site of release 0.1.1 doesn't list the shares, but this site knows its own group's decisions.
+    let Some(payer) = payer_of(cx, reference) else {
+        return false;
+    };
+    let pays =
+        |action: &Action| matches!(action, Action::Spend { to, .. } if to == joint.address());
+    let positions = movements::positions_to(cx, payer, joint.address());
+    positions.into_iter().any(|position| {
+        let payment = movements::at(payer, position.index);
+        let key = key(payment, position);
+        let proposal = payment.proposal.and_then(|id| payer.proposal(id));
+        Key::parse(&key).is_some_and(|key| key.entry_reference(payer.address()) == reference)
+            && proposal.is_some_and(|proposal| proposal.content.actions.iter().any(pays))
+    })
+}
+
+/// Whether a line of joint books is a partner's share, its reversal or a refund.
+fn is_partners_money(cx: Context<'_>, group: &Group, line: &Line<'_>) -> bool {
+    let movement = movements::at(group, line.position.index);
+    let payer = movement.other.split('/').next().unwrap_or_default();
+    match movement.cause.as_str() {
+        _ if group.joint_books().is_none() => false,
+        Movement::PARTNER_SETTLED | Movement::DEBT_ASSIGNED => true,
+        ENTRY => {
+            group.state.seats.last_of(payer).is_some() && !is_purchase(cx, group, &movement.other)
+        }
+        _ => false,
+    }
+}
+
+fn part_of(cx: Context<'_>, group: &Group, line: &Line<'_>) -> Part {
+    let words = cx.words;
+    let movement = line.movement.as_ref();
+    let party = || {
+        line.party
+            .clone()
+            .unwrap_or_else(|| say!(words, "money-outside"))
+    };
+    let description = words.foreign(line.description.as_deref().unwrap_or_default());
+    match (&line.source, movement.cause.as_str()) {
+        (_, Movement::STAKE_RECEIVED | Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => {
+            Part::MembersMoney
+        }
+        (Source::Other, _) if is_partners_money(cx, group, line) => Part::MembersMoney,
+        _ if line.is_return() => Part::Spending(say!(words, "report-cancelled")),
+        // A returned payment lowers this total again.
+        (Source::Item { item, .. }, _) if item.payer.is_some() => {
+            Part::Income(say!(words, "report-dues"))
+        }
+        (
+            Source::Item {
+                kind: EntryKind::Charge,
+                ..
+            },
+            _,
+        ) => Part::Spending(say!(words, "report-charges")),
+        (_, ENTRY) if !movement.is_incoming => Part::Income(say!(words, "reversal")),
+        _ if !movement.is_incoming => Part::Spending(party()),
+
+        (Source::Item { item, .. }, _) if item.is_opening_balance() => Part::Opening,
+        _ if cx.chain.group(&movement.other).is_some() || description.is_empty() => {
+            Part::Income(party())
+        }
+        _ => Part::Income(description),
+    }
+}
+
+fn add(total: &mut i64, amount: i64) {
+    *total = total.saturating_add(amount);
+}
+
+/// Keeps the largest rows, and adds up the others.
+fn largest(cx: Context<'_>, totals: BTreeMap<String, i64>) -> Vec<ReportRow> {
+    let mut rows = Vec::from_iter(
+        totals
+            .into_iter()
+            .map(|(label, amount)| ReportRow { label, amount }),
+    );
+    rows.sort_by_key(|row| std::cmp::Reverse(row.amount));
+    if rows.len() > MAX_ROWS {
+        let rest = rows.split_off(MAX_ROWS - 1);
+        rows.push(ReportRow {
+            label: say!(cx.words, "report-others", count = rest.len()),
+            amount: rest
+                .iter()
+                .map(|row| row.amount)
+                .fold(0, i64::saturating_add),
+        });
+    }
+    rows
+}
+
+/// Whether the caller keeps the group's books, or the bank account that has its money.
+pub fn may_set_year(cx: Context<'_>, group: &Group) -> bool {
+    recorder(cx, group).is_some() || acts_for(cx, group)
+}
+
+/// Sets the month in which every member's report begins.
+pub async fn set_financial_year(
+    cx: Context<'_>,
+    group: &Group,
+    year: &FinancialYear,
+) -> Result<(), Error> {
+    require_books(cx, group)?;
+    if !may_set_year(cx, group) {
+        return Err(not_the_treasurer(cx, group));
+    }
+    let month = year.first_month;
+    if !(1..=12).contains(&month) {
+        return Err(invalid(say!(
+            cx.words,
+            "fault-report-month",
+            month = month.to_string()
+        )));
+    }
+    Ok(Setting::FirstMonth
+        .save(cx.db, group.address(), month.into())
+        .await?)
+}
+
+/// Returns the first day of the financial year that includes today.
+pub async fn current_year_start(cx: Context<'_>, group: &Group) -> Result<Date, Error> {
+    require_books(cx, group)?;
+    first_day(cx, group, &ReportQuery::default()).await
+}
+
+async fn first_day(cx: Context<'_>, group: &Group, query: &ReportQuery) -> Result<Date, Error> {
+    let today = date_of(cx, cx.now());
+    let month: i8 = match query.first_month {
+        Some(month) => month,
+        None => Setting::FirstMonth
+            .load(cx.db, group.address())
+            .await?
+            .unwrap_or(1),
+    };
+    let year = query
+        .year
+        .unwrap_or(today.year() - i16::from(today.month() < month));
+    let first = Date::new(year, month, 1).ok();
+    first
+        .filter(|_| (1970..=today.year()).contains(&year))
+        .ok_or_else(|| {
+            let (year, last) = (year.to_string(), today.year().to_string());
+            invalid(say!(
+                cx.words,
+                "fault-report-year",
+                year = year,
+                month = month.to_string(),
+                last = last
+            ))
+        })
+}
+
+/// A year's running totals.
+#[derive(Default)]
+struct Totals {
+    opening_balance: i64,
+    members_money: i64,
+    closing_balance: i64,
+    /// Each calendar month's income and spending, from January.
+    months: [(i64, i64); MONTHS],
+    sources: BTreeMap<String, i64>,
+    payees: BTreeMap<String, i64>,
+}
+
+fn month_index(day: Date) -> usize {
+    usize::from(day.month().unsigned_abs()) - 1
+}
+
+impl Totals {
+    fn count(&mut self, part: Part, day: Date, amount: i64) {
+        add(&mut self.closing_balance, amount);
+        let (income, spending) = &mut self.months[month_index(day)];
+        match part {
+            _ if amount == 0 => {}
+            Part::Opening => add(&mut self.opening_balance, amount),
+            Part::MembersMoney => add(&mut self.members_money, amount),
+            Part::Income(source) => {
+                add(income, amount);
+                add(self.sources.entry(source).or_default(), amount);
+            }
+            Part::Spending(payee) => {
+                add(spending, -amount);
+                add(self.payees.entry(payee).or_default(), -amount);
+            }
+        }
+    }
+}
+
+pub async fn year_report(
+    cx: Context<'_>,
+    group: &Group,
+    query: &ReportQuery,
+) -> Result<YearReport, Error> {
+    let denom = require_books(cx, group)?;
+    let first = first_day(cx, group, query).await?;
+    let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
+    let last = after(MONTHS - 1).last_of_month();
+    let (earlier, lines) = ledger_index::during(cx, group, &denom, &around(first, last));
+    let capital = capital_in(cx, group).await?;
+    let mut share_capital = 0;
+    let mut totals = Totals::default();
+    totals.count(Part::Opening, first, earlier);
+    for line in lines {
+        let day = date_of(cx, line.movement.at);
+        let amount = signed(&line.movement);
+        if day < first {
+            totals.count(Part::Opening, day, amount);
+        } else if day <= last {
+            let position = LinePosition::of(&line);
+            let shares = capital
+                .get(&(position.movement, position.item))
+                .copied()
+                .unwrap_or_default();
+            add(&mut share_capital, shares);
+            totals.count(Part::MembersMoney, day, shares);
+            totals.count(
+                part_of(cx, group, &line),
+                day,
+                amount.saturating_sub(shares),
+            );
+        }
+    }
+    let bank = match has_own_account(group) {
+        true => Some(
+            report_bank::position(cx, group, &denom, (first, last), totals.closing_balance).await?,
+        ),
+        false => None,
+    };
+    let months = (0..MONTHS).map(after).map(|start| {
+        let (income, spending) = totals.months[month_index(start)];
+        let month = start.strftime("%Y-%m").to_string();
+        ReportMonth {
+            month,
+            income,
+            spending,
+        }
+    });
+    Ok(YearReport {
+        currency: currency(&denom).unwrap_or_default().to_owned(),
+        first_day: first.to_string(),
+        last_day: last.to_string(),
+        opening_balance: totals.opening_balance,
+        income: total(totals.sources.values().copied()),
+        spending: total(totals.payees.values().copied()),
+        members_money: totals.members_money,
+        share_capital: (share_capital != 0).then_some(share_capital),
+        closing_balance: totals.closing_balance,
+        months: months.collect(),
+        income_by_source: largest(cx, totals.sources),
+        spending_by_payee: largest(cx, totals.payees),
+        bank,
+    })
+}

@@ -1,0 +1,13 @@
+//! Imports a bank statement, and compares it with the books.
+
+pub(super) mod bank_balances;
+pub(super) mod doubts;
+pub(super) mod expected;
+pub(super) mod import;
+mod matching;
+pub(super) mod payer;
+pub(super) mod reconcile;
+pub(super) mod review;
+pub(super) mod statement;
+mod suggestions;
+pub(super) mod types;

@@ -1,0 +1,346 @@
+//! Compares a bank statement with the books of every group whose money is in that account.
+
+use std::cell::OnceCell;
+use std::collections::HashSet;
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+use jiff::ToSpan;
+use jiff::civil::Date;
+
+use super::doubts::{self, price};
+use super::expected::{self, Expectations, Expected, TOLERANCE};
+use super::matching::Pairing;
+use super::statement::{Choice, Row, Statement, parse_day};
+use super::suggestions::Suggester;
+use super::types::{OpenEntry, RowState};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::books::common::access::keeper;
+use crate::books::common::types::Reconciliation;
+use crate::books::ledger::index::around;
+use crate::books::ledger::records::IncomeItem;
+
+/// The ID of the row that stands for the opening balance.
+const OPENING_BALANCE: &str = "opening";
+/// How many days after a statement's end an entry can still be matched by hand.
+const MATCHING_MARGIN: i32 = 60;
+
+/// One of the statement's own rows, and what the books say about it.
+pub(crate) struct Checked {
+    pub(crate) row: Row,
+    pub(crate) state: RowState,
+    /// The indices of the transactions that it is, or may be.
+    pub(crate) entries: Vec<usize>,
+}
+
+pub(crate) struct Comparison<'a> {
+    cx: Context<'a>,
+    bank: &'a Group,
+    denom: &'a str,
+    pub(crate) rows: Vec<Checked>,
+    pub(crate) expected: Vec<Expected>,
+    /// The total of the transactions that are too old to be in `expected`.
+    earlier: Option<i64>,
+    /// For each transaction, whether a row of this statement accounts for it, or one of another statement.
+    seen: Vec<Option<Seen>>,
+    last_day: String,
+    start: i32,
+    covered_from: i32,
+    opening_balance: Option<i64>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Seen {
+    Here,
+    Before,
+    After,
+}
+
+/// Returns `None` until a statement has been imported. Only those who may read it see its rows.
+pub(crate) async fn report(
+    cx: Context<'_>,
+    group: &Group,
+    denom: &str,
+) -> Result<Option<Reconciliation>, Error> {
+    let statement = Statement::load(cx, group).await?;
+    let may_read = keeper(cx, group, Operation::KeepBooks).is_some()
+        && statement.require_reader(cx, group).is_ok();
+    let understood = &statement.understood;
+    if let Some(doubt) = understood
+        .doubt
+        .as_ref()
+        .filter(|_| may_read && statement.period().is_none())
+    {
+        let question = doubts::question(
+            cx.words,
+            denom,
+            doubt,
+            &understood.columns,
+            &understood.layout,
+        );
+        return Ok(Some(Reconciliation {
+            summary: say!(cx.words, "bank-needs-answer", question = question.text),
+            may_read,
+            ..Reconciliation::default()
+        }));
+    }
+    let Some(comparison) = Comparison::new(cx, group, denom, &statement).await? else {
+        return Ok(None);
+    };
+    let mut report = comparison.report();
+    if !may_read {
+        report.may_read = false;
+        report.missing.clear();
+        report.unexplained.clear();
+        report.questions.clear();
+    }
+    Ok(Some(report))
+}
+
+/// Returns the transactions that any of the stored rows could be matched with, as the importer may see them.
+async fn expected_near(
+    cx: Context<'_>,
+    bank: &Group,
+    denom: &str,
+    statement: &Statement,
+    first_day: &str,
+) -> Result<Expectations, Error> {
+    let days = statement.rows.iter().map(|row| row.date.as_str());
+    let oldest: Date = days.fold(first_day, Ord::min).parse().unwrap_or_default();
+    let from = oldest.saturating_sub((MATCHING_MARGIN + TOLERANCE).days());
+    let mut expected = expected::in_account(cx, bank, denom, around(from, Date::MAX)).await?;
+    if statement.understood.importer.is_some() {
+        for transaction in &mut expected.transactions {
+            transaction.anonymise(cx, bank);
+        }
+    }
+    Ok(expected)
+}
+
+impl<'a> Comparison<'a> {
+    /// Returns `None` if the statement has no rows.
+    pub(crate) async fn new(
+        cx: Context<'a>,
+        bank: &'a Group,
+        denom: &'a str,
+        statement: &Statement,
+    ) -> Result<Option<Self>, Error> {
+        let Some((first_day, last_day)) = statement.period() else {
+            return Ok(None);
+        };
+        let Expectations {
+            transactions: expected,
+            earlier,
+        } = expected_near(cx, bank, denom, statement, &first_day).await?;
+        let start = parse_day(&first_day);
+        let covered_from = statement.covered_from(start);
+        let known = statement.known_rows();
+        let pairing = Pairing::new(&known, &expected);
+        let suggestions = Suggester {
+            bank,
+            payers: OnceCell::new(),
+            rows: &known,
+            expected: &expected,
+            pairing: &pairing,
+            covered_from,
+            continues_previous: statement.continues_previous(start),
+        }
+        .all();
+        let all = known.iter().zip(&pairing.of_row).zip(suggestions);
+        let own = all.filter(|((row, _), _)| !row.is_earlier && row.amount != 0);
+        let rows = own.map(|((row, matched), suggested)| {
+            let (state, entries) = match row.choice {
+                _ if !matched.is_empty() => (RowState::Matched, matched.clone()),
+                _ if !suggested.is_empty() => (RowState::Question, suggested),
+                Some(Choice::LeftOut) => (RowState::LeftOut, Vec::new()),
+                _ => (RowState::New, Vec::new()),
+            };
+            Checked {
+                row: Row::clone(row),
+                state,
+                entries,
+            }
+        });
+        let seen = pairing.of_expected.iter().map(|row| {
+            row.map(|row| match known[row] {
+                row if !row.is_earlier => Seen::Here,
+                row if row.date <= first_day => Seen::Before,
+                _ => Seen::After,
+            })
+        });
+        let mut comparison = Self {
+            cx,
+            bank,
+            denom,
+            rows: rows.collect(),
+            seen: seen.collect(),
+            earlier,
+            expected,
+            last_day,
+            start,
+            covered_from,
+            opening_balance: statement.opening_balance(),
+        };
+        comparison.offer_opening_balance();
+        Ok(Some(comparison))
+    }
+
+    /// Empty books can begin with the balance before the first row.
+    fn offer_opening_balance(&mut self) {
+        let mut expected = self.expected.iter();
+        let has_begun = self.earlier.is_some()
+            || expected.any(|transaction| transaction.is_confirmed || transaction.item.is_some());
+        let amount = self
+            .opening_balance
+            .filter(|amount| *amount > 0 && !has_begun);
+        if let Some((amount, first)) = amount.zip(self.rows.first()) {
+            let row = Row {
+                id: OPENING_BALANCE.to_owned(),
+                amount,
+                description: say!(self.cx.words, "opening-balance"),
+                balance: Some(amount),
+                payer: None,
+                ..first.row.clone()
+            };
+            let opening = Checked {
+                row,
+                state: RowState::OpeningBalance,
+                entries: Vec::new(),
+            };
+            self.rows.insert(0, opening);
+        }
+    }
+
+    /// Only for callers who may read the statement.
+    pub(crate) fn heading(&self, row: &Row) -> String {
+        let mut item = row.item();
+        item.payer = row.sender();
+        item.in_full(self.cx, self.bank, self.denom)
+    }
+
+    pub(crate) fn entry(&self, index: usize) -> OpenEntry {
+        let (words, transaction) = (self.cx.words, &self.expected[index]);
+        let described = || {
+            let day = words
+                .read_date(&transaction.date.to_string())
+                .unwrap_or_default();
+            let mut parts = vec![
+                price(words, self.denom, transaction.amount),
+                transaction.party.clone(),
+                words.foreign(&transaction.description),
+                words.day(day, self.cx.now()),
+            ];
+            parts.retain(|part| !part.is_empty());
+            parts.join(" · ")
+        };
+        OpenEntry {
+            id: transaction.id(),
+            heading: transaction.item.as_ref().map_or_else(described, |item| {
+                item.in_words(self.cx, self.bank, self.denom)
+            }),
+            amount: transaction.amount,
+        }
+    }
+
+    /// Returns the indices of the transactions that a row could be matched with by hand.
+    pub(crate) fn open_entries(&self) -> impl Iterator<Item = usize> {
+        let days = self.start - MATCHING_MARGIN..=parse_day(&self.last_day) + MATCHING_MARGIN;
+        (0..self.expected.len()).filter(move |index| {
+            self.seen[*index].is_none()
+                && days.contains(&self.expected[*index].day)
+                && !self.is_opening(*index)
+        })
+    }
+
+    /// No row accounts for the money that was in the bank when the books began.
+    fn is_opening(&self, index: usize) -> bool {
+        let transaction = &self.expected[index];
+        transaction
+            .item
+            .as_ref()
+            .is_some_and(IncomeItem::is_opening_balance)
+            || Some(transaction.amount) == self.opening_balance
+                && transaction.day <= self.start + TOLERANCE
+    }
+
+    fn headings(&self, is_wanted: impl Fn(&Checked) -> bool) -> Vec<String> {
+        let rows = self.rows.iter().filter(|checked| is_wanted(checked));
+        rows.map(|checked| self.heading(&checked.row)).collect()
+    }
+
+    pub(crate) fn report(&self) -> Reconciliation {
+        let end = parse_day(&self.last_day);
+        let in_question: HashSet<&usize> = self
+            .rows
+            .iter()
+            .flat_map(|checked| &checked.entries)
+            .collect();
+        let mut balance = self.earlier.unwrap_or_default();
+        let (mut absent, mut unseen) = (Vec::new(), Vec::new());
+        for (index, transaction) in self.expected.iter().enumerate() {
+            let (seen, day) = (self.seen[index], transaction.day);
+            if !transaction.is_confirmed || seen.map_or(day > end, |seen| seen == Seen::After) {
+                continue;
+            }
+            balance = balance.saturating_add(transaction.amount);
+            if seen.is_some()
+                || in_question.contains(&index)
+                || day < self.covered_from - TOLERANCE
+                || self.is_opening(index)
+            {
+                continue;
+            }
+            // Near either end of the known statements, the transaction may be on the neighbouring one.
+            let is_at_start = day - self.covered_from <= transaction.usual_delay;
+            if !is_at_start && end - day > TOLERANCE {
+                absent.push(self.entry(index).heading);
+            } else if transaction.amount > 0 {
+                unseen.push(self.entry(index).heading);
+            }
+        }
+        let is_settled = |checked: &Checked| {
+            matches!(checked.state, RowState::Matched | RowState::OpeningBalance)
+        };
+        let is_complete = absent.is_empty() && self.rows.iter().all(is_settled);
+        let bank_balance = self.rows.last().and_then(|checked| checked.row.balance);
+        let is_new =
+            |checked: &Checked| matches!(checked.state, RowState::New | RowState::OpeningBalance);
+        Reconciliation {
+            agrees: is_complete && bank_balance.is_none_or(|bank| bank == balance),
+            summary: self.summary(bank_balance, balance, is_complete),
+            bank_balance,
+            expected_balance: balance,
+            missing: self.headings(|checked| is_new(checked) && checked.row.amount > 0),
+            unexplained: self.headings(|checked| is_new(checked) && checked.row.amount < 0),
+            questions: self.headings(|checked| checked.state == RowState::Question),
+            absent,
+            unseen,
+            may_read: true,
+        }
+    }
+
+    fn summary(&self, bank: Option<i64>, books: i64, is_complete: bool) -> String {
+        let words = self.cx.words;
+        let day = words.day(
+            words.read_date(&self.last_day).unwrap_or_default(),
+            self.cx.now(),
+        );
+        let money = |units| price(words, self.denom, units);
+        match bank {
+            Some(bank) if bank == books => {
+                say!(words, "bank-agrees", day = day, amount = money(bank))
+            }
+            Some(bank) => say!(
+                words,
+                "bank-differs",
+                day = day,
+                bank = money(bank),
+                books = money(books)
+            ),
+            None if is_complete => say!(words, "bank-all-found", day = day),
+            None => say!(words, "bank-some-missing", day = day),
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! What the books tell members: their status, tasks, news and the effects of a proposal.
+
+pub(super) mod announcements;
+pub(super) mod previews;
+pub(super) mod status;
+pub(super) mod tasks;
+pub(super) mod updates;

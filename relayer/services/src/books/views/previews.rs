@@ -1,0 +1,219 @@
+//! Says what a proposal would do to the books and to a partner's part, before the members vote.
+
+use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::accounts::{Accounts, Exit};
+use folkmoot_api::action::Action;
+use folkmoot_api::joint_books::VentureStage;
+use folkmoot_api::limits::MAX_PARTNERS_AT_ONCE;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::base::context::Context;
+use crate::books::common::access::{is_running, require_books};
+use crate::books::common::amounts::total;
+use crate::books::common::names::partner_named;
+use crate::books::funding::proposals;
+use crate::books::joint::ratio::ratio;
+use crate::books::joint::shares::partners;
+use crate::books::joint::{parts, periods, settlement_notes};
+use crate::books::ledger::entries;
+use crate::books::ledger::records::Income;
+use crate::books::payments::{cancellations, repeats};
+
+/// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
+pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<String> {
+    let inviting = |address: &str| {
+        cx.chain
+            .group(address)
+            .filter(|joint| joint.state.seats.of(group.address()).is_some())
+    };
+    let sentences = match action {
+        Action::Join { group: joint, .. } => inviting(joint).map(|joint| joining(cx, joint)),
+        Action::PayShare {
+            group: joint,
+            amount,
+        } => inviting(joint).and_then(|joint| paying_in(cx, joint, group, amount)),
+        Action::Leave { group: joint } => cx
+            .chain
+            .group(joint)
+            .map(|joint| departure(cx, joint, group)),
+        Action::RemoveSeat { seat } => {
+            let seat = group.state.seats.get(*seat);
+            seat.and_then(|seat| {
+                refunds(cx, group, Some(seat.holder.keys().first()?), Exit::Removed)
+            })
+        }
+        Action::AcceptStake(stake) => Some(Vec::from_iter(proposals::doubts(cx, group, stake))),
+        Action::OpenCycle { denom, .. } => Some(Vec::from_iter(proposals::round_terms(cx, denom))),
+        Action::Spend { to, .. } => Some(Vec::from_iter(repeats::of_request(cx, group, to))),
+        Action::CancelPayment(cancellation) => {
+            Some(vec![cancellations::describe(cx, group, cancellation)])
+        }
+        Action::CloseVenture {} => refunds(cx, group, None, Exit::Closed),
+        Action::ConfirmEntry(entry) => Income::find(cx, group, &entry.reference, &entry.amount)
+            .map(|income| income.in_words(cx, group, &entry.amount.denom)),
+        _ => None,
+    };
+    sentences.unwrap_or_default()
+}
+
+fn joining(cx: Context<'_>, joint: &Group) -> Vec<String> {
+    let mut all = Vec::new();
+    if let Some(accounts) = joint.accounts() {
+        let amount = joint
+            .joint_books()
+            .map(|books| cx.words.money(&books.coin(accounts.current.total.u128())));
+        all.push(say!(
+            cx.words,
+            "parts-would-join",
+            amount = amount.unwrap_or_default()
+        ));
+    }
+    all.extend(settlement_notes::rule(cx, joint));
+    all
+}
+
+/// Returns the accounts as they will be once this partner has joined, and any other founders have agreed.
+fn with_partner(cx: Context<'_>, joint: &Group, partner: &str) -> Option<Accounts> {
+    let books = joint.joint_books()?;
+    if matches!(books.stage, VentureStage::Forming { .. })
+        && books.partners.len() as u64 <= MAX_PARTNERS_AT_ONCE
+    {
+        let mut accounts = Accounts::open(books, 0);
+        for other in books.partners.iter().filter(|other| other.group != partner) {
+            accounts.approve(&other.group, other.requested, cx.now());
+        }
+        return Some(accounts);
+    }
+    let mut accounts = joint.accounts()?.clone();
+    if accounts.current.partner(partner).is_none() {
+        accounts.join(joint.state.seats.of(partner)?.seat, partner, cx.now());
+    }
+    Some(accounts)
+}
+
+fn paying_in(cx: Context<'_>, joint: &Group, partner: &Group, share: &Coin) -> Option<Vec<String>> {
+    let words = cx.words;
+    let money = |amount: Uint128| words.money(&Coin::new(amount, &share.denom));
+    let amount = Uint128::try_from(share.amount).ok()?;
+    let Some(mut accounts) = with_partner(cx, joint, partner.address()) else {
+        return Some(Vec::from_iter(settlement_notes::rule(cx, joint)));
+    };
+    let index = accounts
+        .current
+        .accounts
+        .iter()
+        .position(|account| account.stays() && account.group == partner.address())?;
+    let before = accounts.current.parts().get(index)?.kept;
+    accounts.approve(partner.address(), amount, cx.now());
+    let after = accounts.current.parts().get(index)?.kept;
+    let ratio = ratio(&accounts.current);
+    let fraction = format!("{}/{}", ratio.get(index)?, total(ratio.iter().copied()));
+    let mut all = vec![say!(
+        words,
+        "parts-would-pay-in",
+        group = words.quoted(partner.name()),
+        before = money(before),
+        after = money(after),
+        fraction = fraction
+    )];
+    let absorbed = before.saturating_add(amount).saturating_sub(after);
+    if !absorbed.is_zero() {
+        all.push(say!(
+            words,
+            "parts-would-fill-deficit",
+            amount = money(absorbed)
+        ));
+    }
+    Some(all)
+}
+
+/// Says what a partner gets back, and what its members can no longer read. The last partner keeps its access.
+fn departure(cx: Context<'_>, joint: &Group, leaver: &Group) -> Vec<String> {
+    let mut sentences = refunds(cx, joint, Some(leaver.address()), Exit::Left).unwrap_or_default();
+    if joint.state.seats.held_count() > 1 {
+        let name = cx.words.quoted(joint.name());
+        sentences.push(say!(cx.words, "books-would-lose-access", group = name));
+    }
+    sentences
+}
+
+/// Describes one partner's departure, or everybody's.
+fn refunds(
+    cx: Context<'_>,
+    joint: &Group,
+    leaver: Option<&str>,
+    exit: Exit,
+) -> Option<Vec<String>> {
+    let words = cx.words;
+    let books = joint.joint_books().filter(|_| is_running(joint))?;
+    let money = |amount: Uint128| words.money(&books.coin(amount.u128()));
+    let name = |address: &str| words.quoted(&partner_named(cx, joint, address).name);
+    let mut leavers = partners(cx, joint);
+    let hands_over = leaver == Some(books.account_holder.as_str()) && leavers.len() > 1;
+    leavers.retain(|partner| leaver.is_none_or(|address| address == partner.address));
+    let mut all = Vec::new();
+    for partner in &leavers {
+        let amount = money(parts::refund(joint, &partner.address, exit));
+        all.push(say!(
+            words,
+            "books-would-get-back",
+            group = name(&partner.address),
+            amount = amount
+        ));
+    }
+    for refund in parts::settlement(joint, &leavers.first()?.address, exit).unwrap_or_default() {
+        let Some(debt) = refund.debt else {
+            continue;
+        };
+        let message = match debt.debtor == refund.group {
+            true => "parts-would-set-off",
+            false => "parts-would-owe",
+        };
+        all.push(say!(
+            words,
+            message,
+            debtor = name(&debt.debtor),
+            creditor = name(&refund.group),
+            amount = money(refund.amount)
+        ));
+    }
+    all.push(say!(words, "parts-would-keep-debts"));
+    let is_waiting = joint.history.pending_entries().next().is_some()
+        || periods::live(joint).any(|period| !period.payments.is_empty());
+    if is_waiting && joint.accounts().is_some() {
+        all.push(say!(words, "parts-would-wait"));
+        all.extend(waiting(cx, joint));
+    }
+    all.extend(settlement_notes::rule(cx, joint).filter(|_| exit != Exit::Closed));
+    all.extend(hands_over.then(|| say!(words, "books-would-hand-over")));
+    Some(all)
+}
+
+/// Names the entries and payments that a refund would wait for, if the caller may read the books.
+fn waiting(cx: Context<'_>, joint: &Group) -> Vec<String> {
+    let words = cx.words;
+    let joint = cx.model.group(joint.address()).unwrap_or(joint);
+    let Ok(denom) = require_books(cx, joint) else {
+        return Vec::new();
+    };
+    let mut all = Vec::new();
+    for entry in entries::list(cx, joint, &[]) {
+        let entry = match entry.details.as_slice() {
+            [only] => format!("{} ({only})", entry.heading),
+            _ => entry.heading,
+        };
+        all.push(say!(words, "parts-waiting-entry", entry = entry));
+    }
+    for payment in periods::live(joint).flat_map(|period| &period.payments) {
+        if let Some(proposal) = joint.proposal(payment.proposal) {
+            all.push(say!(
+                words,
+                "parts-waiting-payment",
+                amount = words.money(&Coin::new(payment.amount, &denom)),
+                title = words.quoted(&cx.resolver().shown(&proposal.view.title))
+            ));
+        }
+    }
+    all
+}

@@ -1,0 +1,365 @@
+//! The steps in the books that are waiting for the caller.
+
+use cosmwasm_std::Coin;
+use folkmoot_journal::Group;
+use folkmoot_rules::Status;
+use folkmoot_words::say;
+
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::membership::group_in_seat;
+use crate::base::notices::notice::Notice;
+use crate::base::paths;
+use crate::base::permissions::Operation;
+use crate::books::accounts::Directory;
+use crate::books::common::access::{acts_for, denom, keeper, own_partners};
+use crate::books::common::custody::{bank_of, is_same, joint_groups};
+use crate::books::common::input::date_of;
+use crate::books::common::types::DebtStep;
+use crate::books::joint::{handover_steps, shares, to_check};
+use crate::books::ledger::entries;
+use crate::books::ledger::records::payer_of;
+use crate::books::obligations::obligation::{Debtor, Obligation};
+use crate::books::obligations::side::Side;
+use crate::books::obligations::types::{ObligationKind, Role};
+use crate::books::obligations::views::{heading, may_confirm_settlement, obligation_path, parties};
+use crate::books::obligations::{list as obligations, transfers};
+use crate::books::payments::paying::Due;
+use crate::books::payments::{bank_details, cancelling, debts};
+use crate::books::{accounts, bank_account};
+
+struct Tasks<'a> {
+    cx: Context<'a>,
+    home: &'a Group,
+    directory: Directory<'a>,
+    all: Vec<Notice>,
+}
+
+/// Returns the tasks that come with the caller's seat in a group, including those in its joint groups' books.
+pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {
+    let words = cx.words;
+    let seat = cx.member_of(home)?;
+    if denom(cx, home).is_none() {
+        return Ok(Vec::new());
+    }
+    let mut tasks = Tasks {
+        cx,
+        home,
+        directory: Directory::new(cx, home),
+        all: Vec::new(),
+    };
+    if keeper(cx, home, Operation::KeepBooks).is_some() {
+        Box::pin(tasks.of_treasurer()).await?;
+    } else if home.joint_books().is_none() {
+        Box::pin(tasks.of_member()).await?;
+    }
+    for dues in Box::pin(accounts::payable_dues(cx, home)).await? {
+        tasks.pay(&dues);
+    }
+    let mut all = tasks.all;
+    all.extend(Box::pin(accounts::review_tasks(cx, home)).await?);
+    if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
+        let about = say!(words, "backup-from", at = words.moment(from, cx.now()));
+        let path = paths::below(home.address(), "bank-details");
+        all.push(Notice::need(
+            cx,
+            home,
+            "bank-details",
+            &from.to_string(),
+            about,
+            path,
+        ));
+    }
+    Ok(all)
+}
+
+/// A new charge or a returned payment makes a new task, which is mailed again.
+fn reminder_id(member: &Debtor) -> String {
+    let due_from = member.due_from.as_deref().unwrap_or_default();
+    let returned = member.returned.as_deref().unwrap_or_default();
+    format!("{due_from}{returned}")
+}
+
+/// The bank account is left to the page, so that members don't learn to trust an account in an email.
+fn add_how_to_pay(cx: Context<'_>, member: &Debtor, task: &mut Notice) {
+    let words = cx.words;
+    let reference = format!(
+        "{}: {}",
+        say!(words, "col-dues-reference"),
+        member.reference
+    );
+    task.details.push(reference.clone());
+    task.mail.facts.push(reference);
+    if let Some(at) = member
+        .due_from
+        .as_deref()
+        .and_then(|day| words.read_date(day))
+    {
+        task.mail
+            .facts
+            .push(say!(words, "mail-due-from", day = words.full_date(at)));
+    }
+}
+
+/// Warns of a payment that a member group has approved since its last charge. Its title has the dues' reference.
+fn approved_payment(cx: Context<'_>, creditor: &Group, member: &Debtor) -> Option<String> {
+    let debtor = group_in_seat(cx.model, creditor.state.seats.get(member.account)?)?;
+    let payment = debtor.proposals().rfind(|proposal| {
+        proposal.view.status == Status::Executed && proposal.view.title.contains(&member.reference)
+    })?;
+    let requested = date_of(cx, payment.view.opened_at).to_string();
+    let is_current = requested.as_str() >= member.due_from.as_deref()?;
+    is_current.then(|| {
+        say!(
+            cx.words,
+            "dues-payment-approved",
+            group = cx.words.foreign(creditor.name())
+        )
+    })
+}
+
+impl Tasks<'_> {
+    /// Adds a step in the books of `group`. Members read the message `need-<what>`.
+    fn add(&mut self, what: &str, group: &Group, id: &str, amount: &Coin) {
+        let words = self.cx.words;
+        let amount = words.money(amount);
+        let (page, about) = match is_same(group, self.home) {
+            true => ("books", amount),
+            false => (
+                "treasury",
+                format!("{amount} · {}", words.foreign(group.name())),
+            ),
+        };
+        let path = paths::below(group.address(), page);
+        self.all
+            .push(Notice::need(self.cx, self.home, what, id, about, path));
+    }
+
+    /// Adds a step on an obligation's own page.
+    fn add_for(&mut self, what: &str, obligation: &Obligation<'_>, id: i64, amount: &Coin) {
+        let path = obligation_path(self.home, &obligation.id());
+        let about = self.cx.words.money(amount);
+        let mut task = Notice::need(self.cx, self.home, what, &id.to_string(), about, path);
+        task.details
+            .push(heading(self.cx, &self.directory, obligation));
+        self.all.push(task);
+        self.name_payee(obligation);
+    }
+
+    /// Asks for the transfer of whatever is still owed. Mail remembers each kind's name, ID and path, so they can't change.
+    fn pay(&mut self, obligation: &Obligation<'_>) {
+        let Self { cx, home, .. } = *self;
+        // The payer's side comes first. A member has none, and so the payee's figures count.
+        let owed = obligation.sides.first().map_or(0, Side::owed);
+        if owed <= 0 {
+            return;
+        }
+        let page = |name| paths::below(home.address(), name);
+        let (what, group, id, path) = match &obligation.member {
+            Some(member) if is_same(obligation.payer, home) => {
+                ("pay-dues", home, reminder_id(member), page("dues"))
+            }
+            Some(member) => {
+                let path = accounts::account_path(obligation.payer, member.account);
+                (
+                    "pay-group-dues",
+                    obligation.payer,
+                    reminder_id(member),
+                    path,
+                )
+            }
+            None if obligation.handover.is_some() => {
+                ("hand-over", home, obligation.id(), page("books"))
+            }
+            None => ("pay", home, obligation.payment_id(), page("books")),
+        };
+        let amount = cx.words.money(&obligation.coin(owed));
+        self.all
+            .push(Notice::need(cx, group, what, &id, amount, path));
+        self.name_payee(obligation);
+        if let Some((member, task)) = obligation.member.as_ref().zip(self.all.last_mut()) {
+            add_how_to_pay(cx, member, task);
+            task.details
+                .extend(approved_payment(cx, obligation.payer, member));
+        }
+    }
+
+    /// Adds an obligation's payee to the mail of the last task.
+    fn name_payee(&mut self, obligation: &Obligation<'_>) {
+        let (_, payee) = parties(self.cx, &self.directory, obligation);
+        if let Some(task) = self.all.last_mut() {
+            task.mail
+                .facts
+                .push(say!(self.cx.words, "mail-payee", name = payee));
+        }
+    }
+
+    async fn of_member(&mut self) -> Result<(), Error> {
+        let Self { cx, home, .. } = *self;
+        let has_debts = home
+            .history
+            .pending_entries()
+            .any(|recorded| payer_of(cx, &recorded.entry.reference).is_some());
+        let open = match has_debts
+            || to_check::pays_for_other_site(cx, home)
+            || transfers::has_settlements(cx.db, home.address()).await?
+        {
+            true => obligations::open(cx, home).await?,
+            false => Vec::new(),
+        };
+        self.confirm_entries(home, &open);
+        self.all.extend(to_check::notices(cx, home, &open).await?);
+        self.confirm_settlements(&open).await
+    }
+
+    async fn of_treasurer(&mut self) -> Result<(), Error> {
+        let Self { cx, home, .. } = *self;
+        let open = obligations::open(cx, home).await?;
+        self.in_books(home, &open);
+        self.all.extend(to_check::notices(cx, home, &open).await?);
+        self.all.extend(bank_account::of_creditors(cx, home, &open));
+        for joint in Vec::from_iter(joint_groups(cx.model)) {
+            // Somebody who keeps the books of two partners gets the joint group's tasks once.
+            let first = own_partners(cx, joint).first().copied();
+            if first.is_some_and(|partner| is_same(bank_of(cx.chain, partner), home)) {
+                self.in_books(joint, &obligations::open(cx, joint).await?);
+            }
+        }
+        for obligation in open.iter().filter(|obligation| !obligation.is_withheld()) {
+            self.at_bank(obligation);
+        }
+        for payment in cancelling::to_return(cx, home).await? {
+            self.add("return-payment", home, &payment.id, &payment.money.coin());
+        }
+        self.confirm_settlements(&open).await
+    }
+
+    fn confirm_entries(&mut self, group: &Group, open: &[Obligation<'_>]) {
+        for (books, recorded) in entries::waiting(self.cx, group) {
+            // The last partners of closed books get this task from those books.
+            let is_repeat = !is_same(books, group) && !own_partners(self.cx, books).is_empty();
+            if !is_repeat
+                && entries::is_asked(self.cx, books, recorded)
+                && !entries::is_premature(open, recorded)
+            {
+                self.add(
+                    "confirm-entry",
+                    group,
+                    &recorded.entry.reference,
+                    &recorded.entry.amount,
+                );
+            }
+        }
+    }
+
+    async fn confirm_settlements(&mut self, open: &[Obligation<'_>]) -> Result<(), Error> {
+        for obligation in open {
+            for side in &obligation.sides {
+                if is_same(side.bank, self.home) && may_confirm_settlement(self.cx, side).await? {
+                    self.add_for(
+                        "confirm-settlement",
+                        obligation,
+                        side.next_number.into(),
+                        &obligation.amount,
+                    );
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn in_books(&mut self, group: &Group, open: &[Obligation<'_>]) {
+        let cx = self.cx;
+        self.confirm_entries(group, open);
+        for obligation in open
+            .iter()
+            .filter(|obligation| obligation.payee_address() == group.address())
+        {
+            // A share waits for its payer, until a treasurer has recorded a transfer.
+            let is_sent = obligation.kind != ObligationKind::Share
+                || obligation.sides.iter().any(|side| side.is_stated);
+            let is_paid = obligation
+                .side(Role::Payer)
+                .is_some_and(|side| side.is_stated && side.owed() <= 0);
+            let what = match debts::step(cx, group, obligation) {
+                Some((DebtStep::Pay, _)) if !is_paid => "pay-share",
+                Some((DebtStep::Pay, _)) => "record-share",
+
+                Some((DebtStep::Receive, _))
+                    if obligation
+                        .awaited_entry()
+                        .is_some_and(|entry| entry.reversal) =>
+                {
+                    "reverse-share"
+                }
+                Some((DebtStep::Receive, _)) if is_sent => "record-debt",
+                _ => continue,
+            };
+            let amount = obligation
+                .awaited_entry()
+                .map_or(&obligation.amount, |entry| &entry.amount);
+            self.add(what, group, &obligation.id(), amount);
+            self.name_payee(obligation);
+        }
+        for request in shares::requests(cx, group) {
+            let partner = cx.chain.group(&request.partner.address);
+            let is_asked =
+                partner.is_some_and(|partner| !is_same(partner, group) && acts_for(cx, partner));
+            if is_asked && request.proposal.is_none() {
+                let id = format!(
+                    "{}-{}",
+                    request.partner.address,
+                    group.history.shares_requested_height()
+                );
+                self.add("answer-share-request", group, &id, &request.money.coin());
+            }
+        }
+    }
+
+    fn at_bank(&mut self, obligation: &Obligation<'_>) {
+        let home = self.home;
+        if Due::of(home, obligation).is_some() {
+            return self.pay(obligation);
+        }
+        let awaits_handover = obligation.handover.is_some() && obligation.awaited_entry().is_some();
+        for side in obligation
+            .sides
+            .iter()
+            .filter(|side| is_same(side.bank, home))
+        {
+            if side.role == Role::Payee
+                && let Some(part) = handover_steps::arrived_part(self.cx, obligation)
+            {
+                let id = format!("{}-{}", obligation.id(), side.paid());
+                self.add("accept-handover", home, &id, &part.amount);
+            }
+            // A debtor hears that too little or too much has arrived, even if its own figures are in order.
+            let claimed = obligation
+                .sides
+                .iter()
+                .filter(|other| !side.is_ended && other.is_stated)
+                .find(|other| other.owed() < 0 || (other.role == Role::Payee && other.owed() > 0));
+            if let Some(open) = Some(side)
+                .filter(|side| obligation.differs(side))
+                .or(claimed)
+            {
+                let amount = open.owed().saturating_add(open.to_enter());
+                self.add_for(
+                    "settle-difference",
+                    obligation,
+                    amount,
+                    &obligation.coin(amount),
+                );
+            } else if awaits_handover && side.role == Role::Payee {
+                self.add(
+                    "accept-handover",
+                    home,
+                    &obligation.id(),
+                    &obligation.amount,
+                );
+            } else if obligation.handover.is_some() && side.owed() > 0 {
+                self.pay(obligation);
+            }
+        }
+    }
+}

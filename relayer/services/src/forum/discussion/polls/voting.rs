@@ -1,0 +1,81 @@
+//! Answers and closes polls.
+
+use folkmoot_journal::Group;
+use serde_json::json;
+
+use super::poll::{Details, Listed, list};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::forum::discussion::access::{participant, require_own};
+use crate::forum::discussion::store::Posts;
+use crate::forum::discussion::text::malformed;
+
+/// Stores the caller's choice by its index, in place of any earlier one.
+pub async fn answer(cx: Context<'_>, group: &Group, poll: i64, choice: usize) -> Result<(), Error> {
+    answer_with(cx, group, poll, &[choice]).await
+}
+
+/// Like [`answer`], with any number of choices in a poll for a date, and with one in any other poll.
+pub async fn answer_with(
+    cx: Context<'_>,
+    group: &Group,
+    poll: i64,
+    choices: &[usize],
+) -> Result<(), Error> {
+    let member = participant(cx, group, Operation::AskOrAnswerPoll)?;
+    let details = Listed::read(cx, group, poll).await?.details;
+    require_open(cx, &details)?;
+    let count = details.choices.len();
+    if let Some(choice) = choices.iter().find(|choice| **choice >= count) {
+        return Err(malformed(format!(
+            "choice must be below {count}, but is {choice}"
+        )));
+    }
+    let stored = match choices {
+        _ if details.is_for_date() => choices
+            .iter()
+            .fold(0_usize, |bits, index| bits | (1 << index)),
+        [only] => *only,
+        _ => {
+            let given = choices.len();
+            return Err(malformed(format!(
+                "this poll takes 1 choice, but got {given}"
+            )));
+        }
+    };
+    Posts(cx.db)
+        .answer(&member, cx.wallet()?, poll, stored, cx.clock)
+        .await
+}
+
+pub fn require_open(cx: Context<'_>, details: &Details) -> Result<(), Error> {
+    match details.is_open(cx.now()) {
+        true => Ok(()),
+        false => Err(Error::conflict("poll-closed")),
+    }
+}
+
+/// Closes the caller's own poll now.
+pub async fn close(cx: Context<'_>, group: &Group, poll: i64) -> Result<(), Error> {
+    participant(cx, group, Operation::AskOrAnswerPoll)?;
+    let Listed { post, mut details } = Listed::read(cx, group, poll).await?;
+    require_own(cx, &post)?;
+    details.close(cx.now());
+    let details = json!(details).to_string();
+    Posts(cx.db).set_details(poll, &details).await
+}
+
+/// Returns the open polls that the caller hasn't answered, oldest first.
+pub async fn unanswered(cx: Context<'_>, group: &Group) -> Result<Vec<Listed>, Error> {
+    let member = participant(cx, group, Operation::ReadDiscussion)?;
+    let mut found = Vec::new();
+    for poll in list(cx, group).await?.into_iter().rev() {
+        if poll.details.is_open(cx.now())
+            && !Posts(cx.db).has_answered(&member, poll.post.id).await?
+        {
+            found.push(poll);
+        }
+    }
+    Ok(found)
+}

@@ -1,0 +1,99 @@
+//! Links a thread to the proposals that came from it.
+//!
+//! A proposal has no number until it is signed, and in a joint group until a partner has voted to pass it on. So a note
+//! records the title that was prepared, and its author's next proposal with that title is the thread's. Anybody can
+//! propose a shared draft, so a draft's note matches on the title alone.
+
+use folkmoot_api::msg::Origin;
+use folkmoot_journal::{Group, Proposal};
+use serde_json::json;
+
+use super::thread::{Thread, read};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::posts::post::{Kind, Post};
+use crate::forum::discussion::access::{new_post, read_thread};
+use crate::forum::discussion::store::Posts;
+
+/// The thread that holds the notes. Each replies to its thread's opening post, so the link survives an import.
+const PROPOSED: &str = "proposed";
+
+/// Records that the caller is preparing a proposal from a thread.
+pub async fn note_proposal(
+    cx: Context<'_>,
+    group: &Group,
+    thread: i64,
+    title: &str,
+    is_draft: bool,
+) -> Result<(), Error> {
+    read(cx, group, thread).await?;
+    let details = json!({ "reply_to": thread, "by_author": !is_draft }).to_string();
+    let mut note = new_post(cx, group, PROPOSED, Kind::Remark, title.to_owned(), details)?;
+    // It is compared with the block time at which a proposal opened.
+    note.at = cx.now();
+    Posts(cx.db).add(&note).await.map(drop)
+}
+
+fn proposal_of<'g>(group: &'g Group, note: &Post) -> Option<&'g Proposal> {
+    let newest_first = group.latest_opened();
+    let later = newest_first.take_while(|proposal| proposal.view.opened_at >= note.at);
+    later
+        .filter(|proposal| proposal.view.title == note.text && has_proposer(group, note, proposal))
+        .last()
+}
+
+/// Whether a proposal is from the member or partner that a note expects, if it expects any.
+fn has_proposer(group: &Group, note: &Post, proposal: &Proposal) -> bool {
+    if !note.expects_own_proposal() {
+        return true;
+    }
+    let Origin::Own { seat } = proposal.view.origin else {
+        return false;
+    };
+    let author = note.author();
+    if author.is_direct() {
+        return seat == author.seat;
+    }
+    // In a federation, the author's group may have no seat of its own.
+    let seats = group.state.seats.with_key(&author.home);
+    seats.is_empty() || seats.iter().any(|partner| partner.seat == seat)
+}
+
+/// Returns the proposals that came from a thread, oldest first.
+pub async fn proposals_from<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    thread: &Thread,
+) -> Result<Vec<&'g Proposal>, Error> {
+    let mut notes = read_thread(cx, group, PROPOSED).await?;
+    notes.retain(|note| note.reply_to() == Some(thread.post.id));
+    let mut found = Vec::from_iter(notes.iter().filter_map(|note| proposal_of(group, note)));
+    found.sort_by_key(|proposal| proposal.view.proposal);
+    found.dedup_by_key(|proposal| proposal.view.proposal);
+    Ok(found)
+}
+
+/// Returns the thread that a proposal came from, if the caller may read it.
+pub async fn origin_of(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+) -> Result<Option<Thread>, Error> {
+    let is_its_note = |note: &&Post| {
+        note.text == proposal.view.title
+            && proposal_of(group, note)
+                .is_some_and(|found| found.view.proposal == proposal.view.proposal)
+    };
+    let found = async {
+        let notes = read_thread(cx, group, PROPOSED).await?;
+        match notes.iter().rfind(is_its_note).and_then(Post::reply_to) {
+            Some(id) => read(cx, group, id).await.map(Some),
+            None => Ok(None),
+        }
+    };
+    match found.await {
+        // An oversight group reads a proposal's own discussion, but not the team's threads.
+        Err(error) if matches!(error.status, 403 | 404) => Ok(None),
+        other => other,
+    }
+}

@@ -1,0 +1,170 @@
+//! Who was present at a meeting. Attendance is a record for the minutes, and gives nobody a vote.
+
+use std::collections::BTreeSet;
+
+use folkmoot_api::changes::quorum_of;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{SeatId, Status};
+use folkmoot_words::say;
+
+use super::editing::require_editor;
+use super::meeting::Meeting;
+use super::record::{Entry, MeetingRecord};
+use super::routes::AttendanceChange;
+use super::signers::known_names;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::membership::{Membership, has_partners};
+use crate::base::permissions::Operation;
+use crate::base::posts::post::Author;
+use crate::forum::discussion::attendee;
+use crate::forum::discussion::text::malformed;
+
+/// How long before a meeting's start attendance can be taken, in seconds.
+const EARLY_ARRIVAL: u64 = 60 * 60;
+
+fn require_arrivals(cx: Context<'_>, meeting: &Meeting) -> Result<(), Error> {
+    match meeting.at <= cx.now().max(cx.clock) + EARLY_ARRIVAL {
+        true => Ok(()),
+        false => Err(Error::conflict("attendance-too-early")),
+    }
+}
+
+/// Returns the caller's membership, if they can mark their own group's members as present or absent now.
+///
+/// The editors of a joint meeting can't see the other groups' member lists, so any member calls their own group's roll.
+pub fn require_roll_keeper<'a>(
+    cx: Context<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<Membership<'a>, Error> {
+    let member = attendee(cx, group, Operation::CallMeeting)?;
+    let is_joint = meeting.is_shared || has_partners(group);
+    if !is_joint || meeting.is_elsewhere || meeting.is_cancelled || record.is_final(group) {
+        require_editor(cx, group, meeting, record)?;
+    }
+    require_arrivals(cx, meeting)?;
+    Ok(member)
+}
+
+/// Returns the members of other groups whom an editor can mark too, with their names ready for display. They are present
+/// already, or have written in the joint group.
+pub async fn known_guests(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<Vec<(Author, String)>, Error> {
+    if require_editor(cx, group, meeting, record).is_err() {
+        return Ok(Vec::new());
+    }
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    let names = known_names(cx, group, record).await?;
+    let known = BTreeSet::from_iter(names.all().map(|(person, _)| person).chain(&record.present));
+    let guests = known
+        .into_iter()
+        .filter(|person| person.home != caller.home);
+    let named = guests.map(|person| (person.clone(), names.full_name(cx.words, group, person)));
+    Ok(named.collect())
+}
+
+/// Returns the caller, if they can say that they are present.
+pub fn arriving(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<Author, Error> {
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    if meeting.is_elsewhere {
+        return Err(Error::conflict("meeting-elsewhere"));
+    }
+    require_arrivals(cx, meeting)?;
+    match meeting.is_cancelled || meeting.has_ended(cx) || record.is_final(group) {
+        true => Err(Error::conflict("attendance-closed")),
+        false => Ok(caller),
+    }
+}
+
+/// Records that the caller is present.
+pub async fn check_in(cx: Context<'_>, group: &Group, id: i64) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    if record
+        .present
+        .contains(&arriving(cx, group, &meeting, &record)?)
+    {
+        return Ok(());
+    }
+    let text = say!(cx.words, "meeting-attendance");
+    let entry = Entry::Arrival(record.attendance_changes);
+    record.save(cx, group, text, &entry).await
+}
+
+/// Marks some members of one group as present, and others as absent.
+pub async fn take_attendance(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    change: AttendanceChange,
+) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    let keeper = require_roll_keeper(cx, group, &meeting, &record)?;
+    let AttendanceChange {
+        present,
+        absent,
+        home,
+    } = change;
+    let home = home
+        .filter(|home| home != group.address())
+        .unwrap_or_default();
+    let mut roll = Some(keeper.home);
+    let mut guests = Vec::new();
+    if home != Author::of(&keeper).home {
+        require_editor(cx, group, &meeting, &record)?;
+        roll = home.is_empty().then_some(group);
+        guests = known_guests(cx, group, &meeting, &record).await?;
+        guests.retain(|(guest, _)| guest.home == home);
+    }
+    if roll.is_none() && guests.is_empty() {
+        return Err(malformed(
+            "`home` must be your own group, or the group of somebody who has taken part",
+        ));
+    }
+    let was_member = |seat: &&SeatId| match roll {
+        Some(roll) => roll.state.seats.get(**seat).is_some_and(|seat| {
+            !seat.holder.is_group() && seat.left_at.is_none_or(|left| left > meeting.at)
+        }),
+        None => guests.iter().any(|(guest, _)| guest.seat == **seat),
+    };
+    if let Some(seat) = present.iter().find(|seat| !was_member(seat)) {
+        return Err(malformed(format!(
+            "member {seat} can't have attended this meeting"
+        )));
+    }
+    if present.is_empty() && absent.is_empty() {
+        return Ok(());
+    }
+    let entry = Entry::Attendance {
+        present,
+        absent,
+        home,
+        sequence: record.attendance_changes,
+    };
+    let text = say!(cx.words, "meeting-attendance");
+    record.save(cx, group, text, &entry).await
+}
+
+/// Whether those present could meet the quorum of every motion. `None` if no motion has a quorum that counts people.
+pub fn has_quorum(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Option<bool> {
+    let is_met = |motion: &Proposal| {
+        let view = &motion.view;
+        let voters = u64::from(view.electorate.seats);
+        let counts_people = view.electorate.weight == voters && view.status != Status::Withdrawn;
+        let quorum = quorum_of(&view.rule).filter(|_| counts_people)?;
+        let present = (record.present.iter())
+            .filter(|person| person.is_direct() && motion.electorate.contains(person.seat));
+        Some(present.count() as u64 >= (voters * quorum.numerator()).div_ceil(quorum.denominator()))
+    };
+    meeting.motions(group).into_iter().filter_map(is_met).min()
+}

@@ -1,0 +1,51 @@
+//! Applies a group's rule on who calls its meetings, and with what notice.
+
+use folkmoot_api::special_rules::Calling;
+use folkmoot_journal::Group;
+use folkmoot_rules::Seconds;
+
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::membership::filled_roles;
+
+fn rule_of(group: &Group) -> Option<&Calling> {
+    group.special_rules().calling.as_ref()
+}
+
+/// Whether the caller can call a meeting without a demand. Any member can while all the named roles are vacant.
+pub fn may_call(cx: Context<'_>, group: &Group) -> bool {
+    let Some(rule) = rule_of(group) else {
+        return true;
+    };
+    let mut roles = filled_roles(group, cx.now());
+    roles.retain(|role| rule.callers.contains(role));
+    let callers = Vec::from_iter(
+        roles
+            .iter()
+            .flat_map(|role| group.holders_of(role, cx.now())),
+    );
+    let own = cx.member_of(group);
+    roles.is_empty() || own.is_ok_and(|own| callers.contains(&own.seat))
+}
+
+/// Returns the earliest start of a meeting that is called now, in Unix seconds.
+pub fn earliest_start(cx: Context<'_>, group: &Group) -> u64 {
+    rule_of(group).map_or(cx.now(), |rule| Seconds(rule.notice).after(cx.now()))
+}
+
+pub(super) fn require_notice(cx: Context<'_>, group: &Group, at: u64) -> Result<(), Error> {
+    let earliest = earliest_start(cx, group);
+    if at >= earliest {
+        return Ok(());
+    }
+    let earliest = cx.words.full_moment(earliest);
+    let start = cx.words.full_moment(at);
+    Err(Error::conflict("meeting-notice-too-short").because(format!(
+        "the meeting can begin on {earliest} at the earliest, but begins on {start}"
+    )))
+}
+
+/// Returns how many of today's voting members can demand a meeting, or `None` if the rules have no demands.
+pub fn supporters_needed(group: &Group) -> Option<u32> {
+    rule_of(group)?.needed_to_demand(group.state.about.group.electorate.seats)
+}

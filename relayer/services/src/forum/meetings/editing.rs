@@ -1,0 +1,274 @@
+//! Changes a meeting's agenda and minutes, or erases them.
+
+use std::collections::HashSet;
+
+use folkmoot_journal::Group;
+use folkmoot_rules::ProposalId;
+
+use super::agenda::{AgendaEntry, Subject, check_count, checked_topic};
+use super::meeting::Meeting;
+use super::record::{Entry, MeetingRecord, Office};
+use super::routes::{NewAgendaItem, NewMinutes};
+use super::signers::{attendee_names, checked_name};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::base::posts::post::{Author, Post};
+use crate::forum::discussion::text::{self, malformed};
+use crate::forum::discussion::{Posts, attendee};
+
+/// The longest notes, in bytes.
+pub const MAX_NOTES: usize = 16_000;
+
+/// The facts from which minutes are written.
+pub struct MinutesContent<'a> {
+    pub meeting: &'a Meeting,
+    pub agenda: Vec<AgendaEntry<'a>>,
+    /// The people who attended, with their names ready for display.
+    pub present: Vec<(Author, String)>,
+    /// The chair's name, ready for display.
+    pub chair: String,
+    pub secretary: String,
+    pub notes: Option<&'a str>,
+}
+
+/// Refuses a caller who can't change the meeting now. The group's chair and secretary can, as can the meeting's own.
+pub fn require_editor(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<(), Error> {
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    // Members may have demanded the meeting against the officers' wishes.
+    let admits_officers = meeting.plan.demanded_at.is_none() || meeting.has_begun(cx);
+    let holds = |office: Office| {
+        admits_officers
+            && caller.is_direct()
+            && group
+                .holders_of(office.as_str(), cx.now())
+                .contains(&caller.seat)
+    };
+    let is_editor = meeting.organiser == caller
+        || record.message(group, &caller).is_some()
+        || holds(Office::Chair)
+        || holds(Office::Secretary);
+    if meeting.is_elsewhere {
+        return Err(Error::conflict("meeting-elsewhere"));
+    }
+    if is_editor && meeting.is_cancelled {
+        return Err(Error::conflict("meeting-is-cancelled"));
+    }
+    match is_editor && !record.is_final(group) {
+        true => Ok(()),
+        false => Err(Error::forbidden("meeting-not-editable")),
+    }
+}
+
+/// Refuses a caller who can't draw up or correct the minutes now.
+pub fn require_minutes_editor(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<(), Error> {
+    require_editor(cx, group, meeting, record)?;
+    match meeting.has_begun(cx) {
+        true => Ok(()),
+        false => Err(Error::conflict("meeting-not-begun")),
+    }
+}
+
+/// A change to one item of an agenda.
+pub enum ItemEdit {
+    MoveUp,
+    MoveDown,
+    /// A motion stays on the agenda until it is withdrawn.
+    Remove,
+    /// Replaces the notes, which may be empty.
+    Notes(String),
+}
+
+/// Lets an editor change the agenda. Minutes that were drawn up earlier keep their text.
+async fn edit_agenda<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    id: i64,
+    edit: impl FnOnce(Vec<AgendaEntry<'g>>) -> Result<Vec<AgendaEntry<'g>>, Error> + Send,
+) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    require_editor(cx, group, &meeting, &record)?;
+    let edited = edit(record.agenda(group, &meeting))?;
+    check_count(edited.len())?;
+    let mut seen = HashSet::new();
+    let distinct = edited.into_iter().filter(|entry| seen.insert(entry.key()));
+    let items = distinct.map(AgendaEntry::stored).collect();
+    record.save_agenda(cx, group, items).await
+}
+
+fn proposal_entry(group: &Group, number: ProposalId) -> Result<AgendaEntry<'_>, Error> {
+    let proposal = group.proposal(number);
+    let proposal =
+        proposal.ok_or_else(|| malformed(format!("the group has no proposal {number}")))?;
+    Ok(AgendaEntry::new(Subject::Proposal(proposal)))
+}
+
+fn checked_notes(notes: &str) -> Result<String, Error> {
+    match notes {
+        "" => Ok(String::new()),
+        notes => text::lines("the text of the notes", notes, MAX_NOTES),
+    }
+}
+
+/// Chooses the proposals on the agenda that aren't motions. Other items keep their places, and new ones come last.
+pub async fn set_agenda(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    proposals: &[ProposalId],
+) -> Result<(), Error> {
+    edit_agenda(cx, group, id, |mut agenda| {
+        check_count(proposals.len())?;
+        agenda.retain(|entry| {
+            let proposal = entry.proposal();
+            proposal
+                .is_none_or(|one| one.motion().is_some() || proposals.contains(&one.view.proposal))
+        });
+        for &number in proposals {
+            agenda.push(proposal_entry(group, number)?);
+        }
+        Ok(agenda)
+    })
+    .await
+}
+
+/// Replaces all items and their notes.
+pub async fn replace_agenda(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    items: &[NewAgendaItem],
+) -> Result<(), Error> {
+    edit_agenda(cx, group, id, |_| {
+        let mut agenda = Vec::new();
+        for item in items {
+            let mut entry = match (item.proposal, &item.title) {
+                (Some(number), _) => proposal_entry(group, number)?,
+                (None, title) => AgendaEntry::new(Subject::Topic(checked_topic(
+                    title.as_deref().unwrap_or_default(),
+                )?)),
+            };
+            entry.notes = checked_notes(item.notes.as_deref().unwrap_or_default())?;
+            agenda.push(entry);
+        }
+        Ok(agenda)
+    })
+    .await
+}
+
+/// Adds an item without a vote at the end of the agenda.
+pub async fn add_topic(cx: Context<'_>, group: &Group, id: i64, title: &str) -> Result<(), Error> {
+    edit_agenda(cx, group, id, |mut agenda| {
+        agenda.push(AgendaEntry::new(Subject::Topic(checked_topic(title)?)));
+        Ok(agenda)
+    })
+    .await
+}
+
+/// Changes the item with this [key](AgendaEntry::key).
+pub async fn edit_item(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    key: &str,
+    edit: ItemEdit,
+) -> Result<(), Error> {
+    edit_agenda(cx, group, id, |mut agenda| {
+        let place = agenda.iter().position(|entry| entry.key() == key);
+        let place = place.ok_or_else(|| Error::missing("no-such-path"))?;
+        let last = agenda.len() - 1;
+        match edit {
+            ItemEdit::MoveUp => agenda.swap(place, place.saturating_sub(1)),
+            ItemEdit::MoveDown => agenda.swap(place, last.min(place + 1)),
+            ItemEdit::Remove => {
+                agenda.remove(place);
+            }
+            ItemEdit::Notes(notes) => agenda[place].notes = checked_notes(&notes)?,
+        }
+        Ok(agenda)
+    })
+    .await
+}
+
+/// Stores new minutes, which voids the signatures of earlier ones. `write` words them.
+pub async fn draw_up_minutes(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    minutes: NewMinutes,
+    write: impl FnOnce(&MinutesContent<'_>) -> String + Send,
+) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    require_minutes_editor(cx, group, &meeting, &record)?;
+    if minutes
+        .revision
+        .is_some_and(|seen| seen != record.revision())
+    {
+        return Err(Error::conflict("minutes-edited"));
+    }
+    let chair = Author::from(minutes.chair);
+    let secretary = Author::from(minutes.secretary);
+    if chair == secretary {
+        return Err(malformed(
+            "the chair and the secretary must be different members",
+        ));
+    }
+    let notes = match minutes.notes.as_deref() {
+        None | Some("") => None,
+        Some(notes) => Some(text::lines("the text of the notes", notes, MAX_NOTES)?),
+    };
+    let chair_name = checked_name(cx, group, &record, &chair).await?;
+    let secretary_name = checked_name(cx, group, &record, &secretary).await?;
+    let present = attendee_names(cx, group, &meeting, &record, usize::MAX).await?;
+    let text = write(&MinutesContent {
+        meeting: &meeting,
+        agenda: record.agenda(group, &meeting),
+        present,
+        chair: chair_name,
+        secretary: secretary_name,
+        notes: notes.as_deref(),
+    });
+    let motions = meeting.motions_and_runoffs(group).into_iter();
+    let entry = Entry::Minutes {
+        decided_motions: Some(motions.filter(|motion| !motion.is_undecided()).count()),
+        chair: chair.seat,
+        secretary: secretary.seat,
+        chair_home: chair.home,
+        secretary_home: secretary.home,
+        notes: notes.unwrap_or_default(),
+    };
+    record.save(cx, group, text, &entry).await
+}
+
+/// Erases one entry, or a meeting with all its entries. Refuses once the minutes are final.
+pub(crate) async fn erase(cx: Context<'_>, post: &Post) -> Result<(), Error> {
+    let posts = Posts(cx.db);
+    let meeting = post.thread.parse().unwrap_or(post.id);
+    // A former member's `cx.model` lacks a private group.
+    if let Some(group) = cx.chain.group(&post.group) {
+        let record = MeetingRecord::load(cx, group, meeting).await?;
+        if record.is_final(group) {
+            return Err(Error::conflict("minutes-are-final"));
+        }
+        let meeting = Meeting::of(group, post.clone());
+        if meeting.is_some_and(|meeting| !meeting.named_by(group).is_empty()) {
+            return Err(Error::conflict("meeting-has-motions"));
+        }
+        for entry in posts.thread(group, &post.id.to_string()).await? {
+            posts.erase(entry.id).await?;
+        }
+    } else if cx.chain.position == 0 || cx.chain.unread.contains_key(&post.group) {
+        return Err(Error::try_later());
+    }
+    posts.erase(post.id).await
+}

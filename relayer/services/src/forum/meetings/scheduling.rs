@@ -1,0 +1,302 @@
+//! Calls, moves and cancels meetings.
+
+use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
+use folkmoot_api::meetings::{MAX_AHEAD, MAX_MOTIONS, MIN_NOTICE_OF_MOVE, MIN_VOTING};
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::Group;
+use folkmoot_rules::{ProposalId, Seconds};
+use serde_json::json;
+
+use super::agenda::{Item, checked_topics};
+use super::calling::{may_call, require_notice};
+use super::demands;
+use super::editing::require_editor;
+use super::meeting::{MEETINGS, Meeting, Plan, USUAL_MINUTES, list};
+use super::record::MeetingRecord;
+use super::routes::{MeetingChange, NewMeeting};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::base::posts::post::{Author, Kind};
+use crate::forum::discussion::text::{self, malformed};
+use crate::forum::discussion::{Posts, SHARED_MEETINGS, add_post, attendee, participant};
+use crate::links::overseers::overseers;
+
+/// How far ahead a meeting can be, and how long ago one that is entered afterwards.
+pub const MAX_DISTANCE: Seconds = Seconds::days(366);
+/// The longest meeting: a week.
+pub const MAX_MINUTES: u32 = 7 * 24 * 60;
+/// The longest reason for a cancellation, in bytes.
+pub const MAX_REASON: usize = 500;
+
+/// Returns the new meeting's ID. The same meeting within ten minutes is stored once.
+pub async fn call(cx: Context<'_>, group: &Group, mut meeting: NewMeeting) -> Result<i64, Error> {
+    let organiser = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    let is_shared =
+        meeting.with_oversight || participant(cx, group, Operation::CallMeeting).is_err();
+    if is_shared && overseers(cx.chain, group).is_empty() {
+        return Err(Error::conflict("oversight-missing"));
+    }
+    let thread = if is_shared { SHARED_MEETINGS } else { MEETINGS };
+    let demanded_at = apply_demand(cx, group, &mut meeting).await?;
+    let title = text::line("the title", &meeting.title, MAX_TITLE)?;
+    let topics = checked_topics(&meeting.topics)?;
+    let at = meeting.at;
+    check_start(cx, at, meeting.already_held)?;
+    check_rules(cx, group, &meeting)?;
+    let mut others = list(cx, group).await?;
+    others.retain(|other| {
+        other.organiser == organiser
+            && (other.is_cancelled || other.at != at || other.title != title)
+    });
+    let is_free = |key: &u64| others.iter().all(|other| other.plan.key != *key);
+    let plan = Plan {
+        at,
+        first_at: at,
+        link: checked_link(meeting.link.as_deref().unwrap_or_default())?,
+        place: checked_place(meeting.place.as_deref().unwrap_or_default())?,
+        minutes: meeting.minutes.unwrap_or(USUAL_MINUTES),
+        voting_after_minutes: meeting.voting_after_minutes.unwrap_or_default(),
+        key: (at..).find(is_free).unwrap_or(at),
+        is_entered_afterwards: meeting.already_held,
+        demanded_at,
+        ..Plan::default()
+    };
+    check_length(&plan)?;
+    let id = add_post(
+        cx,
+        group,
+        thread,
+        Kind::Meeting,
+        title,
+        json!(plan).to_string(),
+    )
+    .await?;
+    if !topics.is_empty() {
+        let record = MeetingRecord::load(cx, group, id).await?;
+        let items = topics.into_iter().map(Item::topic).collect();
+        record.save_agenda(cx, group, items).await?;
+    }
+    Ok(id)
+}
+
+/// Gives a demanded meeting the title and topics that its supporters signed. Returns when the demand was started.
+async fn apply_demand(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &mut NewMeeting,
+) -> Result<Option<u64>, Error> {
+    let Some(id) = meeting.demand else {
+        return Ok(None);
+    };
+    let demand = demands::show(cx, group, id).await?;
+    if !demand.you_may_call || meeting.already_held {
+        return Err(Error::conflict("demand-not-callable"));
+    }
+    meeting.title = demand.title;
+    meeting.topics = demand.topics;
+    Ok(Some(demand.started_at))
+}
+
+fn check_rules(cx: Context<'_>, group: &Group, meeting: &NewMeeting) -> Result<(), Error> {
+    // A team's rules don't bind the members of its oversight group.
+    if participant(cx, group, Operation::CallMeeting).is_err() {
+        return Ok(());
+    }
+    if meeting.demand.is_none() && !may_call(cx, group) {
+        return Err(Error::forbidden("may-not-call-meeting"));
+    }
+    if meeting.already_held {
+        return Ok(());
+    }
+    require_notice(cx, group, meeting.at)
+}
+
+/// Changes a meeting, and has its notice sent again if anything differs. Moving a meeting with motions takes the
+/// organiser's signature: the new time applies once the returned message has been carried out.
+pub async fn change(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    change: MeetingChange,
+) -> Result<Option<ExecuteMsg>, Error> {
+    let (meeting, _) = changeable(cx, group, id).await?;
+    let mut plan = meeting.plan.clone();
+    plan.revision = Some(meeting.revision().saturating_add(1));
+    plan.link = checked_link(change.link.as_deref().unwrap_or(&meeting.link))?;
+    plan.place = checked_place(change.place.as_deref().unwrap_or(&meeting.place))?;
+    plan.minutes = change.minutes.unwrap_or(plan.minutes);
+    plan.voting_after_minutes = change
+        .voting_after_minutes
+        .unwrap_or(plan.voting_after_minutes);
+    check_length(&plan)?;
+    let at = change.at.unwrap_or(meeting.at);
+    if at != meeting.at {
+        check_start(cx, at, plan.is_entered_afterwards)?;
+    }
+    if at < meeting.at && !plan.is_entered_afterwards {
+        require_notice(cx, group, at)?;
+    }
+    let has_other_length = (plan.minutes, plan.voting_after_minutes)
+        != (meeting.minutes(), meeting.voting_after_minutes());
+    let motions = meeting.standing_motions(group);
+    let mut to_sign = None;
+    if motions.is_empty() {
+        plan.at = at;
+        plan.after_proposal = ProposalId(group.state.about.group.proposals);
+    } else if has_other_length {
+        return Err(Error::conflict("meeting-length-fixed"));
+    } else if at != meeting.at {
+        to_sign = Some(postponement(cx, group, &meeting, motions, at)?);
+    }
+    // A new time has a notice of its own.
+    if has_other_length || plan.link != meeting.link || plan.place != meeting.place {
+        plan.notices = plan.notices.saturating_add(1);
+    }
+    save(cx, id, &plan).await?;
+    Ok(to_sign)
+}
+
+fn postponement(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    motions: Vec<ProposalId>,
+    at: u64,
+) -> Result<ExecuteMsg, Error> {
+    let motions = waiting_motions(cx, group, meeting, motions)?;
+    let opens_at = at + meeting.plan.voting_delay();
+    let ends_at = at + u64::from(meeting.minutes()) * 60;
+    let first = motions.first().and_then(|id| group.proposal(*id));
+    let code = if at < meeting.at {
+        "meeting-only-later"
+    } else if opens_at < cx.now() + MIN_NOTICE_OF_MOVE {
+        "meeting-move-too-soon"
+    } else if first.is_some_and(|motion| ends_at > motion.view.opened_at + MAX_AHEAD) {
+        "meeting-move-too-far"
+    } else {
+        return Ok(ExecuteMsg::PostponeMotions { motions, opens_at });
+    };
+    Err(Error::conflict(code))
+}
+
+/// Cancels a meeting. One with motions is cancelled once the organiser has signed the returned message.
+pub async fn cancel(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    reason: Option<&str>,
+) -> Result<Option<ExecuteMsg>, Error> {
+    let (meeting, record) = changeable(cx, group, id).await?;
+    if record.minutes.is_some() {
+        return Err(Error::conflict("meeting-has-minutes"));
+    }
+    let mut plan = meeting.plan.clone();
+    plan.reason = match reason.unwrap_or_default() {
+        "" => String::new(),
+        reason => text::line("the reason", reason, MAX_REASON)?,
+    };
+    let motions = meeting.standing_motions(group);
+    plan.is_cancelled = motions.is_empty();
+    let to_sign = match plan.is_cancelled {
+        true => None,
+        false => Some(waiting_motions(cx, group, &meeting, motions)?),
+    };
+    save(cx, id, &plan).await?;
+    Ok(to_sign.map(|motions| ExecuteMsg::CancelMotions { motions }))
+}
+
+/// Has the notice mailed again, with the agenda as it is then.
+pub async fn send_notice_again(cx: Context<'_>, group: &Group, id: i64) -> Result<(), Error> {
+    let (meeting, _) = changeable(cx, group, id).await?;
+    if meeting.has_begun(cx) {
+        return Err(Error::conflict("meeting-has-begun"));
+    }
+    let mut plan = meeting.plan;
+    plan.notices = plan.notices.saturating_add(1);
+    save(cx, id, &plan).await
+}
+
+async fn changeable(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+) -> Result<(Meeting, MeetingRecord), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    require_editor(cx, group, &meeting, &record)?;
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    if meeting.plan.demanded_at.is_some() && caller != meeting.organiser {
+        return Err(Error::forbidden("meeting-is-demanded"));
+    }
+    Ok((meeting, record))
+}
+
+/// Returns as many motions as one message takes, if the caller can still postpone or cancel them.
+fn waiting_motions(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    mut motions: Vec<ProposalId>,
+) -> Result<Vec<ProposalId>, Error> {
+    if meeting.spec().opens_at <= cx.now() {
+        return Err(Error::conflict("motion-voting-open"));
+    }
+    if Author::of(&attendee(cx, group, Operation::CallMeeting)?) != meeting.organiser {
+        return Err(Error::forbidden("meeting-organiser-only"));
+    }
+    motions.truncate(MAX_MOTIONS);
+    Ok(motions)
+}
+
+async fn save(cx: Context<'_>, id: i64, plan: &Plan) -> Result<(), Error> {
+    Posts(cx.db).set_details(id, &json!(plan).to_string()).await
+}
+
+fn check_start(cx: Context<'_>, at: u64, is_past: bool) -> Result<(), Error> {
+    let now = cx.now();
+    let start = || cx.words.full_moment(at);
+    if is_past && (at > now || MAX_DISTANCE.after(at) < now) {
+        return Err(malformed(format!(
+            "a meeting that was already held must have begun within the last 366 days, but this one begins on {}",
+            start()
+        )));
+    }
+    if !is_past && (at <= now || at > MAX_DISTANCE.after(now)) {
+        return Err(malformed(format!(
+            "a meeting must begin within the next 366 days, but this one begins on {}",
+            start()
+        )));
+    }
+    Ok(())
+}
+
+fn check_length(plan: &Plan) -> Result<(), Error> {
+    let minutes = u64::from(plan.minutes);
+    let least = u64::from(plan.voting_after_minutes) + MIN_VOTING / 60;
+    match (least..=MAX_MINUTES.into()).contains(&minutes) {
+        true => Ok(()),
+        false => Err(malformed(format!(
+            "this meeting must last {least} to {MAX_MINUTES} minutes, but lasts {minutes}"
+        ))),
+    }
+}
+
+fn checked_place(typed: &str) -> Result<String, Error> {
+    match typed {
+        "" => Ok(String::new()),
+        typed => text::line("the place", typed, MAX_TITLE),
+    }
+}
+
+fn checked_link(typed: &str) -> Result<String, Error> {
+    if typed.is_empty() {
+        return Ok(String::new());
+    }
+    let link = text::line("the link", typed, MAX_URI)?;
+    match link.starts_with("https://") {
+        true => Ok(link),
+        false => Err(malformed(format!(
+            "the link must start with https://, but is {link:?}"
+        ))),
+    }
+}

@@ -1,0 +1,210 @@
+//! Finds the members whom mail hasn't reached, so that an officer can inform them in another way.
+
+use std::collections::{BTreeMap, HashSet};
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::AssertSqlSafe;
+
+use super::coverage::Coverage;
+use super::mail::Subscription;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::membership::memberships;
+use crate::base::notices::notice::{Notice, RECENT};
+use crate::base::paths;
+use crate::base::secret::id_of;
+use crate::forum::discussion::is_own;
+use crate::forum::discussion::threads::Thread;
+use crate::forum::meetings::Office;
+
+/// The members whom a notice hasn't reached by mail.
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+pub struct Unreached {
+    /// They get no mail about the group, or the mail server has rejected their address.
+    pub without_mail: Vec<SeatId>,
+    /// The mail server hasn't accepted their notice yet.
+    pub waiting: Vec<SeatId>,
+    /// For a joint group's notice, the members of the caller's own groups, by each group's address.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub partners: BTreeMap<String, Unreached>,
+}
+
+/// Returns the keys of a group's members as a JSON array, for a query.
+fn wallets_of(group: &Group) -> String {
+    let seats = group.state.seats.held();
+    let wallets = Vec::from_iter(seats.flat_map(|seat| seat.holder.keys()));
+    json!(wallets).to_string()
+}
+
+/// Returns the wallets among `wallets` whose mail with a key is no longer waiting.
+async fn finished(cx: Context<'_>, wallets: &str, key: &str) -> Result<HashSet<String>, Error> {
+    let select = format!(
+        "SELECT wallet FROM mailed WHERE wallet IN (SELECT value FROM {}) AND what = $2 AND under_way IS NULL",
+        cx.db.dialect().json_strings(1)
+    );
+    let select = sqlx::query_scalar(AssertSqlSafe(select))
+        .bind(wallets)
+        .bind(key);
+    let found: Vec<String> = select.fetch_all(cx.db.readers()).await?;
+    Ok(found.into_iter().collect())
+}
+
+/// Reports on the notice with a key. Only members who had subscribed by the Unix time `subscribed_by` are due to get it.
+async fn unreached(
+    cx: Context<'_>,
+    group: &Group,
+    key: &str,
+    subscribed_by: u64,
+) -> Result<Unreached, Error> {
+    let wallets = wallets_of(group);
+    let attempted = finished(cx, &wallets, key).await?;
+    let rejected = finished(cx, &wallets, &format!("rejected/{key}")).await?;
+    let select = format!(
+        "SELECT * FROM subscriptions WHERE wallet IN (SELECT value FROM {}) AND since <= $2",
+        cx.db.dialect().json_strings(1)
+    );
+    let subscriptions: Vec<Subscription> = sqlx::query_as(AssertSqlSafe(select))
+        .bind(&wallets)
+        .bind(subscribed_by.cast_signed())
+        .fetch_all(cx.db.readers())
+        .await?;
+    let mut subscribed = HashSet::new();
+    for subscription in subscriptions {
+        if subscription.groups.covers(cx.chain, group.address()) {
+            subscribed.insert(subscription.wallet);
+        }
+    }
+    let mut unreached = Unreached::default();
+    let seats = group.state.seats.held();
+    for person in seats.filter(|seat| !seat.holder.is_group()) {
+        let mut keys = person.holder.keys();
+        keys.retain(|wallet| !rejected.contains(*wallet));
+        if keys.iter().any(|wallet| attempted.contains(*wallet)) {
+            continue;
+        }
+        match keys.iter().any(|wallet| subscribed.contains(*wallet)) {
+            true => unreached.waiting.push(person.seat),
+            false => unreached.without_mail.push(person.seat),
+        }
+    }
+    Ok(unreached)
+}
+
+/// Like [`unreached`], for each group through which the caller belongs to `group`. A caller who isn't responsible for the
+/// notice gets only the groups whose secretary they are, or `None`.
+pub(crate) async fn for_caller(
+    cx: Context<'_>,
+    group: &Group,
+    key: &str,
+    subscribed_by: u64,
+    is_responsible: bool,
+) -> Result<Option<Unreached>, Error> {
+    let Some(wallet) = cx.caller.wallet() else {
+        return Ok(None);
+    };
+    let mut report: Option<Unreached> = None;
+    for membership in memberships(cx.model, wallet, group.address()) {
+        let home = membership.home;
+        let may_ask = is_responsible || acts_as_secretary(cx, home, membership.seat.seat);
+        if !may_ask || !cx.caller.covers(home.address()) {
+            continue;
+        }
+        let found = unreached(cx, home, key, subscribed_by).await?;
+        let report = report.get_or_insert_default();
+        if membership.is_direct() {
+            report.without_mail = found.without_mail;
+            report.waiting = found.waiting;
+        } else {
+            report.partners.insert(home.address().to_owned(), found);
+        }
+    }
+    Ok(report)
+}
+
+/// Whether a member is the secretary. Without one, the chair stands in, and then the longest-standing member.
+fn acts_as_secretary(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
+    for office in [Office::Secretary, Office::Chair] {
+        let holders = group.holders_of(office.as_str(), cx.now());
+        if !holders.is_empty() {
+            return holders.contains(&seat);
+        }
+    }
+    let mut seats = group.state.seats.held();
+    let first = seats.find(|seat| !seat.holder.is_group());
+    first.is_some_and(|first| first.seat == seat)
+}
+
+/// Returns `None` unless the thread is a recent announcement, and the caller is its author or the secretary.
+pub async fn of_announcement(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &Thread,
+) -> Result<Option<Unreached>, Error> {
+    let post = &thread.post;
+    if !thread.is_announcement() || RECENT.after(post.at) <= cx.clock {
+        return Ok(None);
+    }
+    let key = format!("update{}", paths::thread(group.address(), post.id));
+    let Some(mut found) = for_caller(cx, group, &key, post.at, is_own(cx, post)).await? else {
+        return Ok(None);
+    };
+    // Nobody is mailed their own announcement.
+    let author = post.author();
+    let authors_group = match author.is_direct() {
+        true => Some(&mut found),
+        false => found.partners.get_mut(&author.home),
+    };
+    if let Some(members) = authors_group {
+        members.waiting.retain(|seat| *seat != author.seat);
+        members.without_mail.retain(|seat| *seat != author.seat);
+    }
+    Ok(Some(found))
+}
+
+/// Reports a rejected address to its member and to the secretary. It never says what the mail was about.
+pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let own = cx.member_of(group)?.seat;
+    let wallets = match acts_as_secretary(cx, group, own) {
+        true => wallets_of(group),
+        false => json!([cx.wallet()?]).to_string(),
+    };
+    // Confirming another address deletes the rejections, which ends the notice. It also changes the token.
+    let select = format!(
+        "SELECT s.wallet, s.groups, s.token, max(m.at) FROM subscriptions s JOIN mailed m ON m.wallet = s.wallet \
+         WHERE s.wallet IN (SELECT value FROM {}) AND m.what LIKE 'rejected/%' AND m.at >= s.since AND m.at > $2 \
+         GROUP BY s.wallet, s.groups, s.token",
+        cx.db.dialect().json_strings(1)
+    );
+    let rows: Vec<(String, String, String, i64)> = sqlx::query_as(AssertSqlSafe(select))
+        .bind(wallets)
+        .bind(cx.now().saturating_sub(RECENT.0).cast_signed())
+        .fetch_all(cx.db.readers())
+        .await?;
+    let address = group.address();
+    let mut by_member = BTreeMap::new();
+    for (wallet, groups, token, at) in rows {
+        if let Some(member) = group.state.seats.of(&wallet)
+            && Coverage::from(groups).covers(cx.chain, address)
+        {
+            by_member.insert(member.seat, (id_of(&token), at.cast_unsigned()));
+        }
+    }
+    let notices = by_member.into_iter().map(|(seat, (id, at))| {
+        if seat == own {
+            let title = say!(cx.words, "update-own-mail-rejected");
+            let path = "/notifications".to_owned();
+            return Notice::update(cx, group, format!("unreached/{id}"), title, path, at);
+        }
+        let name = member_name(cx.words, group, seat);
+        let title = say!(cx.words, "update-mail-rejected", name = name);
+        let key = format!("unreached/{address}/{seat}/{id}");
+        Notice::update(cx, group, key, title, paths::seat(address, seat), at)
+    });
+    Ok(notices.collect())
+}

@@ -1,0 +1,16 @@
+//! A federation: a group with its own officers and books, whose voting members are co-ops.
+//!
+//! A co-op's seat is held by its own group, on any site, or by a delegate, whose seat has the co-op's name. Officers have
+//! seats without a vote. Groups join through the plans in `ventures`, people join through `invitations`, and the dues are
+//! in `books::accounts`.
+
+mod changes;
+mod conversion;
+pub(crate) mod coops;
+mod notices;
+pub mod routes;
+
+pub use changes::proposal;
+pub use conversion::check_can_become;
+pub use coops::{list, own_delegate, without_office};
+pub(crate) use notices::notices;

@@ -1,0 +1,252 @@
+//! Stores the people who are to be invited, and the founder's email address.
+
+use std::collections::HashSet;
+
+use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::limits::{BATCH_SECONDS, MAX_INVITATIONS, MAX_NAME};
+use folkmoot_api::msg::Standing;
+use folkmoot_input::members::has_email;
+use folkmoot_rules::{SeatId, Seconds, check_line};
+use sha2::{Digest, Sha256};
+use sqlx::AnyConnection;
+
+use crate::base::context::Context;
+use crate::base::database::{Database, ROWS_PER_INSERT, insert_rows};
+use crate::base::error::Error;
+use crate::base::register::{Privacy, PrivateText, Reference, TextKind, add_texts, unsigned};
+use crate::base::secret::random_token;
+
+/// Takes the place of a list's hash in the row with the founder's email address. That row's place is the founder's seat, and
+/// it has no name. It is exported, archived and erased like an invited member's row.
+pub const FOUNDER_LIST: &str = "founder";
+
+/// How long the details of somebody who doesn't join are kept, in seconds. It allows for the vote and for the batch.
+const RETENTION: u64 = 2 * BATCH_SECONDS;
+
+/// When to look first whether a list has been signed. An unsigned list stays for as long as its order could be valid.
+const SIGNING_PERIOD: Seconds = Seconds::days(2);
+
+/// Starts the salt of a shuffled list's record. Lists of earlier releases have their rows' order, and a wholly random salt.
+pub(crate) const SHUFFLED_SALT_PREFIX: &str = "5affa1ed";
+
+pub struct Person {
+    pub name: String,
+    pub email: String,
+    pub standing: Standing,
+}
+
+fn invalid(detail: String) -> Error {
+    Error::invalid("refused").because(detail)
+}
+
+/// The contract can't check a private name, because it sees only the reference.
+pub(crate) fn check_name(name: &str) -> Result<(), Error> {
+    if name.trim().is_empty() || name.len() > MAX_NAME {
+        return Err(invalid(format!(
+            "a member's name must have 1 to {MAX_NAME} bytes, but one has {}",
+            name.len()
+        )));
+    }
+    if has_email(name) {
+        return Err(invalid(format!(
+            "the name {name:?} contains an email address"
+        )));
+    }
+    check_line("member's name", name).map_err(|error| invalid(error.to_string()))
+}
+
+pub(crate) fn check_length(count: usize) -> Result<(), Error> {
+    if count > MAX_INVITATIONS as usize {
+        return Err(invalid(format!(
+            "a list can have {MAX_INVITATIONS} people, but this has {count}"
+        )));
+    }
+    Ok(())
+}
+
+/// Checks a list that no form has validated.
+pub fn check_people(people: &[Person]) -> Result<(), Error> {
+    check_length(people.len())?;
+    let mut seen = HashSet::new();
+    for Person { name, email, .. } in people {
+        check_name(name)?;
+        if !seen.insert((name.to_lowercase(), email.to_lowercase())) {
+            return Err(invalid(format!("{name:?} is in the list twice")));
+        }
+    }
+    Ok(())
+}
+
+/// Puts people in an order that can't be guessed without the secret. A place becomes public when its invitation is
+/// claimed, so the order of the rows would tell a stranger who each member is. Also returns the place of each row.
+fn shuffle(people: Vec<Person>, secret: &str) -> (Vec<Person>, Vec<u32>) {
+    let mut rows = Vec::from_iter(people.into_iter().enumerate());
+    rows.sort_by_cached_key(|(row, person)| {
+        let Person { name, email, .. } = person;
+        Sha256::digest(format!("{secret} order {row} {name} {email}"))
+    });
+    let mut places = vec![0; rows.len()];
+    for (place, (row, _)) in (0..).zip(&rows) {
+        places[*row] = place;
+    }
+    (rows.into_iter().map(|(_, person)| person).collect(), places)
+}
+
+/// A list that hasn't been stored yet.
+pub struct NewList {
+    /// In the order of their places. Each has the name that its seat will have on the chain.
+    people: Vec<Person>,
+    /// The place of each person, in the order in which they were given.
+    pub(super) places: Vec<u32>,
+    /// The private names, and last the record of the list.
+    texts: Vec<PrivateText>,
+    reference: Reference,
+}
+
+impl NewList {
+    /// The same people and `secret` give the same list.
+    pub fn new(people: Vec<Person>, privacy: Privacy, secret: &str) -> Self {
+        let (mut people, places) = shuffle(people, secret);
+        let mut texts = Vec::new();
+        for (place, person) in people
+            .iter_mut()
+            .enumerate()
+            .filter(|_| privacy.hides_names())
+        {
+            let name = PrivateText::new(TextKind::Name, std::mem::take(&mut person.name));
+            let name = name.salted_by(&format!("{secret} invitee {place} {}", person.email));
+            person.name = name.reference().to_string();
+            texts.push(name);
+        }
+        let names: Vec<_> = people.iter().map(|person| &person.name).collect();
+        let record = PrivateText::record(&names).salted_by(secret);
+        let record = record.marked(SHUFFLED_SALT_PREFIX);
+        let reference = record.reference();
+        texts.push(record);
+        Self {
+            people,
+            places,
+            texts,
+            reference,
+        }
+    }
+
+    pub fn spec(&self, inviter: SeatId) -> BatchSpec {
+        BatchSpec {
+            count: self.people.len().try_into().unwrap_or(u32::MAX),
+            inviter,
+            voting: self.people.iter().any(|one| one.standing.is_core()),
+            list: self.reference.0.into(),
+        }
+    }
+
+    pub async fn store(
+        &self,
+        db: &mut AnyConnection,
+        group: &str,
+        now: u64,
+    ) -> Result<(), sqlx::Error> {
+        add_texts(db, group, &self.texts, now).await?;
+        self.store_people(db, group, now).await
+    }
+
+    /// Stores a list that the caller has yet to sign for. Its names stay hidden until then.
+    pub async fn store_unsigned(
+        &self,
+        cx: Context<'_>,
+        db: &mut AnyConnection,
+        group: &str,
+    ) -> Result<(), Error> {
+        unsigned::keep(cx, db, group, &self.texts).await?;
+        Ok(self.store_people(db, group, cx.now()).await?)
+    }
+
+    async fn store_people(
+        &self,
+        db: &mut AnyConnection,
+        group: &str,
+        now: u64,
+    ) -> Result<(), sqlx::Error> {
+        let columns = [
+            "grp",
+            "list",
+            "place",
+            "token",
+            "name",
+            "standing",
+            "email",
+            "keep_until",
+        ];
+        let people = Vec::from_iter((0_i64..).zip(&self.people));
+        for chunk in people.chunks(ROWS_PER_INSERT) {
+            let mut insert = sqlx::query(insert_rows("invitees", &columns, chunk.len()));
+            for (place, person) in chunk {
+                insert = insert
+                    .bind(group)
+                    .bind(self.reference.hex())
+                    .bind(place)
+                    .bind(random_token())
+                    .bind(&person.name)
+                    .bind(person.standing.as_str())
+                    .bind(&person.email)
+                    .bind((now + RETENTION).cast_signed());
+            }
+            insert.execute(&mut *db).await?;
+        }
+        Ok(())
+    }
+
+    /// Makes the stored list expire soon, unless a proposal or a batch refers to it by then.
+    pub(crate) async fn await_signature(
+        &self,
+        db: &mut AnyConnection,
+        group: &str,
+        author: SeatId,
+        now: u64,
+    ) -> Result<(), sqlx::Error> {
+        sqlx::query(
+            "INSERT INTO invitation_lists (grp, list, author, sign_by) VALUES ($1, $2, $3, $4)",
+        )
+        .bind(group)
+        .bind(self.reference.hex())
+        .bind(i64::from(author.0))
+        .bind(SIGNING_PERIOD.after(now).cast_signed())
+        .execute(db)
+        .await
+        .map(drop)
+    }
+}
+
+pub(super) async fn store_founder_email(
+    db: &mut AnyConnection,
+    group: &str,
+    seat: SeatId,
+    email: &str,
+) -> Result<(), sqlx::Error> {
+    sqlx::query(
+        "INSERT INTO invitees (grp, list, place, token, name, standing, email, keep_until) \
+         VALUES ($1, $2, $3, $4, '', 'core', $5, 0) ON CONFLICT DO NOTHING",
+    )
+    .bind(group)
+    .bind(FOUNDER_LIST)
+    .bind(i64::from(seat.0))
+    .bind(random_token())
+    .bind(email)
+    .execute(db)
+    .await
+    .map(drop)
+}
+
+/// Returns the founder's seat and email address, if the founder gave an address.
+pub async fn founder_email(
+    db: &Database,
+    group: &str,
+) -> Result<Option<(SeatId, String)>, sqlx::Error> {
+    let row: Option<(i64, String)> =
+        sqlx::query_as("SELECT place, email FROM invitees WHERE grp = $1 AND list = $2")
+            .bind(group)
+            .bind(FOUNDER_LIST)
+            .fetch_optional(db.readers())
+            .await?;
+    Ok(row.and_then(|(seat, email)| Some((SeatId(seat.try_into().ok()?), email))))
+}

@@ -1,0 +1,148 @@
+//! The days on which members joined an organisation before it used this site.
+//!
+//! They are only shown. The contract never learns them, so they give no right to vote, and no dues are charged from them.
+
+use std::collections::BTreeMap;
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_input::members::days_in;
+use folkmoot_input::statement::DateOrder;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+use jiff::ToSpan;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::AnyConnection;
+
+use super::types::JoiningDate;
+use crate::base::context::Context;
+use crate::base::database::Database;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::base::permissions::Operation;
+use crate::books::{Setting, date_of};
+
+const FIRST_DAY: Date = Date::constant(1900, 1, 1);
+
+/// By the number of each person's account.
+#[derive(Default, Serialize, Deserialize)]
+pub struct JoiningDates(BTreeMap<u32, String>);
+
+/// Reads a day, a month or a year as a list writes it, and returns a day such as `2019-05-01`. The error is a sentence.
+pub fn read_joining_date(cx: Context<'_>, cell: &str, order: DateOrder) -> Result<String, String> {
+    let (mut day, _) = days_in(cell, order)
+        .ok_or_else(|| say!(cx.words, "fault-listed-day", cell = cx.words.quoted(cell)))?;
+    // In a joining date, the year `85` is 1985.
+    let has_century = cell.contains(&day.year().to_string()) || cell.parse::<u32>().is_ok();
+    if !has_century && day.year() > date_of(cx, cx.now()).year() + 1 {
+        day = day.saturating_sub(100.years());
+    }
+    check_joining_date(cx, &day.to_string()).map(|day| day.to_string())
+}
+
+/// Refuses a day that is in the future, or before 1900. The error is a sentence.
+fn check_joining_date(cx: Context<'_>, day: &str) -> Result<Date, String> {
+    let today = date_of(cx, cx.now());
+    let parsed = day.parse::<Date>().ok();
+    parsed
+        .filter(|day| (FIRST_DAY..=today).contains(day))
+        .ok_or_else(|| {
+            say!(
+                cx.words,
+                "fault-joining-date",
+                day = cx.words.quoted(day),
+                today = today.to_string()
+            )
+        })
+}
+
+impl JoiningDates {
+    /// Returns no dates to somebody who isn't a member.
+    pub async fn visible(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
+        match cx.may(group, Operation::ReadInvitations) {
+            true => Ok(Self::load(cx.db, group).await?),
+            false => Ok(Self::default()),
+        }
+    }
+
+    pub(crate) async fn load(db: &Database, group: &Group) -> sqlx::Result<Self> {
+        let stored: Option<Self> = Setting::JoiningDates.load(db, group.address()).await?;
+        let Some(Self(mut days)) = stored else {
+            return Ok(Self::default());
+        };
+        for batch in group.batches() {
+            for (place, seat) in group.claims(batch.batch) {
+                let day =
+                    invited::number(batch.batch, place).and_then(|number| days.remove(&number.0));
+                days.extend(day.map(|day| (seat.0, day)));
+            }
+        }
+        // The date belongs to the seat's first holder.
+        for seat in group.successions().keys() {
+            days.remove(&seat.0);
+        }
+        Ok(Self(days))
+    }
+
+    /// Returns a day such as `2019-05-01`.
+    pub fn of(&self, seat: SeatId) -> Option<&str> {
+        self.0.get(&seat.0).map(String::as_str)
+    }
+
+    /// Formats the day on which a member joined the organisation, or else the site.
+    pub fn shown(&self, cx: Context<'_>, seat: &SeatView) -> String {
+        let Some(day) = self.of(seat.seat) else {
+            return cx.words.day(seat.since, cx.now());
+        };
+        // A day before 1970 has no Unix time.
+        let at = cx.words.read_date(day);
+        at.map_or_else(|| day.to_owned(), |at| cx.words.full_date(at))
+    }
+
+    pub(super) fn insert(
+        &mut self,
+        cx: Context<'_>,
+        account: SeatId,
+        day: &str,
+    ) -> Result<(), Error> {
+        let day = check_joining_date(cx, day)
+            .map_err(|fault| Error::invalid("refused").because(fault))?;
+        self.0.insert(account.0, day.to_string());
+        Ok(())
+    }
+
+    pub(super) async fn save_in(&self, db: &mut AnyConnection, group: &str) -> sqlx::Result<()> {
+        match self.0.is_empty() {
+            true => Setting::JoiningDates.delete(db, group).await,
+            false => Setting::JoiningDates.save_in(db, group, json!(self)).await,
+        }
+    }
+}
+
+/// Adds, corrects or removes some members' dates.
+pub async fn set_joining_dates(
+    cx: Context<'_>,
+    group: &Group,
+    changes: Vec<JoiningDate>,
+) -> Result<(), Error> {
+    cx.require(group, Operation::DownloadRegister)?;
+    cx.require_active(group.address())?;
+    let mut dates = JoiningDates::load(cx.db, group).await?;
+    for JoiningDate { member, day } in changes {
+        if !invited::is_known(group, member) {
+            return Err(Error::missing("no-such-account").because(member));
+        }
+        let account = invited::resolve(group, member);
+        dates.0.remove(&account.0);
+        if let Some(day) = day {
+            dates.insert(cx, account, &day)?;
+        }
+    }
+    let mut transaction = cx.db.begin_write().await?;
+    dates
+        .save_in(transaction.connection(), group.address())
+        .await?;
+    Ok(transaction.commit().await?)
+}

@@ -1,0 +1,131 @@
+//! A group that is about to be created, with the names that it keeps off the chain.
+
+use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_founding::{CodeInfo, Founding};
+use folkmoot_rules::Seconds;
+use serde::{Deserialize, Serialize};
+use sqlx::AnyConnection;
+
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::register::{PrivateText, Profile, TextKind, add_texts};
+use crate::base::secret::id_of;
+use crate::base::sessions::Expiring;
+
+/// The site's account, which creates a group and pays for it.
+pub struct Sponsor {
+    pub account: String,
+    pub code: CodeInfo,
+    /// Whether the account inherits from a group that names no heir. Otherwise nobody does.
+    pub inherits: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Planned {
+    /// Has references in place of private names.
+    pub founding: Founding,
+    /// The members' real names, in the order of their seats.
+    pub names: Vec<String>,
+    /// The source of the names' salts. `None` if the names are public.
+    secret: Option<String>,
+    privacy: String,
+    currency: String,
+    purpose: String,
+}
+
+/// A wizard keeps the group between its steps.
+impl Expiring for Planned {
+    const KIND: &'static str = "planned-group";
+    const LIFETIME: Seconds = Seconds::days(1);
+}
+
+impl Planned {
+    /// The salts come from the caller's secret `seed`. The same input gives the same address, so repeating a request never
+    /// creates a duplicate.
+    pub fn new(
+        cx: Context<'_>,
+        sponsor: Sponsor,
+        seed: &str,
+        mut group: InstantiateMsg,
+        profile: Profile,
+    ) -> Result<Self, Error> {
+        let secret = id_of(&format!("{seed} {}", group.name));
+        let secret = profile.privacy.hides_names().then_some(secret);
+        let names = Vec::from_iter(group.seats.iter().map(|seat| seat.name.clone()));
+        let texts = private_names(&names, secret.as_deref());
+        for (seat, text) in group.seats.iter_mut().zip(texts) {
+            seat.name = text.reference().to_string();
+        }
+        Ok(Self {
+            founding: founding(cx, sponsor, group)?,
+            names,
+            secret,
+            privacy: profile.privacy.as_str().to_owned(),
+            currency: profile.currency,
+            purpose: profile.purpose,
+        })
+    }
+
+    pub fn address(&self) -> Result<String, Error> {
+        let address = self.founding.address();
+        address.map_err(|error| Error::conflict("refused").because(error))
+    }
+
+    /// Call this before creating the group, so that the group is never shown as public.
+    pub async fn store_register(&self, db: &mut AnyConnection, now: u64) -> Result<(), Error> {
+        let profile = Profile {
+            group: self.address()?,
+            privacy: self.privacy.clone().into(),
+            currency: self.currency.clone(),
+            purpose: self.purpose.clone(),
+            ..Profile::default()
+        };
+        profile.create(db).await?;
+        let names = private_names(&self.names, self.secret.as_deref());
+        Ok(add_texts(db, &profile.group, &names, now).await?)
+    }
+}
+
+fn private_names(names: &[String], secret: Option<&str>) -> Vec<PrivateText> {
+    let Some(secret) = secret else {
+        return Vec::new();
+    };
+    let texts = (1..).zip(names).map(|(number, name)| {
+        PrivateText::new(TextKind::Name, name.clone())
+            .salted_by(&format!("{secret} seat {number}"))
+            .of_seat(number)
+    });
+    texts.collect()
+}
+
+fn founding(cx: Context<'_>, sponsor: Sponsor, group: InstantiateMsg) -> Result<Founding, Error> {
+    let wallet = cx.wallet()?;
+    let mut founding = sponsored(cx, sponsor, group);
+    founding.salt = serde_json::json!([wallet, founding.group]).to_string();
+    Ok(founding)
+}
+
+/// Returns the founding of a group by the site's account. The caller must set its salt.
+pub(crate) fn sponsored(cx: Context<'_>, sponsor: Sponsor, mut group: InstantiateMsg) -> Founding {
+    if !group.charter.group_accounts.contains(&sponsor.account) {
+        group.charter.group_accounts.push(sponsor.account.clone());
+    }
+    // Otherwise the first link with another site would also have to amend the rules, which is slower and harder.
+    let links = cx.links.filter(|links| links.policy().enabled);
+    if let Some(checksum) = links.map(|links| links.proxy_checksum())
+        && !group.charter.trusted_code.contains(&checksum)
+    {
+        group.charter.trusted_code.push(checksum);
+    }
+    // The contract's default heir is the account that creates the group.
+    if group.charter.heir.is_none() && !sponsor.inherits {
+        group.charter.heir = folkmoot_words::nobody(cx.prefix);
+    }
+    Founding {
+        salt: String::new(),
+        group,
+        founder: sponsor.account,
+        code: sponsor.code,
+        deposit: Vec::new(),
+    }
+}

@@ -1,0 +1,129 @@
+//! Stores a list of people, and returns the message that approves it or proposes to.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invitee::Invitee;
+use crate::base::permissions::{Office, Operation, register_passes_to_inviter};
+use crate::base::query::simplified;
+use crate::base::register::Reference;
+use crate::base::secret::random_token;
+use crate::governance::founding::{NewList, Person, SHUFFLED_SALT_PREFIX};
+
+pub struct ProposedList {
+    pub spec: BatchSpec,
+    /// A membership officer's approval, or anybody else's proposal.
+    pub message: ExecuteMsg,
+}
+
+/// Whether the caller can approve a list without a vote.
+pub fn is_membership_officer(cx: Context<'_>, group: &Group) -> bool {
+    let officers = group.membership_officers(cx.now());
+    cx.member_of(group)
+        .is_ok_and(|own| officers.contains(&own.seat))
+}
+
+/// Stores a list whose inviter is the caller. It expires unless they sign the message.
+pub async fn propose_list(
+    cx: Context<'_>,
+    group: &Group,
+    people: Vec<Person>,
+) -> Result<ProposedList, Error> {
+    cx.require(group, Operation::ProposeInvitations)?;
+    if people.is_empty() {
+        return Err(Error::invalid("nobody-to-invite"));
+    }
+    let inviter = cx.member_of(group)?.seat;
+    let list = NewList::new(people, cx.profile(group).privacy, &random_token());
+    let mut transaction = cx.db.begin_write().await?;
+    let db = transaction.connection();
+    list.store_unsigned(cx, db, group.address()).await?;
+    // An idle chain's latest block can be days old.
+    let now = cx.now().max(cx.clock);
+    list.await_signature(db, group.address(), inviter, now)
+        .await?;
+    transaction.commit().await?;
+    let spec = list.spec(inviter);
+    let message = if is_membership_officer(cx, group) {
+        ExecuteMsg::Invite(spec.clone())
+    } else {
+        let proposal = ProposalSpec {
+            title: say!(cx.words, "invite-title", count = spec.count),
+            text: Text::None,
+            actions: vec![Action::Invite(spec.clone())],
+            parties: Vec::new(),
+        };
+        ExecuteMsg::Propose { proposal }
+    };
+    Ok(ProposedList { spec, message })
+}
+
+/// Returns the people on a list that the caller stored in the last days, by name, so that they can edit it. Anybody else
+/// gets no rows.
+pub async fn own_list(cx: Context<'_>, group: &Group, list: &[u8]) -> Result<Vec<Person>, Error> {
+    cx.require(group, Operation::ProposeInvitations)?;
+    let invitees: Vec<Invitee> = sqlx::query_as(
+        "SELECT * FROM invitees WHERE grp = $1 AND list = $2 AND EXISTS \
+         (SELECT 1 FROM invitation_lists WHERE grp = $1 AND list = $2 AND author = $3 AND sign_by > 0)",
+    )
+    .bind(group.address())
+    .bind(hex::encode(list))
+    .bind(i64::from(cx.member_of(group)?.seat.0))
+    .fetch_all(cx.db.readers())
+    .await?;
+    let resolver = cx.resolver();
+    let person = |invitee: Invitee| Person {
+        name: resolver.shown(&invitee.name),
+        standing: invitee.standing(),
+        email: invitee.email,
+    };
+    let mut people = Vec::from_iter(invitees.into_iter().map(person));
+    people.sort_by_cached_key(|person| simplified(&person.name));
+    Ok(people)
+}
+
+/// Returns the names on a list, sorted. Anybody who can read the group's register can read a signed list.
+pub fn names_on_list(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {
+    let names: Vec<String> = cx.record(group, Reference::from_bytes(list)?)?;
+    let resolver = cx.resolver();
+    let mut names = Vec::from_iter(names.iter().map(|name| resolver.shown(name)));
+    names.sort_by_cached_key(|name| simplified(name));
+    Some(names)
+}
+
+/// Whether approving a batch would make its inviter the keeper of the register, in somebody else's place.
+pub fn hands_over_register(group: &Group, spec: &BatchSpec, now: u64) -> bool {
+    let is_approved = group.batches().iter().any(|batch| batch.spec == *spec);
+    !is_approved
+        && register_passes_to_inviter(group, now)
+        && Office::Secretary.holders(group, now) != [spec.inviter]
+}
+
+/// Whether a group that hides names has a list whose places follow its rows. Only members are told, because a stranger
+/// could use the answer.
+pub async fn order_may_reveal_names(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+    if !cx.profile(group).privacy.hides_names() || !cx.may(group, Operation::ReadInvitations) {
+        return Ok(false);
+    }
+    let mut lists = Vec::new();
+    for batch in group.batches() {
+        if batch.spec.count > 1 && (batch.claimed > 0 || group.is_open(batch, cx.now())) {
+            lists.push(format!("'{}'", batch.spec.list.to_hex()));
+        }
+    }
+    if lists.is_empty() {
+        return Ok(false);
+    }
+    let lists = lists.join(", ");
+    let select = format!("SELECT salt FROM private_texts WHERE grp = $1 AND hash IN ({lists})");
+    let salts: Vec<String> = sqlx::query_scalar(sqlx::AssertSqlSafe(select))
+        .bind(group.address())
+        .fetch_all(cx.db.readers())
+        .await?;
+    Ok((salts.iter()).any(|salt| !salt.starts_with(SHUFFLED_SALT_PREFIX)))
+}

@@ -1,0 +1,22 @@
+//! A group's rules as one table of who decides what, and the edits that change it.
+//!
+//! The same [`Edit`]s prepare the rules of a new group, or become one proposal in an existing group.
+
+mod advice;
+mod edit;
+mod joint_rule;
+mod low_shares;
+mod matter;
+mod proposal;
+pub mod routes;
+mod rulebook;
+mod table;
+
+pub use advice::{suggested_people_per_year, warnings};
+pub use edit::{Edit, ProcedureEdit};
+pub use joint_rule::{JointRule, ordinary_rule};
+pub use low_shares::{LowShare, is_below_half, is_below_one_percent, low_share_warnings};
+pub use matter::Matter;
+pub use proposal::{actions, propose, show};
+pub use rulebook::Rulebook;
+pub use table::{RuleId, RuleRow, rows};

@@ -1,0 +1,8 @@
+//! Operations that span all features: notices, archives, personal data and hosting.
+
+pub mod archive;
+pub mod hosting;
+pub mod link_health;
+pub mod notices;
+pub mod personal_data;
+pub mod storage;

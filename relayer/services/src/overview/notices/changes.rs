@@ -1,0 +1,177 @@
+//! Finds the members who may have new notices, without working out any member's notices.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::sync::Arc;
+
+use folkmoot_journal::{Group, Model};
+use folkmoot_rules::SeatId;
+
+use super::silence::silent_since;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::membership::group_in_seat;
+use crate::base::notices::notice::RECENT;
+
+/// The state of every group at one time, as far as it can change without a member's request to this site.
+pub struct Snapshot {
+    chain: Arc<Model>,
+    /// Pairs of a group's address and a text that is only compared, such as the ID of a request to join.
+    facts: HashSet<(String, String)>,
+    /// The groups in each current plan for a venture or for oversight. The chain doesn't link them yet.
+    plans: BTreeMap<String, Vec<String>>,
+}
+
+/// The members who may have other notices than at an earlier [`Snapshot`].
+pub struct Affected<'a> {
+    /// Any of these groups' own members may.
+    pub groups: Vec<&'a Group>,
+    /// The seats that have a new ballot, in groups where the chain shows no other change.
+    pub voters: Vec<(&'a Group, BTreeSet<SeatId>)>,
+}
+
+impl Snapshot {
+    /// The result doesn't depend on the caller.
+    pub async fn take(cx: Context<'_>) -> Result<Self, Error> {
+        let select = sqlx::query_as(
+            "SELECT proxy, last_cursor FROM link_cursors UNION ALL SELECT grp, id FROM join_requests \
+             UNION ALL SELECT grp, cause FROM suspended_groups",
+        );
+        let mut facts: Vec<(String, String)> = select.fetch_all(cx.db.readers()).await?;
+        let select = sqlx::query_as(
+            "SELECT id, grp, body FROM venture_plans JOIN venture_partners ON plan = id \
+             WHERE deadline >= $1 AND grp != ''",
+        );
+        let select = select.bind(cx.now().saturating_sub(RECENT.0).cast_signed());
+        let partners: Vec<(String, String, String)> = select.fetch_all(cx.db.readers()).await?;
+        let mut plans = BTreeMap::<String, Vec<String>>::new();
+        for (plan, group, body) in partners {
+            facts.push((group.clone(), body));
+            plans.entry(plan).or_default().push(group);
+        }
+        for (address, group) in &cx.chain.groups {
+            for fault in link_faults(cx, group) {
+                facts.push((address.clone(), fault));
+            }
+        }
+        Ok(Self {
+            chain: Arc::clone(cx.chain),
+            facts: facts.into_iter().collect(),
+            plans,
+        })
+    }
+
+    pub fn addresses(&self) -> impl Iterator<Item = &String> {
+        self.chain.groups.keys()
+    }
+
+    /// `edited` has the addresses of the groups whose private data members have changed since `earlier`.
+    pub fn affected_since(&self, earlier: &Self, edited: &BTreeSet<String>) -> Affected<'_> {
+        let chain: &Model = &self.chain;
+        let mut changed = BTreeSet::from_iter(edited);
+        let facts = self.facts.symmetric_difference(&earlier.facts);
+        changed.extend(facts.map(|(address, _)| address));
+        let mut voters = Vec::new();
+        for (address, group) in &chain.groups {
+            let before = earlier.chain.groups.get(address);
+            if before.is_some_and(|before| Arc::ptr_eq(before, group)) {
+                continue;
+            }
+            if let Some(seats) = before.and_then(|before| only_voters(before, group)) {
+                voters.push((&**group, seats));
+            } else {
+                changed.insert(address);
+            }
+        }
+        let mut waiting = Vec::new();
+        for group in changed.iter().filter_map(|address| chain.group(address)) {
+            waiting.push(group);
+            waiting.extend(observers(chain, group));
+        }
+        let counterparties = counterparties(chain, &waiting);
+        waiting.extend(counterparties);
+        for partners in self.plans.values() {
+            if partners.iter().any(|partner| changed.contains(partner)) {
+                waiting.extend(partners.iter().filter_map(|partner| chain.group(partner)));
+            }
+        }
+        // A joint group's notices go to its partners at every depth, including invited and former ones.
+        let mut affected = BTreeMap::new();
+        while let Some(group) = waiting.pop() {
+            if affected.insert(group.address(), group).is_none() {
+                let seats = group.state.seats.of_groups();
+                waiting.extend(seats.filter_map(|seat| group_in_seat(chain, seat)));
+            }
+        }
+        Affected {
+            groups: affected.into_values().collect(),
+            voters,
+        }
+    }
+}
+
+/// Returns the seats that have voted, if nobody else's notices can have changed.
+///
+/// No notice may depend on the tally of an open proposal, or on another person's ballot. A partner's vote is different,
+/// because the other partners' members are told whom a joint decision still waits for.
+fn only_voters(before: &Group, group: &Group) -> Option<BTreeSet<SeatId>> {
+    let voters = group.voters_since(before)?;
+    let mut partners = group.state.seats.of_groups();
+    let has_partner = partners.any(|partner| voters.contains(&partner.seat));
+    (!voters.is_empty() && !has_partner).then_some(voters)
+}
+
+/// Returns the groups, other than its partners, whose notices depend on a group.
+fn observers<'m>(chain: &'m Model, group: &'m Group) -> Vec<&'m Group> {
+    let about = &group.state.about;
+    // A committee's founder is its parent.
+    let mut addresses = vec![about.group.founder.as_str()];
+    let oversight = about.houses.iter().chain(&about.reviewed);
+    addresses.extend(oversight.map(|link| link.group.as_str()));
+    let proxy = chain.proxy(group.address());
+    addresses.extend(proxy.map(|proxy| proxy.own().group.as_str()));
+    let named = addresses
+        .into_iter()
+        .filter_map(|address| chain.group(address));
+    // A former partner can still owe money, or be owed it.
+    let joint_groups = chain.seats_of(group.address()).map(|(joint, _)| joint);
+    let shared_books = joint_groups.filter(|joint| joint.joint_books().is_some());
+    named.chain(shared_books).collect()
+}
+
+/// Returns the groups that have paid any of `groups`, or been paid by it. Either treasurer can reopen an old debt.
+fn counterparties<'m>(chain: &'m Model, groups: &[&Group]) -> Vec<&'m Group> {
+    if groups.is_empty() {
+        return Vec::new();
+    }
+    let addresses = BTreeSet::from_iter(groups.iter().map(|group| group.address()));
+    let mut found = BTreeSet::new();
+    for (address, payer) in &chain.groups {
+        let is_listed = addresses.contains(address.as_str());
+        let movements = payer.history.movements.iter();
+        for payment in movements.filter(|movement| !movement.is_incoming) {
+            if is_listed {
+                found.insert(payment.other.as_str());
+            } else if addresses.contains(payment.other.as_str()) {
+                found.insert(address.as_str());
+            }
+        }
+    }
+    found
+        .into_iter()
+        .filter_map(|address| chain.group(address))
+        .collect()
+}
+
+/// Describes the faults of a group's links with other sites. They arise without a block or a request.
+fn link_faults(cx: Context<'_>, group: &Group) -> Vec<String> {
+    let faults = group.proxies().iter().filter_map(|proxy| {
+        let link = cx.links?.status(proxy.address())?;
+        let since = [
+            silent_since(cx, proxy),
+            link.backlog.since,
+            link.unknown_statement_at,
+        ];
+        Some(format!("{}/{since:?}", proxy.address()))
+    });
+    faults.collect()
+}

@@ -1,0 +1,168 @@
+//! Notices about threads, comments, polls and meetings.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::member_names::member_name;
+use crate::base::notices::notice::{Delivery, FullText, Kind, Notice, Picture, RECENT};
+use crate::base::notices::reader::Reader;
+use crate::base::paths;
+use crate::base::permissions::Operation;
+use crate::base::posts::post::Kind as PostKind;
+use crate::forum::discussion::recent::{self, Found, Subject};
+use crate::forum::discussion::{attendee, is_own, polls, threads, topics};
+use crate::forum::meetings::{self, Meeting};
+
+/// The most characters of a comment that a list shows.
+const MAX_EXCERPT: usize = 140;
+
+/// Announces the drafts, sharing rounds and threads that others have started lately.
+pub(super) async fn new_topics(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let since = cx.clock.saturating_sub(RECENT.0);
+    let update = |message: &str, title: &str, path: String, at: u64| {
+        let title = say!(cx.words, message, title = cx.words.quoted(title));
+        Notice::update(cx, group, format!("update{path}"), title, path, at)
+    };
+    let mut all = Vec::new();
+    for topic in topics::started_by_others(cx, group, since).await? {
+        let message = match topic.kind {
+            PostKind::Draft => "update-draft",
+            _ => "update-round",
+        };
+        let path = paths::topic(group.address(), topic.id);
+        all.push(update(message, &topic.text, path, topic.at));
+    }
+    for thread in threads::started_since(cx, group, since).await? {
+        if is_own(cx, &thread.post) {
+            continue;
+        }
+        let message = match thread.is_announcement() {
+            true => "update-announcement",
+            false => "update-thread",
+        };
+        let path = paths::thread(group.address(), thread.post.id);
+        let mut notice = update(message, thread.title(), path, thread.post.at);
+        notice.full_text = thread.is_announcement().then(|| FullText::Announcement {
+            group: group.address().to_owned(),
+            id: thread.post.id,
+        });
+        if thread.is_announcement() {
+            notice.mail.delivery = Delivery::AtOnce;
+        }
+        all.push(notice);
+    }
+    Ok(all)
+}
+
+pub(super) async fn open_polls(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let words = cx.words;
+    let mut all = Vec::new();
+    for poll in polls::unanswered(cx, group).await? {
+        let title = poll.details.title(words, &poll.post);
+        let path = paths::poll(group.address(), poll.post.id);
+        let closes_at = poll.details.closes_at;
+        let mut notice = Notice::need_by(cx, group, "poll", &title, path, Some(closes_at));
+        let at = words.moment(closes_at, cx.now());
+        notice.mail.subject = format!("{}: {title}", notice.mail.subject);
+        notice.title = title;
+        notice.since = Some(poll.post.at);
+        notice.details.push(say!(words, "closes", at = at));
+        notice.action = Some(say!(words, "inbox-answer"));
+        all.push(notice);
+    }
+    Ok(all)
+}
+
+/// Returns the meetings, comments and minutes of a group that the reader belongs to or oversees.
+pub(super) async fn for_attendee(reader: Reader<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
+    let cx = reader.cx;
+    let mut all = Vec::new();
+    if attendee(cx, group, Operation::ReadDiscussion).is_err() {
+        return Ok(all);
+    }
+    for meeting in meetings::list(cx, group).await? {
+        if !meeting.has_begun(cx) {
+            all.push(of_meeting(cx, group, &meeting));
+        }
+    }
+    for found in recent::addressed_to_caller(cx, group, reader.mentions).await? {
+        all.push(comment(reader, &found));
+    }
+    for meeting in meetings::unsigned(cx, group).await? {
+        let about = cx.words.foreign(&meeting.title);
+        let path = paths::meeting(group.address(), meeting.id);
+        all.push(Notice::need(cx, group, "sign-minutes", "", about, path));
+    }
+    Ok(all)
+}
+
+fn of_meeting(cx: Context<'_>, group: &Group, meeting: &Meeting) -> Notice {
+    let words = cx.words;
+    let name = words.foreign(group.name());
+    let title = words.foreign(&meeting.title);
+    let path = paths::meeting(group.address(), meeting.id);
+    let at = words.full_moment(meeting.at);
+    let (kind, message) = match meeting.is_cancelled {
+        true => (Kind::Cancellation, "notice-cancelled"),
+        false => (Kind::Meeting, "news-meeting"),
+    };
+    let headline = say!(words, message, group = name, title = title, at = at);
+    Notice {
+        since: Some(meeting.announced_at),
+        until: Some(meeting.at),
+        headline,
+        details: vec![name],
+        full_text: Some(FullText::Meeting {
+            group: group.address().to_owned(),
+            id: meeting.id,
+            key_prefix: meeting.notice_prefix(),
+        }),
+        ..Notice::new(kind, meeting.notice_key(), title, path)
+    }
+}
+
+/// Describes a comment. Only the details quote it.
+pub fn comment(reader: Reader<'_>, found: &Found<'_>) -> Notice {
+    let words = reader.cx.words;
+    let Found { group, post, .. } = found;
+    let author = match &found.partner_author {
+        Some(name) => name.clone(),
+        None => member_name(words, group, post.author().seat),
+    };
+    let mut excerpt = Vec::from_iter(post.text.split_whitespace()).join(" ");
+    if let Some((end, _)) = excerpt.char_indices().nth(MAX_EXCERPT) {
+        excerpt.replace_range(end.., "…");
+    }
+    let title = match &found.subject {
+        Subject::Proposal(proposal) => reader.title(group, proposal),
+        Subject::Thread { title, .. } if title.is_empty() => say!(words, "deleted"),
+        Subject::Thread { title, .. } => words.foreign(title),
+    };
+    let page = match &found.subject {
+        Subject::Proposal(proposal) => paths::proposal(group.address(), proposal.view.proposal),
+        Subject::Thread { id, .. } => paths::thread(group.address(), *id),
+    };
+    let id = post.id;
+    let path = format!("{page}?{}={id}#comment-{id}", paths::COMMENT);
+    let group = words.foreign(group.name());
+    let headline = say!(
+        words,
+        "news-comment",
+        group = group,
+        name = author,
+        title = title
+    );
+    let mut notice = Notice {
+        since: Some(post.at),
+        headline,
+        details: vec![format!("{author}: {}", words.quoted(&excerpt))],
+        picture: Some(Picture::Person(author)),
+        ..Notice::new(Kind::Comment, format!("comment/{id}"), title, path)
+    };
+    if let Subject::Proposal(proposal) = &found.subject {
+        notice.mail.proposal = Some((found.group.address().to_owned(), proposal.view.proposal));
+    }
+    notice
+}

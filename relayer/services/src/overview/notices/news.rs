@@ -1,0 +1,140 @@
+//! The openings and results of proposals, and reminders, for mail and feeds.
+
+use folkmoot_journal::{Group, News, NewsKind};
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::decisions::is_for_former_partner;
+use crate::base::notices::notice::{Delivery, InMail, Kind, Notice};
+use crate::base::notices::reader::Reader;
+use crate::base::paths;
+use crate::forum::subscriptions::held_seats;
+use crate::governance::groups::wording;
+use crate::signing::deciding::offices::{is_outdated, office_of};
+
+/// Like [`of_group`], for each group in which the reader has a seat.
+pub fn of_member(reader: Reader<'_>, since: impl Fn(&Group) -> u64) -> Vec<Notice> {
+    held_seats(reader.cx.model, reader.wallet)
+        .flat_map(|(group, seat)| of_group(reader, group, Some(seat.seat), since(group)))
+        .collect()
+}
+
+/// Leaves out the proposals that ended before the Unix time `since`. With a seat, it includes that seat's reminders.
+pub fn of_group(
+    reader: Reader<'_>,
+    group: &Group,
+    seat: Option<SeatId>,
+    since: u64,
+) -> Vec<Notice> {
+    let mut events = group.recent_news(seat, since, u64::MAX);
+    events.retain(|event| reader.cx.has_reached(event.at));
+    events.retain(|event| match event.what {
+        NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
+            !reader.cx.model.is_called_off(group, vote)
+                && !is_for_former_partner(group, vote)
+                && !is_outdated(vote)
+        }
+        _ => true,
+    });
+    let notices = events.iter().map(|event| {
+        let kind = match event.what {
+            NewsKind::Closing(_) | NewsKind::OfficeEnding(..) => Kind::Reminder,
+            NewsKind::Opened(_) | NewsKind::Decided(_) | NewsKind::Vetoed(_) => Kind::News,
+        };
+        let (title, path) = describe(reader, event);
+        let mut notice = Notice {
+            group: Some(group.address().to_owned()),
+            since: Some(event.at),
+            ..Notice::new(kind, event.key(), title, path)
+        };
+        if let Some(seat) = seat {
+            describe_for_mail(reader, event, seat, &mut notice.mail);
+        }
+        notice
+    });
+    notices.collect()
+}
+
+/// The opening of a vote is a task for a member who has yet to vote, and only news for the others.
+fn describe_for_mail(reader: Reader<'_>, event: &News<'_>, seat: SeatId, mail: &mut InMail) {
+    let (message, proposal) = match event.what {
+        NewsKind::Opened(proposal) => ("mail-subject-vote", proposal),
+        NewsKind::Closing(proposal) => ("mail-subject-closing", proposal),
+        NewsKind::Decided(proposal) | NewsKind::Vetoed(proposal) => {
+            mail.proposal = Some((event.group.address().to_owned(), proposal.view.proposal));
+            return;
+        }
+        NewsKind::OfficeEnding(..) => return,
+    };
+    let formalities = proposal.formalities();
+    let has_notice_period = formalities.is_some_and(|found| found.opens_at > event.at);
+    if proposal.is_in_notice() {
+        // Members can nominate only until voting starts.
+        if formalities.is_some_and(|found| found.election.is_some()) {
+            mail.delivery = Delivery::AtOnce;
+        }
+    } else if has_notice_period || !proposal.is_undecided() {
+        // The call to vote, or the result, has overtaken this news.
+        mail.delivery = Delivery::Never;
+    } else if proposal.waits_for(seat) {
+        let words = reader.cx.words;
+        let group = words.foreign(event.group.name());
+        let title = reader.quoted_title(event.group, proposal);
+        mail.delivery = Delivery::AtOnce;
+        mail.subject = say!(words, message, group = group, title = title);
+        mail.facts
+            .extend(wording::joint_origin(reader.cx, event.group, proposal));
+    }
+    mail.proposal = Some((event.group.address().to_owned(), proposal.view.proposal));
+}
+
+/// Returns a sentence about an event, and the path of its page.
+fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
+    let words = reader.cx.words;
+    let group = event.group;
+    let name = words.foreign(group.name());
+    let (message, proposal) = match event.what {
+        NewsKind::Opened(proposal) if proposal.is_in_notice() => ("news-notice", proposal),
+        NewsKind::Opened(proposal) => ("news-opened", proposal),
+        NewsKind::Closing(proposal) => ("news-closing", proposal),
+        NewsKind::Decided(proposal) if wording::is_partners_vote(proposal) => {
+            ("news-own-vote", proposal)
+        }
+        NewsKind::Decided(proposal) => ("news-decided", proposal),
+        NewsKind::Vetoed(proposal) => ("news-vetoed", proposal),
+        NewsKind::OfficeEnding(role, until) => {
+            let message = match group.special_rules().holds_over(role) {
+                true => "news-office-stays",
+                false => "news-office",
+            };
+            let role = words.quoted_name(role);
+            let at = words.full_moment(until);
+            let sentence = say!(words, message, group = name, role = role, at = at);
+            return (sentence, paths::below(group.address(), "roles"));
+        }
+    };
+    let view = &proposal.view;
+    let mut outcome = wording::abstention(words, proposal)
+        .or_else(|| wording::outcome(words, group, proposal))
+        .unwrap_or_else(|| words.term("status", view.outcome.as_str()));
+    if let Some(progress) = wording::joint_progress(reader.cx, group, proposal) {
+        outcome = format!("{}. {progress}", outcome.trim_end_matches('.'));
+    }
+    let office = office_of(proposal).map(|office| words.preset_label(office));
+    let message = match message {
+        "news-opened" if office.is_some() => "news-office-opened",
+        "news-decided" if office.is_some() => "news-office-decided",
+        other => other,
+    };
+    let sentence = say!(
+        words,
+        message,
+        office = office.unwrap_or_default(),
+        group = name,
+        title = reader.quoted_title(group, proposal),
+        from = words.full_moment(wording::opens_at(proposal).unwrap_or(view.opened_at)),
+        at = words.full_moment(proposal.closes_at()),
+        outcome = outcome
+    );
+    (sentence, paths::proposal(group.address(), view.proposal))
+}

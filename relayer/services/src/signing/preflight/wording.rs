@@ -1,0 +1,40 @@
+//! Puts the contract's errors into a member's words.
+
+use folkmoot_words::say;
+
+use super::simulation::Warning;
+use crate::base::context::Context;
+
+/// Explains a warning in the caller's language.
+pub fn warning_sentence(cx: Context<'_>, warning: &Warning) -> String {
+    let reason = match needs_upgrade(&warning.reason) {
+        true => say!(cx.words, "problem-would-need-upgrade"),
+        false => {
+            cx.words
+                .reason_for_members(&with_names(cx, &warning.reason))
+                .0
+        }
+    };
+    let reason = cx.words.foreign(&reason);
+    match warning.is_failure() {
+        true => say!(cx.words, "would-fail-today", reason = reason),
+        false => say!(cx.words, "would-affect-money", reason = reason),
+    }
+}
+
+/// Whether the contract is older than the message, and so couldn't parse it.
+pub(super) fn needs_upgrade(log: &str) -> bool {
+    log.contains("unknown variant")
+}
+
+/// Replaces the addresses of groups with their names, which are public.
+pub(super) fn with_names(cx: Context<'_>, log: &str) -> String {
+    let mut named = String::new();
+    let is_separator = |character: char| !character.is_ascii_alphanumeric();
+    for piece in log.split_inclusive(is_separator) {
+        let word = piece.trim_end_matches(is_separator);
+        named.push_str(cx.chain.group(word).map_or(word, |group| group.name()));
+        named.push_str(&piece[word.len()..]);
+    }
+    named
+}

@@ -1,0 +1,106 @@
+//! Shares a member group's own account of dues and share capital with that group's site.
+
+use std::sync::Arc;
+
+use folkmoot_api::msg::LinkSide;
+use folkmoot_journal::Model;
+use folkmoot_words::Words;
+use sqlx::AnyConnection;
+
+use super::items::Item;
+use super::scope::Scope;
+use crate::base::caches::Caches;
+use crate::base::context::{Caller, Context};
+use crate::base::database::Database;
+use crate::base::error::Error;
+use crate::base::notices::deadline::NextDeadline;
+use crate::base::register::{Readable, Registers};
+use crate::books::accounts::{SharedDues, current_revision, shared_with};
+use crate::links::json::to_json;
+
+pub(super) const KEY: &str = "dues/own";
+
+/// Reads the accounts for a link, so that charges are written and sent even if no member opens a page.
+pub(super) struct Sender {
+    db: Database,
+    registers: Arc<Registers>,
+    caches: Arc<Caches>,
+    readable: Readable,
+    words: Words,
+    next_deadline: NextDeadline,
+}
+
+impl Sender {
+    pub(super) fn new(db: &Database, registers: &Arc<Registers>, caches: &Arc<Caches>) -> Self {
+        Self {
+            db: db.clone(),
+            registers: Arc::clone(registers),
+            caches: Arc::clone(caches),
+            readable: Readable::new(),
+            words: Words::default(),
+            next_deadline: NextDeadline::default(),
+        }
+    }
+
+    pub(super) fn context<'a>(&'a self, chain: &'a Arc<Model>) -> Context<'a> {
+        Context {
+            db: &self.db,
+            registers: &self.registers,
+            caches: &self.caches,
+            links: None,
+            chain,
+            model: chain,
+            readable: &self.readable,
+            words: &self.words,
+            next_deadline: &self.next_deadline,
+            caller: Caller::Anonymous,
+            prefix: "",
+            clock: chain.now.at,
+        }
+    }
+
+    /// Returns a number that changes with every charge and correction.
+    pub(super) async fn version(&self, chain: &Arc<Model>, scope: &Scope<'_>) -> sqlx::Result<i64> {
+        if scope.proxy.side != LinkSide::Above {
+            return Ok(0);
+        }
+        current_revision(self.context(chain), scope.local)
+            .await
+            .map_err(unreadable)
+    }
+
+    /// Returns the item's JSON, if the partner has an account.
+    pub(super) async fn item(
+        &self,
+        chain: &Arc<Model>,
+        scope: &Scope<'_>,
+    ) -> sqlx::Result<Option<String>> {
+        if scope.proxy.side != LinkSide::Above {
+            return Ok(None);
+        }
+        let shared = shared_with(self.context(chain), scope.local, scope.proxy.address());
+        let shared = Box::pin(shared).await.map_err(unreadable)?;
+        Ok(shared.map(|dues| to_json(&Item::Dues(dues))))
+    }
+}
+
+fn unreadable(error: Error) -> sqlx::Error {
+    sqlx::Error::Protocol(format!(
+        "the members' accounts can't be read: {}",
+        error.code
+    ))
+}
+
+/// Returns false if the accounts are refused. Only a group that this site's group has joined can send them.
+pub(super) async fn store(
+    db: &mut AnyConnection,
+    scope: &Scope<'_>,
+    dues: &SharedDues,
+) -> sqlx::Result<bool> {
+    Ok(scope.proxy.side == LinkSide::Below && dues.store(db, scope.proxy.address()).await?)
+}
+
+/// Stops showing accounts that their site no longer has, as after a restore.
+pub(super) async fn remove(db: &mut AnyConnection, scope: &Scope<'_>) -> sqlx::Result<()> {
+    store(db, scope, &SharedDues::default()).await.map(drop)
+}

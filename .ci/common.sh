@@ -39,11 +39,14 @@ part() { # name, command…
   (set -e; "$@")
   status=$?
   set -e
-  if ((status != 0)); then
+  # These two exit with 77 if they lack the pinned tools, and so couldn't compare the bytes.
+  if ((status == 77)) && [[ $name == wasm || $name == booth ]]; then
+    result=UNCHECKED
+  elif ((status != 0)); then
     result=FAILED
     failures=$((failures + 1))
   fi
-  summary+=("$(printf '%-20s %-6s %5d s' "$name" "$result" $((SECONDS - from)))")
+  summary+=("$(printf '%-20s %-9s %5d s' "$name" "$result" $((SECONDS - from)))")
   printf '=== %s\n' "${summary[-1]}"
 }
 
@@ -51,6 +54,6 @@ part() { # name, command…
 report() {
   printf '\n'
   printf '%s\n' "${summary[@]}"
-  printf '%-27s %5d s\n' total "$SECONDS"
+  printf '%-30s %5d s\n' total "$SECONDS"
   ((failures == 0))
 }

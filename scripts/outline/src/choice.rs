@@ -4,11 +4,10 @@ use std::collections::{BinaryHeap, HashMap};
 use std::ops::Range;
 
 use crate::instruction::Instruction;
+use crate::limits::MAX_IN_TOTAL;
 use crate::sequence::{Function, extract};
 
 const MAX_INSTRUCTIONS: usize = 40;
-/// CosmWasm's limit on the parameters of all functions together.
-const MAX_TOTAL_PARAMETERS: usize = 10_000;
 const CALL_BYTES: usize = 3;
 /// A function's entries in the module's sections.
 const FUNCTION_BYTES: usize = 3;
@@ -64,7 +63,7 @@ pub(crate) fn choose(code: &[Instruction<'_>], mut parameters: usize) -> Vec<Sha
             continue;
         }
         parameters += shared.function.signature.inputs.len();
-        if parameters > MAX_TOTAL_PARAMETERS {
+        if parameters > MAX_IN_TOTAL {
             break;
         }
         for site in &shared.sites {

@@ -68,12 +68,13 @@ pub struct BylawsView {
 pub struct Election {
     /// The name of a role in the charter.
     pub role: String,
-    /// At least 1, and at most the vacant places plus the outgoing holders.
+    /// At least 1, and at most the role's places less the holders who aren't outgoing.
     pub places: u32,
     /// How members vote, and how the votes are counted.
     pub method: Method,
-    /// The holders whose places are up for election. They may stand again. If places stay unfilled, those listed first
-    /// keep theirs. Replacing a holder before the last fifth of their term takes as many votes as releasing them.
+    /// The holders whose places are up for election. They may stand again. Winners replace rejected holders first,
+    /// then co-opted ones, then overdue ones, and otherwise those listed last.
+    /// Replacing a holder before the last fifth of their term takes as many votes as releasing them.
     #[serde(default)]
     pub outgoing: Vec<SeatId>,
 }

@@ -70,9 +70,10 @@ pub enum RuleChange {
     CoreLimit(Option<u32>),
     /// The votes in which a member can delegate.
     Delegation(Delegating),
-    /// Replaces the special rules, which are stored beside the charter. Needs contract 0.4.2 or later.
+    /// Changes the special rules, which are stored beside the charter. Needs contract 0.4.2 or later.
     SpecialRules {
-        /// The current record, which is empty if the group has none. The change fails if another decision replaces it first.
+        /// The current record, which is empty if the group has none. Only its differences from `to` are applied, and
+        /// they fail if another decision gives one of those settings another value first.
         from: Box<SpecialRules>,
         /// The complete new record. It must fit the charter as the action's other changes leave it.
         to: Box<SpecialRules>,
@@ -144,28 +145,6 @@ pub fn merge_rules(
         }
     }
     Ok(current)
-}
-
-/// Internal: returns the special rules that the changes put in force, if they have any. The caller must validate them.
-///
-/// # Errors
-/// The current record is neither the one that a change was written on, nor its intended one.
-#[doc(hidden)]
-pub fn merge_special_rules<'a>(
-    current: &SpecialRules,
-    changes: &'a [RuleChange],
-) -> Result<Option<&'a SpecialRules>, ChangeError> {
-    let mut merged: Option<&SpecialRules> = None;
-    for (number, change) in (1..).zip(changes) {
-        if let RuleChange::SpecialRules { from, to } = change {
-            let replaced = value(merged.unwrap_or(current));
-            if replaced != value(&**from) && replaced != value(&**to) {
-                return Err(ChangeError::Conflict { number });
-            }
-            merged = Some(&**to);
-        }
-    }
-    Ok(merged)
 }
 
 impl RuleChange {

@@ -21,6 +21,7 @@ use crate::permission::Caller;
 use crate::proposals::decision::later_phase;
 use crate::proposals::proposal::{Proposal, StoredBallot};
 use crate::proposals::{book, voting_day};
+use crate::recovery::freeze;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::wallet::compact;
@@ -49,7 +50,7 @@ pub fn vote(
         by: vec![compact(info.sender.as_str())],
         revision: None,
     };
-    let events = round.cast(deps.storage, &seat, ballot)?;
+    let events = round.cast(deps.storage, env, &seat, ballot)?;
     book::save(deps.storage, id, &round.proposal);
     Ok(response.add_events(events))
 }
@@ -86,7 +87,7 @@ pub fn resolve_objection(
         by: vec![compact(info.sender.as_str())],
         revision: None,
     };
-    let events = round.cast(deps.storage, &seat, ballot)?;
+    let events = round.cast(deps.storage, env, &seat, ballot)?;
     book::save(deps.storage, id, &round.proposal);
     Ok(Response::new().add_events(events))
 }
@@ -205,6 +206,7 @@ impl OpenProposal {
     fn cast(
         &mut self,
         storage: &mut dyn Storage,
+        env: &Env,
         (seat_id, seat): &(SeatId, Seat),
         ballot: Ballot,
     ) -> Result<Vec<cosmwasm_std::Event>, ContractError> {
@@ -220,6 +222,7 @@ impl OpenProposal {
             }
             .into());
         }
+        freeze::check_ballot(storage, env, proposal, seat_id, ballot.choice)?;
         let turn = proposal.turn(self.phase);
         let before = book::ballot(storage, id, seat_id)?;
         let lapsed = before.as_ref().is_none_or(|ballot| ballot.turn != turn);
@@ -435,7 +438,7 @@ impl OpenProposal {
             by,
             revision: Some(signed.revision),
         };
-        let events = self.cast(storage, &seat, ballot)?;
+        let events = self.cast(storage, env, &seat, ballot)?;
         Ok((seat.0, events))
     }
 }

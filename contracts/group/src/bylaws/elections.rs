@@ -11,7 +11,8 @@ use crate::roles::filling;
 use crate::roles::roster::Roster;
 use crate::treasury::stakes::changed_holder_since;
 
-/// Checks that the role has room for the winners once the outgoing holders have left.
+/// Checks that the role has room for the winners once the outgoing holders have left. A role that was made smaller
+/// can have more outgoing holders than places.
 pub(crate) fn check(
     storage: &dyn Storage,
     now: u64,
@@ -43,7 +44,7 @@ pub(crate) fn check(
     check_range(
         "the number of places",
         election.places.into(),
-        outgoing.max(1),
+        outgoing.min(room).max(1),
         room,
     )
 }
@@ -59,8 +60,9 @@ pub(crate) fn check_candidate(
     if changed_holder_since(storage, seat, opened)? {
         return Err(BylawsError::NewHolder.into());
     }
-    let is_holder = Roster::load(storage, Some(&election.role))?.is_held_by(seat, now);
-    if is_holder && !election.outgoing.contains(&seat) {
+    let roster = Roster::load(storage, Some(&election.role))?;
+    let keeps_place = roster.is_held_by(seat, now) && !roster.gives_way(seat, opened);
+    if keeps_place && !election.outgoing.contains(&seat) {
         return Err(BylawsError::InOffice.into());
     }
     Ok(())

@@ -9,7 +9,6 @@ use folkmoot_wire::Tree;
 use crate::bylaws::support::Office;
 use crate::error::{BylawsError, ContractError};
 use crate::msg::{ProposalId, SeatId};
-use crate::proposals::decision::moment;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::{book, runoff};
 use crate::querier;
@@ -30,16 +29,19 @@ struct Count {
     elected: Vec<SeatId>,
     tied: Vec<SeatId>,
     candidates: Vec<Candidate>,
+    /// In a run-off, these include the candidates whom the first vote rejected.
+    first_candidates: Vec<Candidate>,
     support: Vec<u32>,
     turnout: u32,
 }
 
 impl Count {
-    fn read(vote: &Tree, winners: &Tree) -> StdResult<Self> {
+    fn read(first_vote: &Tree, vote: &Tree, winners: &Tree) -> StdResult<Self> {
         Ok(Self {
             elected: winners.field("elected")?,
             tied: winners.field("tied")?,
             candidates: vote.field("candidates")?,
+            first_candidates: first_vote.field("candidates")?,
             support: winners.field("support")?,
             turnout: vote.field("turnout")?,
         })
@@ -68,15 +70,31 @@ pub(crate) fn perform(
     let proposal = book::load(deps.storage, id)?;
     let formalities = proposal.formalities().ok_or(BylawsError::Missing)?;
     let group = env.contract.address.as_str();
-    let ask = |query| querier::ballot_box(&deps.querier, &formalities.ballot_box, query, group, id);
-    let count = Count::read(&ask("vote")?, &ask("winners")?)?;
+    let ask =
+        |query, id| querier::ballot_box(&deps.querier, &formalities.ballot_box, query, group, id);
+    let vote = ask("vote", id)?;
+    let first_vote = formalities
+        .runoff_of
+        .map(|first| ask("vote", first))
+        .transpose()?;
+    let count = Count::read(
+        first_vote.as_ref().unwrap_or(&vote),
+        &vote,
+        &ask("winners", id)?,
+    )?;
     let office = Office::load(
         deps.storage,
         &proposal,
         &election.role,
         formalities.closes_at,
     )?;
-    let (seating, has_room) = plan(deps.storage, env, &proposal, &election, &office, &count)?;
+    let now = env.block.time.seconds();
+    let winners = eligible_winners(deps.storage, &proposal, &office, &count)?;
+    let Plan {
+        seating,
+        has_room,
+        surplus,
+    } = plan(now, &proposal, &election, &office, &count, &winners);
     let role = Some(election.role.as_str());
     for seat in &seating.released {
         if office.is_mid_term(*seat) {
@@ -84,13 +102,12 @@ pub(crate) fn perform(
         }
         response = filling::release(deps, env, response, *seat, role)?;
     }
-    let opened = proposal.opened_height();
     for seat in &seating.seated {
         history::set_recalled(deps.storage, *seat, false)?;
-        if !office.roster.is_held_by(*seat, env.block.time.seconds()) {
+        if !office.roster.is_held_by(*seat, now) {
             history::note_role(deps.storage, env, &election.role, Step::Executing)?;
         }
-        response = filling::appoint(deps, env, response, opened, *seat, role, false)?;
+        response = filling::appoint(deps, env, response, office.opened, *seat, role, false)?;
     }
     SEATINGS.save(deps.storage, id.0, &seating);
     if count.tied.is_empty() || formalities.runoff_of.is_some() || !has_room {
@@ -99,7 +116,9 @@ pub(crate) fn perform(
     let won = u32::try_from(count.elected.len()).unwrap_or(u32::MAX);
     election.places = election.places.saturating_sub(won);
     election.outgoing = seating.staying;
-    election.outgoing.truncate(election.places as usize);
+    election
+        .outgoing
+        .truncate(surplus.saturating_add(election.places as usize));
     runoff::open(deps.storage, env, response, (id, proposal), election)
 }
 
@@ -120,78 +139,145 @@ fn eligible_winners(
             winners.push(seat);
         }
     }
+    // The role may have been made smaller since the election was called.
+    winners.truncate(office.places);
     Ok(winners)
 }
 
-/// Seats as many winners as fit, in the order of the count. A holder leaves only to make room for a winner. Also returns
-/// whether a run-off would have a place to fill.
+/// The kinds of holder, in the order in which winners replace them.
+enum Claim {
+    Rejected,
+    CoOpted,
+    Overdue,
+    InTerm,
+    InRunoff,
+}
+
+/// Returns a number that is lower for a holder who leaves sooner. Of two rejected holders, that is the one with fewer votes.
+#[inline(never)]
+fn right_to_stay(now: u64, office: &Office, count: &Count, seat: SeatId) -> u64 {
+    let claim = if count.tied.contains(&seat) {
+        Claim::InRunoff
+    } else if count
+        .first_candidates
+        .iter()
+        .any(|candidate| candidate.seat == seat)
+    {
+        Claim::Rejected
+    } else if office.roster.gives_way(seat, office.opened) {
+        Claim::CoOpted
+    } else if office.roster.is_overdue(seat, now) {
+        Claim::Overdue
+    } else {
+        Claim::InTerm
+    };
+    (claim as u64).wrapping_shl(u32::BITS) | u64::from(count.support_of(seat))
+}
+
+/// Returns the holders whom a winner could replace. The last of them leaves first.
+#[inline(never)]
+fn replaceable(
+    now: u64,
+    election: &Election,
+    office: &Office,
+    count: &Count,
+    winners: &[SeatId],
+) -> Vec<SeatId> {
+    let roster = &office.roster;
+    let mut seats = Vec::new();
+    for holding in roster.holders(now) {
+        let seat = holding.seat;
+        if !election.outgoing.contains(&seat)
+            && (roster.gives_way(seat, office.opened) || roster.is_overdue(seat, now))
+        {
+            seats.push(seat);
+        }
+    }
+    // Inserting takes far less code in the wasm than a stable sort.
+    let right = |seat| right_to_stay(now, office, count, seat);
+    let mut sorted = Vec::new();
+    for &seat in seats.iter().chain(&election.outgoing) {
+        if roster.is_held_by(seat, now) && !winners.contains(&seat) {
+            let ahead = sorted.iter().filter(|other| right(**other) >= right(seat));
+            sorted.insert(ahead.count(), seat);
+        }
+    }
+    sorted
+}
+
+struct Plan {
+    seating: Seating,
+    /// Whether a run-off would have a place to fill.
+    has_room: bool,
+    /// How many more holders than places remain in a role that was made smaller.
+    surplus: usize,
+}
+
+/// Seats as many winners as fit, in the order of the count. A holder leaves only to make room for a winner.
 fn plan(
-    storage: &dyn Storage,
-    env: &Env,
+    now: u64,
     proposal: &Proposal,
     election: &Election,
     office: &Office,
     count: &Count,
-) -> Result<(Seating, bool), ContractError> {
-    let now = moment(env);
-    let opened = proposal.opened_height();
+    winners: &[SeatId],
+) -> Plan {
     let roster = &office.roster;
-    let would_recall = |yes| office.would_recall(proposal, yes, count.turnout.saturating_sub(yes));
-    let winners = eligible_winners(storage, proposal, office, count)?;
+    let is_outgoing = |seat: SeatId| election.outgoing.contains(&seat);
+    let can_replace = |winner, holder| {
+        let mut yes = count.support_of(winner);
+        if election.method == Method::ScottishStv {
+            // A ballot that ranks both may prefer the holder.
+            yes = yes.min(count.turnout.saturating_sub(count.support_of(holder)));
+        }
+        !office.is_mid_term(holder)
+            || office.would_recall(proposal, yes, count.turnout.saturating_sub(yes))
+    };
+    let replaceable = replaceable(now, election, office, count, winners);
     let mut seating = Seating::default();
     // Counts the election's places that are occupied, while `holders` counts those of the whole role.
-    let mut occupied = 0_usize;
-    for is_tied in [true, false] {
-        for &seat in &election.outgoing {
-            if count.tied.contains(&seat) == is_tied && roster.is_held_by(seat, now.at) {
-                occupied = occupied.saturating_add(1);
-                if !winners.contains(&seat) {
-                    seating.staying.push(seat);
-                }
-            }
-        }
-    }
-    // A holder who came in by rotation or acclamation during the election gives way to a winner.
-    let gives_way = |seat: SeatId| {
-        !election.outgoing.contains(&seat)
-            && roster
-                .called_since(opened, now)
-                .any(|called| called == seat)
-    };
-    let mut holders = roster
-        .holders(now.at)
-        .filter(|holder| !gives_way(holder.seat))
+    let mut occupied = roster
+        .holders(now)
+        .filter(|holding| is_outgoing(holding.seat))
         .count();
-    for winner in winners {
-        let is_new = usize::from(!roster.is_held_by(winner, now.at) || gives_way(winner));
-        let over_election = occupied
-            .saturating_add(is_new)
-            .saturating_sub(election.places as usize);
-        let excess = holders
-            .saturating_add(is_new)
-            .saturating_sub(office.places)
-            .max(over_election);
-        let mut replaced = Vec::new();
-        for &holder in seating.staying.iter().rev() {
-            let mut yes = count.support_of(winner);
-            if election.method == Method::ScottishStv {
-                // A ballot that ranks both may prefer the holder.
-                yes = yes.min(count.turnout.saturating_sub(count.support_of(holder)));
+    let mut holders = roster.others(None, now);
+    for &winner in winners {
+        let is_new = !roster.is_held_by(winner, now);
+        let takes_place = is_new || !is_outgoing(winner) && roster.gives_way(winner, office.opened);
+        let mut occupied_after = occupied.saturating_add(takes_place.into());
+        let mut holders_after = holders.saturating_add(is_new.into());
+        let mut released = seating.released.clone();
+        loop {
+            // Only an outgoing holder can free one of the election's own places.
+            let needs_outgoing = occupied_after > election.places as usize;
+            if !needs_outgoing && holders_after <= office.places {
+                occupied = occupied_after;
+                holders = holders_after;
+                seating.released = released;
+                seating.seated.push(winner);
+                break;
             }
-            if replaced.len() < excess && (!office.is_mid_term(holder) || would_recall(yes)) {
-                replaced.push(holder);
-            }
-        }
-        if replaced.len() == excess {
-            occupied = occupied.saturating_add(is_new).saturating_sub(excess);
-            holders = holders.saturating_add(is_new).saturating_sub(excess);
-            seating.staying.retain(|seat| !replaced.contains(seat));
-            for holder in replaced {
-                seating.released.insert(0, holder);
-            }
-            seating.seated.push(winner);
+            let Some(&holder) = replaceable.iter().rfind(|&&holder| {
+                !released.contains(&holder)
+                    && (!needs_outgoing || is_outgoing(holder))
+                    && can_replace(winner, holder)
+            }) else {
+                break;
+            };
+            released.insert(0, holder);
+            occupied_after = occupied_after.saturating_sub(is_outgoing(holder).into());
+            holders_after = holders_after.saturating_sub(1);
         }
     }
-    let has_room = holders.saturating_sub(seating.staying.len()) < office.places;
-    Ok((seating, has_room))
+    for &seat in &replaceable {
+        if is_outgoing(seat) && !seating.released.contains(&seat) {
+            seating.staying.push(seat);
+        }
+    }
+    let could_leave = replaceable.len().saturating_sub(seating.released.len());
+    Plan {
+        seating,
+        has_room: holders.saturating_sub(could_leave) < office.places,
+        surplus: holders.saturating_sub(office.places),
+    }
 }

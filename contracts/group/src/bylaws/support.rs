@@ -9,7 +9,7 @@ use crate::action::{ActionKind, Bill};
 use crate::charter::Round;
 use crate::charter::charters::charter_version;
 use crate::error::{ContractError, RoleError};
-use crate::msg::SeatId;
+use crate::msg::{Height, SeatId};
 use crate::proposals::decision::terms;
 use crate::proposals::equal_votes::passes;
 use crate::proposals::proposal::Proposal;
@@ -20,8 +20,11 @@ use crate::special_rules::record;
 pub(crate) struct Office {
     pub roster: Roster,
     pub places: usize,
-    /// Whether its holders can admit members, recover seats, spend, or decide for the group.
+    /// Whether its holders have an allowance or unlimited powers. Powers under a special rule don't count, because they
+    /// come with limits, appeals and a rule for recalls.
     pub has_powers: bool,
+    /// The block in which the election was called.
+    pub opened: Height,
     /// Replacing a holder whose term lasts beyond this time is a recall. In Unix seconds.
     end_of_term: u64,
     /// The rule by which a decision would overcome opposition.
@@ -51,9 +54,8 @@ impl Office {
         Ok(Self {
             roster: Roster::load(storage, Some(name))?,
             places: role.places as usize,
-            has_powers: is_unlimited_role(charter, name)
-                || record::of(storage, &in_force)?.is_office(name)
-                || role.allowance.is_some(),
+            has_powers: is_unlimited_role(charter, name) || role.allowance.is_some(),
+            opened: proposal.opened_height(),
             end_of_term: closes_at.saturating_add(role.term.map_or(0, |term| term.0 / 5)),
             rule,
             recall,
@@ -62,7 +64,7 @@ impl Office {
 
     /// An office must not make an empty place harder to win by filling it first.
     pub(crate) fn is_mid_term(&self, seat: SeatId) -> bool {
-        self.roster.is_in_term(seat, self.end_of_term) && !self.roster.is_interim(seat)
+        self.roster.is_in_term(seat, self.end_of_term) && !self.roster.gives_way(seat, self.opened)
     }
 
     /// Returns the share of the ballots that a candidate needs in the count.

@@ -77,7 +77,8 @@ pub fn amend(
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
     formalities::check_amendment(deps.storage, id, &proposal, &spec.actions)?;
-    proposal.path = found.with_wait(amended_path(deps.storage, &found, &spec.actions, &bill)?);
+    let path = amended_path(deps.storage, &found, &spec.actions, &bill)?;
+    proposal.path = found.with_wait(path, &spec.actions);
     keep_past(deps.storage, id, &proposal, &now)?;
     let text = stored_text(spec.text)?;
     let version = proposal.version.saturating_add(1);

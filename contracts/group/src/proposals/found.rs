@@ -60,11 +60,21 @@ impl Found {
         })
     }
 
-    /// Completes the stages after the deciding round. `None` stands for the procedure's own.
+    /// Completes the stages after the deciding round. `None` stands for the procedure's own. A recall has no delay, during
+    /// which the officers would keep their powers.
     #[inline(never)]
-    pub(crate) fn with_wait(&self, path: Option<Vec<LaterStage>>) -> Option<Vec<LaterStage>> {
+    pub(crate) fn with_wait(
+        &self,
+        path: Option<Vec<LaterStage>>,
+        actions: &[Action],
+    ) -> Option<Vec<LaterStage>> {
         if self.is_immediate {
             return Some(Vec::new());
+        }
+        if only_releases_officers(actions) && !self.procedure.delay().is_zero() {
+            let mut path = path.unwrap_or_else(|| self.procedure.later());
+            path.retain(|stage| matches!(stage, LaterStage::Refer(_)));
+            return Some(path);
         }
         if self.wait.is_zero() {
             return path;
@@ -92,4 +102,9 @@ impl Found {
         }
         proposer(storage, env, info, caller, &self.procedure, actions)
     }
+}
+
+fn only_releases_officers(actions: &[Action]) -> bool {
+    let is_release = |action: &Action| matches!(action, Action::Release { role: Some(_), .. });
+    !actions.is_empty() && actions.iter().all(is_release)
 }

@@ -215,13 +215,9 @@ pub fn perform_actions(
         if proposal.office().is_none() {
             history::note(deps.storage, env, &action, Step::Executing)?;
         }
-        let adopts_rules = record::check_change(deps.storage, &action)?;
+        let special_rules = record::check_change(deps.storage, &action)?;
         response = perform(&mut deps, env, response, (id, place), action)?;
-        // Loading the action again takes less code than cloning the rules.
-        if adopts_rules
-            && let Some(action) = book::actions(deps.storage, id)?.get(usize::from(place))
-            && let Some(rules) = record::adopted_by(action)
-        {
+        if let Some(rules) = &special_rules {
             response = record::set(deps.storage, env, response, rules)?;
         }
     }

@@ -162,6 +162,11 @@ impl Proposal {
         )
     }
 
+    /// Whether the voters are an office's holders, under the charter or under a special rule.
+    pub(crate) const fn is_decided_by_officers(&self) -> bool {
+        self.kind.is_office()
+    }
+
     /// Returns the block whose start fixes the electorate, for this proposal and all its mirrors.
     #[must_use]
     pub const fn electorate_height(&self) -> Height {

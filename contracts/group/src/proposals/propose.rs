@@ -217,7 +217,7 @@ fn record(
         parties: Vec::new(),
         ballot_options: round.rule.ballot_options(),
         concerned: concerned(&round.rule, actions),
-        path: found.with_wait(path_of(storage, found, actions)?),
+        path: found.with_wait(path_of(storage, found, actions)?, actions),
         voters: electors.voters,
         newcomers_from: newcomers::numbered_from(storage, actions)?,
         formalities: None,

@@ -8,7 +8,7 @@ use cosmwasm_std::{Env, Response, StdResult, Storage};
 use folkmoot_rules::{Electorate, Moment, Ratio, Tally};
 use folkmoot_wire::{Decode, Encode};
 
-use crate::action::Bill;
+use crate::action::{Action, Bill};
 use crate::bylaws::{secrecy, settings};
 use crate::charter::agreed::agreed;
 use crate::charter::charters::charter_in_force;
@@ -140,8 +140,14 @@ pub(super) fn forecast(
     recusal::lift_for_proxies(storage, at, proposal)?;
     update_secrecy(storage, at, id, proposal)?;
     match (proposal.path.as_deref(), &mut proposal.formalities) {
-        // Only an amendment has both notice and an empty path. Contract 0.4.1 didn't mark them.
-        (Some([]), Some(formalities)) => {
+        // Contract 0.4.1 didn't mark amendments, which all have an empty path.
+        (Some([]), Some(formalities))
+            if formalities.min_support.is_some()
+                || matches!(
+                    book::actions(storage, id)?.as_slice(),
+                    [Action::AmendMotion { .. } | Action::Rescind { .. }]
+                ) =>
+        {
             formalities.min_support.get_or_insert(Ratio::LEAST);
             Ok(())
         }

@@ -1,11 +1,14 @@
-//! While a seat is being recovered, nobody can move its money or change its keys. The seat can still vote and propose.
+//! While a seat is being recovered, nobody can move its money or change its keys. The seat can still propose, and vote
+//! as a member.
 
 use cosmwasm_std::{Env, Storage};
+use folkmoot_rules::Choice;
 
 use crate::cells::ended::has_ended;
 use crate::error::{ContractError, RecoveryError};
 use crate::msg::{ExecuteMsg, GroupMsg, Initiator, SeatId};
 use crate::permission::Permission;
+use crate::proposals::proposal::Proposal;
 use crate::seats::keys::SeatKeys;
 
 /// Whether this message is forbidden for a frozen seat. Every message is, unless it is listed here.
@@ -56,4 +59,19 @@ pub(crate) fn check(storage: &dyn Storage, env: &Env, seat: SeatId) -> Result<()
         Some(recovery) if recovery.is_contested() && has_ended(storage, env)? => Ok(()),
         Some(_) => Err(RecoveryError::Frozen { seat }.into()),
     }
+}
+
+/// Fails if a frozen seat's ballot could help an office's decision to pass, as even an abstention can. Its opposition
+/// counts, so that freezing a director removes no obstacle.
+pub(crate) fn check_ballot(
+    storage: &dyn Storage,
+    env: &Env,
+    proposal: &Proposal,
+    seat: SeatId,
+    choice: Choice,
+) -> Result<(), ContractError> {
+    if !proposal.is_decided_by_officers() || matches!(choice, Choice::No | Choice::Block) {
+        return Ok(());
+    }
+    check(storage, env, seat)
 }

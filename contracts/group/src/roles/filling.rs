@@ -121,7 +121,7 @@ pub(crate) fn fill_until(
     let name = Some(role.name.as_str());
     let places = role.places as usize;
     roster.fill(seat, moment(env), until, called);
-    if roster.others(None, now) > places
+    while roster.others(None, now) > places
         && let Some(predecessor) = roster.longest_overdue(now)
     {
         roster.vacate(predecessor, moment(env));
@@ -152,7 +152,7 @@ pub(crate) fn fill_until(
 pub(crate) fn appoint(
     deps: &mut DepsMut,
     env: &Env,
-    response: Response,
+    mut response: Response,
     opened_height: Height,
     id: SeatId,
     name: Option<&str>,
@@ -172,7 +172,9 @@ pub(crate) fn appoint(
     };
     let role = role(deps.storage, name)?;
     if !apprentice {
-        let response = give_way(env, response, &mut roster, &role, (id, opened_height));
+        while let Some(seat) = give_way(env, &mut roster, &role, id, opened_height) {
+            response = left_office(response, Some(name), seat);
+        }
         check_place(&roster, &role, Some(id), now)?;
         return fill(deps.storage, env, response, (&role, roster), id, false);
     }
@@ -193,24 +195,26 @@ pub(crate) fn appoint(
     }))
 }
 
-/// Makes room for an appointment by removing holders who came in by rotation or acclamation after the proposal opened.
-/// Otherwise anybody could block the decision by filling the place first.
-fn give_way(
+/// Removes and returns the latest holder who [gives way](Roster::gives_way), if the appointee has no empty place.
+/// Otherwise a board or a volunteer could block the members' decision by filling the place first.
+#[inline(never)]
+pub(crate) fn give_way(
     env: &Env,
-    mut response: Response,
     roster: &mut Roster,
     role: &Role,
-    (id, opened_height): (SeatId, Height),
-) -> Response {
-    let now = env.block.time.seconds();
-    while let Err(RoleError::Full { .. }) = check_place(roster, role, Some(id), now)
-        && let Some(seat) = roster.called_since(opened_height, moment(env)).last()
-        && roster.vacate(seat, moment(env))
-    {
-        let role = &role.name;
-        response = response.add_event(RoleEvent::RoleEnded { role, seat });
+    appointee: SeatId,
+    opened_height: Height,
+) -> Option<SeatId> {
+    let now = moment(env);
+    if roster.others(Some(appointee), now.at) < role.places as usize {
+        return None;
     }
-    response
+    let holders = roster.holders(now.at).map(|holding| holding.seat);
+    let seat = holders
+        .filter(|seat| *seat != appointee && roster.gives_way(*seat, opened_height))
+        .last()?;
+    roster.vacate(seat, now);
+    Some(seat)
 }
 
 /// Action: removes a seat from a role, or as a representative. It is not an error if the seat has already resigned.

@@ -108,10 +108,22 @@ impl Roster {
             .count()
     }
 
-    /// Whether the office itself appointed the seat to a vacancy.
-    #[must_use]
-    pub fn is_interim(&self, seat: SeatId) -> bool {
-        self.interim.contains(&seat)
+    /// Whether a holder must make room for the members' choice in a proposal that opened at `height`. That applies if the
+    /// office co-opted the holder, or if the holder has come in since without a decision of the members.
+    #[inline(never)]
+    pub(crate) fn gives_way(&self, seat: SeatId, height: Height) -> bool {
+        self.holdings.iter().any(|holding| {
+            holding.seat == seat
+                && holding.called
+                && (holding.since_height >= height || self.interim.contains(&seat))
+        })
+    }
+
+    /// Whether the seat has served its whole term, and has not been replaced.
+    pub(crate) fn is_overdue(&self, seat: SeatId, now: u64) -> bool {
+        self.holdings
+            .iter()
+            .any(|holding| holding.seat == seat && !holding.lasts(now))
     }
 
     /// Keeps a seat from holding over, until the members appoint it themselves.

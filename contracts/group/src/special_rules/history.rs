@@ -31,10 +31,13 @@ pub(crate) struct RoleHistory {
 
 #[derive(Encode, Decode, Default)]
 pub(crate) struct SeatHistory {
-    /// Whether the members took a role from the seat, and haven't given it one since.
+    /// Whether the members took a role from the seat during its term, and haven't given it one since.
     pub is_recalled: bool,
     /// An office's latest proposal to suspend or expel the seat.
     pub removal: Option<ProposalId>,
+    /// The roles from which the members released the seat after its term, since they last gave it a role.
+    #[serde(default)]
+    pub retired_from: Vec<String>,
 }
 
 #[inline(never)]
@@ -143,13 +146,18 @@ pub(crate) fn note(
             note_role(storage, env, role, step)?;
         }
     }
-    match (seat, step) {
-        // This also marks a holder who resigned just before the recall.
-        (Some(seat), Step::Executing) => {
-            set_recalled(storage, seat, matches!(action, Action::Release { .. }))
-        }
-        _ => Ok(()),
+    let (Some(role), Some(seat), Step::Executing) = (named, seat, step) else {
+        return Ok(());
+    };
+    let is_release = matches!(action, Action::Release { .. });
+    if is_release && Roster::load(storage, Some(role))?.is_overdue(seat, env.block.time.seconds()) {
+        let mut history = of_seat(storage, seat)?;
+        history.retired_from.push(role.clone());
+        SEATS.save(storage, seat.0, &history);
+        return Ok(());
     }
+    // This also marks a holder who resigned just before the recall.
+    set_recalled(storage, seat, is_release)
 }
 
 #[inline(never)]
@@ -183,7 +191,8 @@ pub(crate) fn set_recalled(
     is_recalled: bool,
 ) -> Result<(), ContractError> {
     let mut history = of_seat(storage, seat)?;
-    if history.is_recalled != is_recalled {
+    if history.is_recalled != is_recalled || !history.retired_from.is_empty() {
+        history.retired_from = Vec::new();
         history.is_recalled = is_recalled;
         SEATS.save(storage, seat.0, &history);
     }

@@ -56,18 +56,12 @@ pub(crate) fn check(
             }
         }
         let adds_group = match action {
-            Action::Appoint { seat, role, .. } => {
-                let is_recalled = history::of_seat(storage, *seat)?.is_recalled;
-                protect(is_recalled, *seat, "was recalled")?;
-                if *role == rule.office {
-                    let roster = Roster::load(storage, Some(&office.office))?;
-                    check_vacancy(
-                        &roster,
-                        &filling::role(storage, &office.office)?,
-                        *seat,
-                        now,
-                    )?;
-                }
+            Action::Appoint {
+                seat,
+                role: Some(role),
+                ..
+            } => {
+                check_appointment(storage, env, &office.office, *seat, role)?;
                 false
             }
             Action::AdmitSeat { seat } => seat.holder.is_group(),
@@ -88,6 +82,30 @@ fn protect(is_protected: bool, seat: SeatId, why: &'static str) -> Result<(), Co
         true => Err(SpecialRuleError::Protected { seat, why }.into()),
         false => Ok(()),
     }
+}
+
+fn check_appointment(
+    storage: &dyn Storage,
+    env: &Env,
+    office: &str,
+    seat: SeatId,
+    role: &String,
+) -> Result<(), ContractError> {
+    let now = env.block.time.seconds();
+    let past = history::of_seat(storage, seat)?;
+    protect(
+        past.is_recalled || past.retired_from.contains(role),
+        seat,
+        "was recalled",
+    )?;
+    let roster = Roster::load(storage, Some(role))?;
+    if role == office {
+        return check_vacancy(&roster, &filling::role(storage, role)?, seat, now);
+    }
+    // A new term would turn the members' vote on a successor into a recall.
+    let is_contested = roster.is_held_by(seat, now)
+        && !history::contests(storage, env, role)?.0.tracked.is_empty();
+    protect(is_contested, seat, "is already in office")
 }
 
 fn check_removal(

@@ -2,7 +2,7 @@
 //! instant, and a group without special rules reads nothing more.
 
 use cosmwasm_std::{Env, Response, Storage};
-use folkmoot_api::changes::{RuleChange, merge_special_rules};
+use folkmoot_api::changes::merge_special_rules;
 use folkmoot_api::special_rules::SpecialRules;
 
 use crate::action::{Action, ActionError};
@@ -47,33 +47,26 @@ pub(crate) fn set(
     Ok(response.add_event(SpecialRuleEvent::SpecialRulesChanged { version }))
 }
 
-/// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns whether it
-/// replaces the special rules.
+/// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns the new
+/// special rules, if it changes them.
 #[inline(never)]
-pub(crate) fn check_change(storage: &dyn Storage, action: &Action) -> Result<bool, ContractError> {
+pub(crate) fn check_change(
+    storage: &dyn Storage,
+    action: &Action,
+) -> Result<Option<SpecialRules>, ContractError> {
     let changes = match action {
         Action::ChangeRules { changes, .. } => changes.as_slice(),
         Action::AmendCharter { .. } => &[],
-        _ => return Ok(false),
+        _ => return Ok(None),
     };
     let current = load(storage)?;
     let new = merge_special_rules(&current, changes).map_err(ActionError::Change)?;
-    let rules = new.unwrap_or(&current);
+    let rules = new.as_ref().unwrap_or(&current);
     if !rules.is_empty() {
         let replacement = as_replacement(storage, action)?;
         if let Action::AmendCharter { charter, .. } = replacement.as_ref().unwrap_or(action) {
             rules.check(charter)?;
         }
     }
-    Ok(new.is_some())
-}
-
-/// Returns the special rules that an action adopts.
-pub(crate) fn adopted_by(action: &Action) -> Option<&SpecialRules> {
-    match action {
-        Action::ChangeRules { changes, .. } => {
-            changes.iter().rev().find_map(RuleChange::special_rules)
-        }
-        _ => None,
-    }
+    Ok(new)
 }

@@ -27,7 +27,8 @@ pub async fn warnings(
     }
     // A contract that has no bylaws refuses the query.
     let bylaws = reader.bylaws().await.ok().and_then(|view| view.bylaws);
-    let rules = RulesInForce::new(&charter, &earlier, bylaws.as_ref());
+    let contract = reader.group().await?.contract;
+    let rules = RulesInForce::new(&charter, &earlier, bylaws.as_ref()).on_contract(&contract);
     let words = display::locale();
     if rules.rules_out(actions) {
         // The contract refuses a new proposal itself, and gives the exact reason.

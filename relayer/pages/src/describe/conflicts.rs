@@ -17,7 +17,8 @@ pub(super) fn warnings(req: &RequestContext, group: &Group, actions: &[Action]) 
     let about = &group.state.about;
     let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
     let rules = RulesInForce::new(&about.charter, &about.earlier_charters, bylaws)
-        .with_special_rules(group.special_rules());
+        .with_special_rules(group.special_rules())
+        .on_contract(&group.state.about.group.contract);
     if rules.rules_out(actions) {
         return vec![Text::from(req.t("change-ruled-out")).styled("warning")];
     }

@@ -207,8 +207,14 @@ async fn an_older_group_adopts_a_board_and_elections_at_once() {
     assert!(rules_of(tia, &group).await["rules"]["bylaws"].is_null());
     edit(tia, "new-role", &[("built-in-role", "treasurer")]).await;
     edit(tia, "new-power", &[("rule-powers-officer-treasurer", "on")]).await;
+    edit(tia, "new-power", &[("rule-powers-admit", "on")]).await;
     edit(tia, "elections", &[]).await;
     site.club.while_polling(review(tia)).await;
+    let shown = super::plain_words::visible_text(between(&tia.html, "<main", "Sign another way"));
+    assert!(
+        shown.contains("“board” for") && !shown.contains("board 2"),
+        "{shown}"
+    );
     site.club.while_polling(tia.sign()).await;
     site.decide(&group, &mut members, "yes").await;
     site.wait(21 * DAY).await;
@@ -269,6 +275,10 @@ async fn a_second_editor_sees_the_conflict_and_then_builds_on_the_new_rules() {
     site.club.while_polling(hikers[0].sign()).await;
     site.wait(1).await;
     edit(hikers[1].open(&editor).await, "new-power", BOARD).await;
+    review(&mut hikers[1]).await;
+    hikers[1].lacks("conflicts with proposal");
+    let other_majority = &[("rule-matter", "expel"), ("rule-vote-share", "70")];
+    edit(hikers[1].open(&editor).await, "new-rule", other_majority).await;
     review(&mut hikers[1]).await;
     hikers[1].shows(200, "conflicts with proposal");
 

@@ -7,6 +7,8 @@ use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::CharterView;
 use folkmoot_api::special_rules::SpecialRules;
 
+use crate::reader::is_contract_before;
+
 /// A group's charter and bylaws today.
 #[derive(Debug, Clone, Copy)]
 pub struct RulesInForce<'a> {
@@ -14,6 +16,7 @@ pub struct RulesInForce<'a> {
     earlier: &'a [CharterView],
     bylaws: Option<&'a Bylaws>,
     special: Option<&'a SpecialRules>,
+    merges_special_rules: bool,
 }
 
 impl<'a> RulesInForce<'a> {
@@ -29,6 +32,7 @@ impl<'a> RulesInForce<'a> {
             earlier,
             bylaws,
             special: None,
+            merges_special_rules: true,
         }
     }
 
@@ -37,6 +41,14 @@ impl<'a> RulesInForce<'a> {
     #[must_use]
     pub const fn with_special_rules(mut self, special: &'a SpecialRules) -> Self {
         self.special = Some(special);
+        self
+    }
+
+    /// Internal: predicts for the contract that the `group` query names, instead of the current one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn on_contract(mut self, contract: &str) -> Self {
+        self.merges_special_rules = !is_contract_before(contract, [0, 4, 3]);
         self
     }
 
@@ -57,7 +69,7 @@ impl<'a> RulesInForce<'a> {
     fn apply(&self, first: &[Action], second: &[Action]) -> Option<()> {
         let mut changed_charter = None;
         let mut changed_bylaws = None;
-        let mut special = self.special;
+        let mut special = self.special.cloned();
         for action in first.iter().chain(second) {
             match action {
                 Action::AmendCharter { version, charter } => {
@@ -72,12 +84,12 @@ impl<'a> RulesInForce<'a> {
                     let current = changed_charter.unwrap_or_else(|| self.charter.charter.clone());
                     let merged = merge_rules(base.charter.clone(), current, changes);
                     changed_charter = Some(merged.ok().filter(is_consistent)?);
-                    if let Some(current) = special.or_else(|| replaced_special_rules(changes)) {
-                        special = Some(
-                            merge_special_rules(current, changes)
-                                .ok()?
-                                .unwrap_or(current),
-                        );
+                    special = special.or_else(|| replaced_special_rules(changes).cloned());
+                    if let Some(current) = &special {
+                        if !self.merges_special_rules && !names_whole_record(current, changes) {
+                            return None;
+                        }
+                        special = merge_special_rules(current, changes).ok()?.or(special);
                     }
                 }
                 Action::AdoptBylaws(_) if changed_bylaws.is_some() => return None,
@@ -87,7 +99,7 @@ impl<'a> RulesInForce<'a> {
                 }
                 _ => {}
             }
-            if let Some((special, charter)) = special.zip(changed_charter.as_ref()) {
+            if let Some((special, charter)) = special.as_ref().zip(changed_charter.as_ref()) {
                 special.check(charter).ok()?;
             }
         }
@@ -104,4 +116,10 @@ fn replaced_special_rules(changes: &[RuleChange]) -> Option<&SpecialRules> {
         RuleChange::SpecialRules { from, .. } => Some(from.as_ref()),
         _ => None,
     })
+}
+
+/// Contract 0.4.2 refuses a change unless the whole current record is its old or its new one.
+fn names_whole_record(current: &SpecialRules, changes: &[RuleChange]) -> bool {
+    replaced_special_rules(changes).is_none_or(|from| from == current)
+        || changes.iter().find_map(RuleChange::special_rules) == Some(current)
 }

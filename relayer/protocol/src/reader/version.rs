@@ -8,7 +8,7 @@ use serde_json::Value;
 /// The name and version of this release's contract. They are repeated here, and checked by a test, so that this crate
 /// doesn't depend on the contract's code.
 const CONTRACT_NAME: &str = "folkmoot-group";
-const CONTRACT_VERSION: &str = "0.4.2";
+const CONTRACT_VERSION: &str = "0.4.3";
 
 /// Two releases call their contract 0.2.0. Only the later one, which is the oldest that can be read, has this field in its
 /// answer to the `group` query.
@@ -92,10 +92,16 @@ impl fmt::Display for Mismatch {
 /// Whether `contract`, from the answer to the `group` query, is older than this release's. Internal to Folkmoot.
 #[doc(hidden)]
 pub fn is_earlier_contract(contract: &str) -> bool {
+    numbers(CONTRACT_VERSION).is_some_and(|current| is_contract_before(contract, current))
+}
+
+/// Internal. Whether `contract` is older than the version that introduced a feature.
+#[doc(hidden)]
+pub fn is_contract_before(contract: &str, introduced: [u64; 3]) -> bool {
     let version = contract
         .strip_prefix(CONTRACT_NAME)
         .and_then(|version| numbers(version.trim()));
-    version.is_some() && version < numbers(CONTRACT_VERSION)
+    version.is_some_and(|version| version < introduced)
 }
 
 /// Major, minor and patch; a pre-release or build suffix is ignored.

@@ -4,10 +4,10 @@ use crate::action::{Action, ActionError};
 use crate::checks::check_core_limit;
 use crate::error::{RoleError, SeatError};
 use crate::joint::trust::check_contract;
-use crate::msg::{Hindrance, SeatId, SeatSpec, Standing};
+use crate::msg::{Height, Hindrance, SeatId, SeatSpec, Standing};
 use crate::proposals::decision::moment;
 use crate::proposals::foresight::{Obstacle, Outlook, Seen, never, today};
-use crate::roles::filling::{check_apprentice, check_place, check_representative};
+use crate::roles::filling::{check_apprentice, check_place, check_representative, give_way};
 use crate::roles::roster::Roster;
 use crate::seats::live::still_there;
 use crate::seats::membership::check_holder;
@@ -209,7 +209,10 @@ impl Outlook<'_> {
             return Ok(());
         };
         match apprentice {
-            false => check_place(&roster, role, Some(id), now).map_err(today(Hindrance::Full)),
+            false => {
+                while give_way(self.env, &mut roster, role, id, Height(u64::MAX)).is_some() {}
+                check_place(&roster, role, Some(id), now).map_err(today(Hindrance::Full))
+            }
             true if self.amends() => Ok(()),
             true => {
                 check_apprentice(&roster, role, id, now).map_err(today(match role.apprentice {

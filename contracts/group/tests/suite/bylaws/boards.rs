@@ -2,10 +2,13 @@
 
 mod adopting;
 mod appeals;
+mod frozen;
 mod joint;
 mod membership;
+mod merging;
 mod officers;
 mod payments;
+mod replacing;
 mod topics;
 
 use folkmoot_api::bylaws::Method;

@@ -143,7 +143,8 @@ fn an_old_change_cannot_bring_back_a_power() {
     let old = coop.proposes(vec![coop.editing(|rules| rules.quorum_cap = Some(10))]);
     coop.decides(coop.editing(|rules| rules.rules[0].topics.truncate(1)));
     coop.splits(&old, 9, 0);
-    fails(&old, "another decision has changed");
+    takes_effect(&old);
+    assert_eq!(coop.special_rules().rules[0].topics.len(), 1);
 }
 
 #[test]

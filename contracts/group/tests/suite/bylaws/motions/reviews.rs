@@ -1,10 +1,12 @@
 //! A motion is reviewed if the rules required that at its notice, or require it at its vote.
 
 use folkmoot_api::changes::ProcedureSetting;
+use folkmoot_group::charter::Stage;
 use folkmoot_rules::ReviewMode;
 
 use super::*;
 use crate::world::houses::{appoint_house, become_house, refer};
+use crate::world::roles::{appoint, release};
 
 /// Has a new group of funders review every payment, and returns it.
 fn start_oversight(team: &Coop) -> (Group, Person) {
@@ -107,4 +109,59 @@ fn an_amendment_cannot_turn_a_harmless_rule_change_into_the_end_of_oversight() {
     team.world.advance(Seconds::days(15));
     motion.executes();
     assert_eq!(motion.status(), Status::ExecutionFailed);
+}
+
+/// Returns a team whose decisions wait 300 days. Member 3 is on its board.
+fn with_long_wait() -> Coop {
+    let team = Coop::new(3, usual);
+    team.decides(appoint(3, "board"));
+    let mut rules = team.group.charter().charter;
+    rules.procedures[0].stages.push(Stage::Delay {
+        duration: Seconds::days(300),
+    });
+    team.decides(actions::amend(1, rules));
+    team
+}
+
+#[test]
+fn only_a_proposal_that_does_nothing_but_release_officers_skips_the_wait() {
+    let team = with_long_wait();
+    let replacement = team.proposes(vec![release(3, "board"), appoint(1, "board")]);
+    team.passes_if_possible(&replacement, &team.people, &[]);
+    assert!(matches!(replacement.status(), Status::Delayed { .. }));
+
+    let recall = team.moves(team.meeting_in(35), vec![release(3, "board")]);
+    assert_eq!(team.formalities(&recall).min_support, None);
+    team.starts_voting(&recall);
+    team.passes_if_possible(&recall, &team.people, &[]);
+    assert_eq!(recall.status(), Status::Executed);
+    assert!(team.holders("board").is_empty());
+}
+
+#[test]
+fn a_recall_skips_the_wait_but_not_the_review() {
+    let team = with_long_wait();
+    let funder = team.world.cosmos("funder");
+    let funders = team.world.group("Funders").people([&funder]).found();
+    funders.decides(&[&funder], "Oversee", vec![become_house(&team.group, WEEK)]);
+    let mut rules = team.group.charter().charter;
+    rules.procedures[0]
+        .stages
+        .push(refer(&funders, ReviewMode::Optimistic, Seconds::days(14)));
+    let oversight = team.proposes(vec![
+        appoint_house(&funders, WEEK),
+        actions::amend(2, rules),
+    ]);
+    oversight.is_voted(&team.people, []);
+    oversight.moves_on().ok();
+    team.world.advance(Seconds::days(300));
+    oversight.executes();
+
+    let recall = team.proposes(vec![release(3, "board")]);
+    team.passes_if_possible(&recall, &team.people, &[]);
+    assert!(matches!(recall.status(), Status::Referred { .. }));
+    recall.refer().ok();
+    team.world.advance(Seconds::days(15));
+    recall.executes();
+    assert!(team.holders("board").is_empty());
 }

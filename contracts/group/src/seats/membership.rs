@@ -442,14 +442,15 @@ fn new_holder(
 /// The sender has no seat of its own.
 #[inline(never)]
 pub fn leave(
-    deps: DepsMut,
+    mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
+    let response = remove_offered(&mut deps, env, Response::new(), id)?;
     end(deps.storage, env, id, seat)?;
-    Ok(Response::new().add_event(Event::SeatLeft {
+    Ok(response.add_event(Event::SeatLeft {
         seat: id,
         removed: false,
     }))

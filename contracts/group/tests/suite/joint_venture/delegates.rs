@@ -214,3 +214,13 @@ fn an_offer_keeps_no_weight_that_the_delegate_has_lost() {
     assert_eq!(federation.voters(), (3, 1));
     assert_eq!(group.view().electorate.weight, 3);
 }
+
+#[test]
+fn the_coop_can_be_admitted_after_its_delegate_has_offered_her_vote_and_left() {
+    let federation = Federation::new();
+    federation.offer(&federation.dana).ok();
+    federation.dana.leaves(&federation.group).ok();
+    federation.decides(actions::admit(federation.bakery.seat_spec(LEAD_TIME)));
+    federation.joining().executes();
+    assert_eq!(federation.voters(), (3, 1));
+}

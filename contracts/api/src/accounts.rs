@@ -55,7 +55,7 @@ pub struct Account {
     pub shares: Uint128,
     /// All the shares that it has approved and not got back. A capped refund is at most this.
     pub put_in: Uint128,
-    /// Whether its next share is its first, and so sets its weight.
+    /// Whether its next share is all or part of its first, and so adds to its weight.
     pub awaits_first_share: bool,
     /// Whether this is only the amount that the cap withheld from a removed partner. The group can spend that money
     /// once the partners' parts are used up. Whatever remains is paid when the reserves are shared out.
@@ -233,16 +233,25 @@ impl Accounts {
         self.current.accounts.push(account);
     }
 
-    /// Credits a share to the partner that approved it. A first share changes the ratio, so it starts a period.
+    /// Credits a whole share to the partner that approved it.
     pub fn approve(&mut self, group: &str, amount: Uint128, now: u64) {
-        let partner = self.current.partner(group);
-        if partner.is_some_and(|account| account.awaits_first_share) {
+        self.approve_part(group, amount, true, now);
+    }
+
+    /// Internal. Credits all or part of a requested share. A first share changes the ratio, so each part starts a period.
+    #[doc(hidden)]
+    pub fn approve_part(&mut self, group: &str, amount: Uint128, is_last_part: bool, now: u64) {
+        let is_first = self.current.partner(group).is_some_and(|account| {
+            account.awaits_first_share || !self.keeps_reserves && account.weight.is_zero()
+        });
+        if is_first {
             self.end_period(&[], Exit::Left, now);
         }
         for account in &mut self.current.accounts {
             if account.is_of(group) {
-                if std::mem::take(&mut account.awaits_first_share) {
-                    account.weight = amount;
+                if is_first {
+                    add(&mut account.weight, amount);
+                    account.awaits_first_share = !is_last_part;
                 }
                 add(&mut account.shares, amount);
                 add(&mut account.put_in, amount);

@@ -271,11 +271,12 @@ pub enum Action {
     },
     /// Starts the books of a joint group. In running books, terms without shares change the account holder.
     StartBooks(Box<BooksTerms>),
-    /// Asks partners to put in more, in place of any earlier request. Each partner decides on its own `pay_share`.
+    /// Asks partners to put in more, in place of any earlier request. A request for a first share is separate from the
+    /// others. Each partner decides on its own `pay_share`.
     RequestShares {
         /// The denomination of the joint books.
         denom: String,
-        /// The amount for each partner. An empty list withdraws the earlier request.
+        /// The amount for each partner. An empty list withdraws all earlier requests.
         shares: Vec<ShareRequest>,
     },
     /// Confirms a waiting entry in the books of a joint group that has only one partner left.

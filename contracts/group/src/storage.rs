@@ -19,7 +19,7 @@
 //! | [`cells::group`](crate::cells::group) | `i` the group itself |
 //! | [`reviews::houses`](crate::reviews::houses) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |
 //! | [`joint::asks`](crate::joint::asks) | `k` asks to group seats |
-//! | [`joint::silence`](crate::joint::silence) | `~` group seats that ignore votes |
+//! | [`joint::silence`](crate::joint::silence) | `~` group seats that ignore or skip votes |
 //! | [`joint::farewells`](crate::joint::farewells) | `F` undelivered farewells |
 //! | [`joint::decided`](crate::joint::decided) | `E` proposals in parent groups that a decision opened |
 //! | [`joint::uplinks`](crate::joint::uplinks) | `l` links to parent groups |

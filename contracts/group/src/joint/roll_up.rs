@@ -274,7 +274,8 @@ pub fn count_signal(
     let turn = proposal.turn(asked_in);
     let before = book::ballot(deps.storage, spec.proposal, seat_id)?;
     let counted = before.as_ref().is_some_and(|ballot| ballot.turn == turn);
-    let mut response = silence::note_vote(&mut deps, sender, seat_id, &proposal, spec, counted)?;
+    let mut response =
+        silence::note_vote(&mut deps, env, sender, seat_id, &proposal, spec, counted)?;
     let place = (seat_id, weight, counted);
     if let Some(verdict) = uncounted(deps.storage, env, spec, &proposal, place, asked_in)? {
         return Ok(answer(response, verdict));

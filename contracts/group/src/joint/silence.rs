@@ -2,27 +2,55 @@
 
 use cosmwasm_std::{Deps, DepsMut, Env, Response, StdResult, Storage};
 use folkmoot_api::silence::{SILENCE, Silence};
-use folkmoot_rules::{Signal, UpstreamBallot};
+use folkmoot_rules::{Outcome, Signal, UpstreamBallot};
+use folkmoot_wire::{Decode, Encode};
 
 use crate::error::ContractError;
 use crate::events::VentureEvent;
 use crate::msg::{Cast, ProposalId, SeatId, SignalSpec};
 use crate::proposals::book;
-use crate::proposals::decision::taken_back;
-use crate::proposals::proposal::Proposal;
+use crate::proposals::decision::{assess, taken_back};
+use crate::proposals::proposal::{Proposal, StoredOrigin};
 use crate::querier;
 use crate::seats::registry;
 use crate::table::Table;
+use crate::wallet::written;
 
-/// When the first vote that a group seat has ignored since its last ballot opened, in Unix seconds.
-const IGNORING: Table<u32, u64> = Table::new("~");
+const ABSENCES: Table<u32, Absence> = Table::new("~");
 /// How many of the latest proposals are searched for a vote that was open at the same time as an ignored one.
 const SEARCHED_PROPOSALS: usize = 10;
+
+/// The votes that a group seat has missed since its last ballot. Times are those at which a vote opened, in Unix seconds.
+#[derive(Encode, Decode, Default)]
+struct Absence {
+    /// The first vote that it ignored, or 0. Contract 0.4.2 stored only this number.
+    ignored: u64,
+    /// The first and the latest vote that it skipped after the others had decided it.
+    #[serde(default)]
+    skipped: Option<(u64, u64)>,
+}
+
+#[inline(never)]
+fn ignoring_since(storage: &dyn Storage, seat: SeatId) -> StdResult<Option<u64>> {
+    let absence = ABSENCES.may_load(storage, seat.0)?.unwrap_or_default();
+    Ok((absence.ignored > 0).then_some(absence.ignored))
+}
+
+/// How sure the joint group can be that a member group still exists, from least to most.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Presence {
+    /// It is silent, or has kept skipping decided votes for as long.
+    Vanished,
+    /// It skipped a decided vote at least 90 days ago, and hasn't voted since.
+    Doubtful,
+    Active,
+}
 
 /// Starts or ends a member group's silence, whether or not its vote still counts.
 #[inline(never)]
 pub(crate) fn note_vote(
     deps: &mut DepsMut,
+    env: &Env,
     group: &str,
     seat: SeatId,
     proposal: &Proposal,
@@ -38,7 +66,33 @@ pub(crate) fn note_vote(
     if changes_nothing {
         return Ok(Response::new());
     }
+    if !has_ballots && !taken_back(proposal) && was_decided_early(deps.as_ref(), env, proposal) {
+        let latest = proposal.opened_at();
+        let mut absence = ABSENCES.may_load(deps.storage, seat.0)?.unwrap_or_default();
+        let first = absence.skipped.map_or(latest, |(first, _)| first);
+        absence.skipped = Some((first, latest));
+        ABSENCES.save(deps.storage, seat.0, &absence);
+        return Ok(Response::new());
+    }
     note(deps.storage, seat, proposal, has_ballots)
+}
+
+/// Whether a proposal, or the one that it mirrors, was decided before its deadline.
+#[inline(never)]
+fn was_decided_early(deps: Deps, env: &Env, proposal: &Proposal) -> bool {
+    if let StoredOrigin::Mirror {
+        group,
+        proposal: joint,
+        ..
+    } = proposal.origin()
+        && let Ok(group) = written(group, deps.api)
+        && let Ok((status, outcome)) = querier::result(&deps.querier, &group, *joint)
+        && (status.is_final() || outcome != Outcome::Undecided)
+    {
+        return true;
+    }
+    assess(deps.storage, env, proposal)
+        .is_ok_and(|vote| vote.facts.moved.is_some_and(|moved| moved.at < vote.ends))
 }
 
 fn had_voters(deps: Deps, group: &str, ballot: &UpstreamBallot, mirror: ProposalId) -> bool {
@@ -74,12 +128,19 @@ pub(crate) fn note(
     proposal: &Proposal,
     has_ballots: bool,
 ) -> StdResult<Response> {
-    match IGNORING.may_load(storage, seat.0)? {
-        Some(_) if has_ballots => IGNORING.remove(storage, seat.0),
-        None if !has_ballots && !taken_back(proposal) => {
-            IGNORING.save(storage, seat.0, &proposal.opened_at());
-        }
-        _ => return Ok(Response::new()),
+    let mut absence = ABSENCES.may_load(storage, seat.0)?.unwrap_or_default();
+    let was_ignoring = absence.ignored > 0;
+    if has_ballots && (was_ignoring || absence.skipped.is_some()) {
+        ABSENCES.remove(storage, seat.0);
+    }
+    let starts = !has_ballots && !was_ignoring && !taken_back(proposal);
+    if starts {
+        absence.ignored = proposal.opened_at();
+        ABSENCES.save(storage, seat.0, &absence);
+    }
+    let ends = has_ballots && was_ignoring;
+    if !starts && !ends {
+        return Ok(Response::new());
     }
     Ok(Response::new().add_event(VentureEvent::SilenceChanged { seat }))
 }
@@ -94,14 +155,27 @@ pub(crate) fn is_silent(deps: Deps, env: &Env, seat: SeatId) -> bool {
     let Some(group) = holder.group() else {
         return false;
     };
-    is_long_ago(IGNORING.may_load(deps.storage, seat.0))
+    is_long_ago(ignoring_since(deps.storage, seat))
         || is_long_ago(querier::unanswered_since(&deps.querier, group))
+}
+
+#[inline(never)]
+pub(crate) fn presence(deps: Deps, env: &Env, seat: SeatId) -> Presence {
+    if is_silent(deps, env, seat) {
+        return Presence::Vanished;
+    }
+    let absence = ABSENCES.may_load(deps.storage, seat.0).unwrap_or_default();
+    match absence.and_then(|absence| absence.skipped) {
+        Some((first, latest)) if latest >= SILENCE.after(first) => Presence::Vanished,
+        Some((first, _)) if env.block.time.seconds() >= SILENCE.after(first) => Presence::Doubtful,
+        _ => Presence::Active,
+    }
 }
 
 pub(crate) fn list(storage: &dyn Storage) -> StdResult<Vec<Silence>> {
     let mut all = Vec::new();
     for (seat, _) in registry::group_seats(storage, None, usize::MAX)? {
-        if let Some(since) = IGNORING.may_load(storage, seat.0)? {
+        if let Some(since) = ignoring_since(storage, seat)? {
             all.push(Silence::new(seat, since));
         }
     }
@@ -118,7 +192,7 @@ pub(crate) fn has_ballots(deps: Deps, env: &Env, id: ProposalId) -> Result<bool,
     }
     for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX)? {
         let has_answered = book::ballot(deps.storage, id, seat)?.is_some();
-        if has_answered && IGNORING.may_load(deps.storage, seat.0)?.is_none() {
+        if has_answered && ABSENCES.may_load(deps.storage, seat.0)?.is_none() {
             return Ok(true);
         }
     }

@@ -282,7 +282,7 @@ pub(crate) fn perform(
         }
         Action::StartBooks(terms) => shares::start_books(deps, env, response, &terms),
         Action::RequestShares { denom, shares } => {
-            shares::request(deps.storage, env, response, &denom, &shares)
+            shares::request(deps.storage, env, response, place.0, &denom, &shares)
         }
         Action::ConfirmEntry(entry) => entries::confirm_by_decision(deps, env, response, &entry),
         Action::CloseVenture {} => ventures::settling::close(deps, env, response),

@@ -14,7 +14,7 @@ use crate::seats::keys::{SeatKeys, last_recovered};
 use crate::table::{Single, Table};
 
 const BYLAWS_CHANGED: Single<Cutoff> = Single::new("7");
-/// The latest proposal that replaced each setting of [`replaced_setting`].
+/// The latest proposal that replaced each setting of [`replaced_setting`], and each request for shares.
 const REPLACED_BY: Table<&str, ProposalId> = Table::new("^");
 
 /// Names the setting that an action replaces as a whole.
@@ -22,7 +22,6 @@ const fn replaced_setting(action: &Action) -> Option<&'static str> {
     match action {
         Action::SetMeetingRules(_) => Some("meetings"),
         Action::AppointTellers(_) => Some("tellers"),
-        Action::RequestShares { .. } => Some("shares"),
         Action::AdoptDocument(document) => reserved::setting(&document.kind),
         _ => None,
     }
@@ -33,6 +32,20 @@ pub(crate) fn was_decided(storage: &dyn Storage, setting: &str) -> Result<bool, 
     Ok(REPLACED_BY.may_load(storage, setting)?.is_some())
 }
 
+/// Records that a proposal replaces a setting. Returns false instead if a later proposal has replaced it.
+#[inline(never)]
+pub(crate) fn try_replace(
+    storage: &mut dyn Storage,
+    setting: &str,
+    id: ProposalId,
+) -> Result<bool, ContractError> {
+    let is_latest = REPLACED_BY.may_load(storage, setting)? <= Some(id);
+    if is_latest {
+        REPLACED_BY.save(storage, setting, &id);
+    }
+    Ok(is_latest)
+}
+
 /// Records that these actions are being executed, if that outdates other proposals. Fails if they would undo a later one.
 pub(super) fn record(
     storage: &mut dyn Storage,
@@ -41,10 +54,9 @@ pub(super) fn record(
     actions: &[Action],
 ) -> Result<(), ContractError> {
     for setting in actions.iter().filter_map(replaced_setting) {
-        if REPLACED_BY.may_load(storage, setting)? > Some(id) {
+        if !try_replace(storage, setting, id)? {
             return Err(ActionError::Change(ChangeError::Superseded).into());
         }
-        REPLACED_BY.save(storage, setting, &id);
     }
     if actions.iter().any(Action::changes_bylaws) {
         let now = Cutoff::now(storage, env)?;

@@ -8,7 +8,7 @@ use folkmoot_api::joint_books::{
 
 use crate::error::{BooksError, ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint::silence::is_silent;
+use crate::joint::silence::{Presence, presence};
 use crate::treasury::{books, ledger};
 use crate::ventures::state;
 use crate::ventures::venture::Venture;
@@ -26,11 +26,8 @@ pub(super) fn check_change(
     {
         return Err(VentureError::HasBooks.into());
     }
-    if is_silent(
-        deps,
-        env,
-        state::linked_seat(deps.storage, &terms.account_holder)?,
-    ) {
+    let seat = state::linked_seat(deps.storage, &terms.account_holder)?;
+    if presence(deps, env, seat) == Presence::Vanished {
         return Err(VentureError::SilentHolder.into());
     }
     // Their money is in the former holder's bank account, but the handover would leave it out.
@@ -54,18 +51,23 @@ pub(super) fn change_holder(
 }
 
 impl Venture {
-    /// Returns the partner that has paid in the most, apart from silent ones. The earlier partner wins a tie.
+    /// Returns the partner that has paid in the most, among those with the best [`Presence`]. The earlier partner wins a tie.
     pub(super) fn successor(&self, deps: Deps, env: &Env) -> Option<String> {
-        let mut largest: Option<&PartnerShare> = None;
-        for partner in &self.books.partners {
-            if largest.is_none_or(|largest| partner.paid_in > largest.paid_in)
-                && self.accounts.current.partner(&partner.group).is_some()
-                && !is_silent(deps, env, partner.seat)
-            {
-                largest = Some(partner);
+        for wanted in [Presence::Active, Presence::Doubtful] {
+            let mut largest: Option<&PartnerShare> = None;
+            for partner in &self.books.partners {
+                if largest.is_none_or(|largest| partner.paid_in > largest.paid_in)
+                    && self.accounts.current.partner(&partner.group).is_some()
+                    && presence(deps, env, partner.seat) == wanted
+                {
+                    largest = Some(partner);
+                }
+            }
+            if let Some(partner) = largest {
+                return Some(partner.group.clone());
             }
         }
-        largest.map(|partner| partner.group.clone())
+        None
     }
 
     /// The holder owes its successor only the money that it has received. Earlier holders owe the rest directly.

@@ -4,11 +4,13 @@ use cosmwasm_std::{Coin, Env, Storage, Uint128, Uint256};
 use folkmoot_api::accounts::{PassedPayment, add, take};
 use folkmoot_api::books::is_booked;
 use folkmoot_api::joint_books::units;
-use folkmoot_rules::Outcome;
+use folkmoot_rules::{Ended, Outcome, Phase, Signal};
 
 use crate::action::Action;
 use crate::error::{ContractError, TreasuryError, VentureError};
-use crate::msg::ProposalId;
+use crate::events::Event;
+use crate::msg::{Cast, Height, ProposalId, SeatId};
+use crate::proposals::book;
 use crate::proposals::unfinished::is_executed;
 use crate::treasury::books;
 use crate::ventures::venture::{Venture, has_accounts, open_accounts};
@@ -84,6 +86,36 @@ impl Venture {
             }
         }
         sum
+    }
+
+    /// Ends the undecided payments that a leaver voted for. Its Yes would still count, but it would bear none of the cost.
+    #[inline(never)]
+    pub(super) fn withdraw_payments_backed_by(
+        &mut self,
+        storage: &mut dyn Storage,
+        env: &Env,
+        leaver: SeatId,
+    ) -> Result<(), ContractError> {
+        for &(id, outcome) in &payment_index::indexed(storage, env)? {
+            if outcome == Outcome::Undecided
+                && let Some(stored) = book::ballot(storage, id, leaver)?
+                && let Cast::Upstream { ballot, .. } = &stored.cast
+                && (ballot.signal() == Signal::Yes
+                    || ballot.shares().is_some_and(|shares| shares.yes > 0))
+                && pays_from_books(&book::actions(storage, id)?)
+            {
+                let mut proposal = book::load(storage, id)?;
+                // A ballot on an earlier version has lapsed.
+                if stored.turn >= proposal.turn(Phase::Deciding) {
+                    proposal.end(Ended::Withdrawn, Height(env.block.height));
+                    book::save(storage, id, &proposal);
+                    self.response
+                        .events
+                        .push(Event::ProposalWithdrawn { proposal: id }.into());
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Gives an ended period back the money of each payment that won't be made. The other passed payments belong to the

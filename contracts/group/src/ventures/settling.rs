@@ -131,7 +131,7 @@ impl Venture {
     #[inline(never)]
     pub(super) fn follow_seats(
         &mut self,
-        storage: &dyn Storage,
+        storage: &mut dyn Storage,
         env: &Env,
         exit: Exit,
     ) -> Result<(), ContractError> {
@@ -157,6 +157,9 @@ impl Venture {
                 partner.requested = Uint128::zero();
             }
             return state::keep_joined(storage, &mut self.books);
+        }
+        for &leaver in &leavers {
+            self.withdraw_payments_backed_by(storage, env, leaver)?;
         }
         for partner in std::mem::take(&mut self.books.partners) {
             let seat = registry::load(storage, partner.seat)?;
@@ -288,7 +291,7 @@ impl Venture {
         Ok(())
     }
 
-    /// Hands the money over once a former holder is settled with. If only silent partners remain, the venture ends
+    /// Hands the money over once a former holder is settled with. If only vanished partners remain, the venture ends
     /// instead, and that holder owes them their refunds.
     fn replace_holder(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
         let is_settled = self

@@ -3,15 +3,19 @@
 use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
 use folkmoot_api::accounts::Exit;
 use folkmoot_api::books::Entry;
+use folkmoot_api::changes::ChangeError;
 use folkmoot_api::joint_books::{
     BooksTerms, JointBooks, ShareDue, ShareRequest, VentureStage, units,
 };
 
+use crate::action::ActionError;
 use crate::bylaws::settings::check_range;
 use crate::cells::group::Group;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::limits::MAX_WAIT_SECONDS;
+use crate::msg::ProposalId;
+use crate::proposals::outdated;
 use crate::seats::registry;
 use crate::treasury::{books, budgets, ledger};
 use crate::ventures::venture::{Venture, open_accounts};
@@ -105,7 +109,7 @@ fn set_requests(
     Ok(())
 }
 
-/// Returns the books as they would be after a request for these shares.
+/// Returns the books with these requests, and no others.
 pub(crate) fn check_request(
     storage: &dyn Storage,
     denom: &str,
@@ -118,15 +122,43 @@ pub(crate) fn check_request(
 }
 
 /// Action: asks partners to put in more. It moves no money.
+///
+/// The requests to established partners are replaced together, and a request for a first share on its own. An invitation
+/// therefore neither undoes another decision, nor is undone by one. An empty list replaces all requests.
 pub(crate) fn request(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
+    id: ProposalId,
     denom: &str,
     shares: &[ShareRequest],
 ) -> Result<Response, ContractError> {
-    open_accounts(storage, env)?;
-    let joint = check_request(storage, denom, shares)?;
+    let mut joint = check_request(storage, denom, shares)?;
+    let mut before = Venture::load(storage, env, Response::new())?;
+    let period = &before.accounts.current;
+    let is_established = |group: &str| {
+        period
+            .partner(group)
+            .is_some_and(|account| !account.awaits_first_share)
+    };
+    let names_established =
+        shares.is_empty() || shares.iter().any(|share| is_established(&share.group));
+    let replaces_established = names_established && outdated::try_replace(storage, "shares", id)?;
+    let mut has_effect = false;
+    for partner in &mut joint.partners {
+        let is_replaced = match is_established(&partner.group) {
+            true => replaces_established,
+            false => shares.is_empty() || shares.iter().any(|share| share.group == partner.group),
+        };
+        if is_replaced && outdated::try_replace(storage, &partner.group, id)? {
+            has_effect = true;
+        } else if let Ok(earlier) = state::partner_mut(&mut before.books, &partner.group) {
+            partner.requested = earlier.requested;
+        }
+    }
+    if !has_effect {
+        return Err(ActionError::Change(ChangeError::Superseded).into());
+    }
     state::save(storage, &joint);
     let amounts = shares.iter().map(|share| share.amount.u128());
     let amount = &joint.coin(amounts.fold(0, u128::saturating_add));
@@ -160,11 +192,12 @@ pub(crate) fn promise(
         return welcome(&mut deps, env, response);
     }
     let mut venture = Venture::load(deps.storage, env, response)?;
+    let is_last_part = state::partner_mut(&mut joint, group)?.requested.is_zero();
     venture.books = joint;
     let waiting = venture.accounts.waiting.len();
     venture
         .accounts
-        .approve(group, amount, env.block.time.seconds());
+        .approve_part(group, amount, is_last_part, env.block.time.seconds());
     if venture.accounts.waiting.len() > waiting {
         venture.announce_end();
     }

@@ -7,6 +7,7 @@ mod history;
 mod joining;
 mod money;
 mod parts;
+mod requests;
 mod settling;
 mod sharing;
 mod silence;
@@ -20,7 +21,7 @@ use folkmoot_group::action::Action;
 use folkmoot_group::books::Entry;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
-use folkmoot_rules::{Rule, Seconds};
+use folkmoot_rules::{Choice, Rule, Seconds};
 
 use self::steps::{attribute, cents_in, charge};
 use crate::world::{
@@ -237,14 +238,29 @@ impl Venture {
         self.clubs.iter().filter(is_partner).collect()
     }
 
-    /// Has every partner vote Yes, without executing the decision.
-    fn passes(&self, actions: Vec<Action>) -> Proposal {
-        let partners = self.partners();
-        let first = partners[0];
+    /// Opens a proposal, and asks every partner.
+    fn asks(&self, actions: Vec<Action>) -> Proposal {
+        let first = self.partners()[0];
         let joint =
             first.people[0].proposes_upstream(&first.group, &self.group, "Together", actions);
         joint.fan_out().ok();
-        for club in partners {
+        joint
+    }
+
+    /// Casts the vote of a club whose members all agree.
+    fn answers(&self, club: usize, joint: &Proposal, choice: Choice) {
+        let club = &self.clubs[club];
+        let mirror = club.group.mirror_of(joint);
+        for person in &club.people {
+            person.votes(&mirror, choice);
+        }
+        mirror.roll_up().ok();
+    }
+
+    /// Has every partner vote Yes, without executing the decision.
+    fn passes(&self, actions: Vec<Action>) -> Proposal {
+        let joint = self.asks(actions);
+        for club in self.partners() {
             let mirror = club.group.mirror_of(&joint);
             mirror.is_voted(&club.people, []);
             mirror.roll_up().ok();

@@ -1,7 +1,8 @@
 //! A venture joins a federation or another venture, and its clubs' members still cast its vote.
 
 use folkmoot_api::founding::SetUp;
-use folkmoot_group::msg::GroupMsg;
+use folkmoot_api::silence::Silence;
+use folkmoot_group::msg::{GroupMsg, GroupQuery};
 use folkmoot_presets::{DUES_FEDERATION, Setting};
 use folkmoot_rules::{Outcome, Status};
 
@@ -72,4 +73,24 @@ fn a_venture_joins_another_venture() {
         })
     });
     assert_that_the_clubs_members_decide(&venture, &above, &bakery);
+}
+
+#[test]
+fn skipping_a_vote_that_the_federation_has_decided_is_no_silence_in_the_venture() {
+    let venture = Venture::funded(&[100, 200]);
+    let (federation, bakery) = join_with_a_bakery(&venture, |_| SetUp::default().into());
+    let joint = bakery.people[0].proposes_upstream(&bakery.group, &federation, "A fair", vec![]);
+    joint.fan_out().ok();
+    let ventures_vote = venture.group.mirror_of(&joint);
+    ventures_vote.fan_out().ok();
+    let bakerys_vote = bakery.group.mirror_of(&joint);
+    bakerys_vote.is_voted([], &bakery.people);
+    bakerys_vote.roll_up().ok();
+    joint.moves_on().ok();
+
+    let skipped = venture.clubs[0].group.mirror_of(&ventures_vote);
+    venture.world.advance_to(skipped.deadline());
+    skipped.roll_up().ok();
+    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    assert_eq!(silent, []);
 }

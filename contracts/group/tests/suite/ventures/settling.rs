@@ -282,3 +282,36 @@ fn a_joint_group_without_books_leaves_its_federation_when_it_ends() {
         assert!(federation.seat(1_u32).left_at.is_some());
     }
 }
+
+#[test]
+fn an_undecided_payment_ends_when_a_partner_that_voted_for_it_leaves() {
+    let venture = Venture::funded(&[400, 400, 400]);
+    let payment = venture.asks(vec![venture.pay_caterer(600)]);
+    venture.answers(2, &payment, Choice::Yes);
+    assert_eq!(venture.loses(2), [0, 0, 400]);
+    assert_eq!(payment.status(), Status::Withdrawn);
+    assert_eq!(venture.parts(), [400, 400]);
+}
+
+#[test]
+fn an_undecided_payment_ends_when_a_partner_that_voted_for_it_is_removed() {
+    let venture = Venture::funded(&[400, 400, 400]);
+    let payment = venture.asks(vec![venture.pay_caterer(600)]);
+    venture.answers(2, &payment, Choice::Yes);
+    venture.decides(vec![venture.removal(2)]);
+    assert_eq!(payment.status(), Status::Withdrawn);
+}
+
+#[test]
+fn a_leaver_ends_no_other_proposal() {
+    let venture = Venture::funded(&[400, 400, 400]);
+    let opposed = venture.asks(vec![venture.pay_caterer(100)]);
+    let unanswered = venture.asks(vec![venture.pay_caterer(100)]);
+    let request = venture.asks(vec![venture.request(0, 100)]);
+    venture.answers(2, &opposed, Choice::No);
+    venture.answers(2, &request, Choice::Yes);
+    venture.loses(2);
+    for proposal in [opposed, unanswered, request] {
+        assert_eq!(proposal.status(), Status::Open);
+    }
+}

@@ -1,17 +1,21 @@
 //! Removing partners that ignore joint votes, and the time that members get for those votes.
 
+use cosmwasm_std::WasmMsg;
 use folkmoot_api::silence::{SILENCE, Silence};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::GroupQuery;
-use folkmoot_rules::{Rule, Seconds, Status};
+use folkmoot_rules::{Choice, Rule, Seconds, Status};
 
 use super::{Club, LEAD, Venture, joint_charter, payments};
-use crate::world::{Proposal, World, actions, charter};
+use crate::world::{CODE, Proposal, World, actions, charter, wasm};
 
 /// Each club has three members, so that one ballot misses its quorum.
 fn funded(shares: &[u128]) -> Venture {
-    let world = World::new();
-    let club = |number| Club::new(&world, &format!("Club {number}"), 3, charter().spec());
+    funded_in(&World::new(), shares)
+}
+
+fn funded_in(world: &World, shares: &[u128]) -> Venture {
+    let club = |number| Club::new(world, &format!("Club {number}"), 3, charter().spec());
     let clubs = (0..shares.len()).map(club).collect();
     let venture = Venture::between(clubs, shares, &joint_charter()).agreed(shares);
     venture.confirms_shares();
@@ -173,4 +177,75 @@ fn skipping_one_of_two_open_votes_is_no_silence() {
     first.group.mirror_of(&skipped).roll_up().ok();
     let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
     assert_eq!(silent, []);
+}
+
+/// Has the other clubs reject a proposal at once. Nobody in club 1 votes, and 90 days pass from its opening.
+fn skip_a_decided_vote(venture: &Venture) {
+    let joint = venture.asks(vec![]);
+    for club in (0..venture.clubs.len()).filter(|club| *club != 1) {
+        venture.answers(club, &joint, Choice::No);
+    }
+    joint.moves_on().ok();
+    let skipped = venture.clubs[1].group.mirror_of(&joint);
+    venture.world.advance_to(skipped.deadline());
+    skipped.roll_up().ok();
+    venture
+        .world
+        .advance_to(SILENCE.after(joint.view().opened_at));
+}
+
+#[test]
+fn skipping_a_decided_vote_is_no_silence() {
+    let venture = funded(&[400, 200]);
+    skip_a_decided_vote(&venture);
+    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    assert_eq!(silent, []);
+    venture.loses(0);
+    assert_eq!(venture.books().account_holder, venture.clubs[1].address());
+}
+
+#[test]
+fn a_partner_that_has_not_voted_since_a_skipped_vote_is_the_last_choice_as_account_holder() {
+    for (votes_again, holder) in [(false, 2), (true, 1)] {
+        let venture = funded(&[400, 200, 100]);
+        skip_a_decided_vote(&venture);
+        if votes_again {
+            venture.passes(vec![]);
+        }
+        venture.loses(0);
+        assert_eq!(
+            venture.books().account_holder,
+            venture.clubs[holder].address()
+        );
+    }
+}
+
+#[test]
+fn a_partner_that_skips_every_vote_for_90_days_never_becomes_the_account_holder() {
+    let venture = funded(&[400, 200]);
+    skip_a_decided_vote(&venture);
+    skip_a_decided_vote(&venture);
+    assert_eq!(venture.loses(0), [400, 200]);
+}
+
+#[test]
+fn a_silence_that_began_on_contract_0_4_2_lasts_until_a_ballot() {
+    let world = World::with_code(wasm::alone("releases/0.4.2/folkmoot_group.wasm", CODE));
+    let venture = funded_in(&world, &[400, 200]);
+    let ignored = vote(&venture, vec![], &[3, 0]);
+    let address = &venture.group.address;
+    let migrate = WasmMsg::Migrate {
+        contract_addr: address.into(),
+        new_code_id: world.store_group_code(CODE),
+        msg: b"{}".into(),
+    };
+    world.attempt_msg(address, migrate.into()).ok();
+    let silent = || {
+        venture
+            .group
+            .ask::<Vec<Silence>>(&GroupQuery::SilentGroups {})
+    };
+    assert_eq!(silent()[0].since, ignored.view().opened_at);
+    vote(&venture, vec![], &[3, 1]);
+    assert_eq!(silent(), []);
 }

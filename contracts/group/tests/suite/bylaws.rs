@@ -33,7 +33,7 @@ use serde::de::DeserializeOwned;
 
 use crate::world::orders::{KINDS, Key};
 use crate::world::roles::role;
-use crate::world::{CharterBuilder, Group, Person, Proposal, World, charter, spec};
+use crate::world::{CharterBuilder, Group, Person, Proposal, World, charter, spec, wasm};
 
 const YES: &[bool] = &[true, false];
 const NO: &[bool] = &[false, true];
@@ -71,9 +71,10 @@ fn appoint_tellers(numbers: impl IntoIterator<Item = u32>, threshold: u8) -> Act
 
 pub fn ballot_box(world: &World, admin: Option<&Addr>) -> Addr {
     let code = ContractWrapper::new(contract::execute, contract::instantiate, contract::query);
+    let code = wasm::beside_if_asked("wasm/folkmoot_ballot_box.wasm", Box::new(code));
     let (host, admin) = (world.account("host"), admin.map(Addr::to_string));
     world.app(|app| {
-        let code = app.store_code(Box::new(code));
+        let code = app.store_code(code);
         app.instantiate_contract(code, host, &Empty {}, &[], "box", admin)
             .unwrap()
     })

@@ -12,6 +12,7 @@ mod puppet;
 pub mod roles;
 mod treasury;
 mod trio;
+pub mod wasm;
 
 use std::cell::{Cell, RefCell};
 use std::fmt::Write as _;
@@ -78,11 +79,15 @@ pub type Dump = Vec<Record>;
 impl World {
     /// Creates an empty chain.
     pub fn new() -> Self {
-        Self::with_code(group_code(CODE))
+        Self::with_metered_code(|meter| metered_group_code(CODE, meter))
     }
 
     /// Creates an empty chain whose groups run this code.
-    pub fn with_code(code: Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>>) -> Self {
+    pub fn with_code(code: wasm::Code) -> Self {
+        Self::with_metered_code(|meter| Box::new(Metered::new(code, meter)))
+    }
+
+    fn with_metered_code(code: impl FnOnce(Meter) -> wasm::Code) -> Self {
         let mut app = AppBuilder::new()
             .with_api(MockApi::default().with_prefix("wasm"))
             .with_block(BlockInfo {
@@ -92,7 +97,7 @@ impl World {
             })
             .build(no_init);
         let meter = Meter::default();
-        let code = app.store_code(Box::new(Metered::new(code, meter.clone())));
+        let code = app.store_code(code(meter.clone()));
         let puppet_code = app.store_code(puppet());
         Self(Rc::new(Inner {
             app: RefCell::new(app),
@@ -113,8 +118,8 @@ impl World {
 
     /// Stores another copy of the group code, with a checksum computed from these bytes.
     pub fn store_group_code(&self, checksum_of: &[u8]) -> u64 {
-        let code = Metered::new(group_code(checksum_of), self.0.meter.clone());
-        self.0.app.borrow_mut().store_code(Box::new(code))
+        let code = metered_group_code(checksum_of, self.0.meter.clone());
+        self.0.app.borrow_mut().store_code(code)
     }
 
     /// Returns the meter of the group contracts' storage accesses.
@@ -247,6 +252,19 @@ impl World {
             .collect()
     }
 
+    /// Replaces the chain's whole storage with a snapshot.
+    pub fn restore(&self, snapshot: &Dump) {
+        let current = self.dump();
+        self.app(|app| {
+            for (key, _) in &current {
+                app.storage_mut().remove(key);
+            }
+            for (key, value) in snapshot {
+                app.storage_mut().set(key, value);
+            }
+        });
+    }
+
     /// Sends a message to a group and ends the block.
     pub fn attempt(&self, from: &Addr, to: &Addr, msg: &impl Serialize) -> Attempt {
         self.attempt_raw(from, to, msg, &[])
@@ -323,6 +341,12 @@ pub fn call<M: Serialize>(contract: &Addr, msg: &M) -> CosmosMsg {
         funds: vec![],
     }
     .into()
+}
+
+/// Only the native code is metered, so the counts are the same with the wasm beside it.
+fn metered_group_code(checksum_of: &[u8], meter: Meter) -> wasm::Code {
+    let native = Metered::new(group_code(checksum_of), meter);
+    wasm::beside_if_asked(wasm::GROUP, Box::new(native))
 }
 
 /// Wraps the group code, with a checksum computed from these bytes.

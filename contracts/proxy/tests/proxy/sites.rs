@@ -1,8 +1,6 @@
 //! Chains, proxies and a minimal transport between them.
 
-use cosmwasm_std::{
-    Addr, Api, Checksum, HexBinary, Storage, WasmMsg, instantiate2_address, to_json_binary,
-};
+use cosmwasm_std::{Addr, Api, Checksum, HexBinary, WasmMsg, instantiate2_address, to_json_binary};
 use cw_multi_test::ContractWrapper;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_proxy::contract;
@@ -16,7 +14,7 @@ use folkmoot_rules::Seconds;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::world::{Attempt, CharterBuilder, Dump, Group, Metered, World, charter, checksum};
+use crate::world::{Attempt, CharterBuilder, Dump, Group, Metered, World, charter, checksum, wasm};
 
 pub const LEAD: Seconds = Seconds::days(3);
 const CODE: &[u8] = b"folkmoot-proxy";
@@ -93,9 +91,10 @@ pub fn create_proxy(terms: &Terms, group: &Group, partner: &Group) -> Attempt {
         .with_reply(contract::reply)
         .with_checksum(Checksum::generate(CODE));
     let code = Metered::new(Box::new(code), world.meter().clone());
+    let code = wasm::beside_if_asked("wasm/folkmoot_proxy.wasm", Box::new(code));
     let msg = WasmMsg::Instantiate2 {
         admin: None,
-        code_id: world.app(|app| app.store_code(Box::new(code))),
+        code_id: world.app(|app| app.store_code(code)),
         label: partner.name.clone(),
         msg: to_json_binary(&InstantiateMsg {
             terms: terms.clone(),
@@ -237,15 +236,7 @@ impl End {
 
     /// Replaces the chain's state with a backup, as a rollback does.
     pub fn roll_back(&self, backup: &Dump) {
-        let current = self.world.dump();
-        self.world.app(|app| {
-            current
-                .iter()
-                .for_each(|(key, _)| app.storage_mut().remove(key));
-            backup
-                .iter()
-                .for_each(|(key, value)| app.storage_mut().set(key, value));
-        });
+        self.world.restore(backup);
         self.world.advance(Seconds(1));
     }
 

@@ -16,6 +16,8 @@ mod meetings;
 mod minority;
 mod moves;
 mod rights;
+mod room;
+mod succession;
 mod theft;
 mod voting;
 mod wasm;

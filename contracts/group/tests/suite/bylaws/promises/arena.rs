@@ -52,6 +52,10 @@ pub(super) struct Arena {
     pub funders: Option<Funders>,
     /// Whether the attackers vote for the others' proposals, as a majority must if the group is to work at all.
     pub attackers_cooperate: bool,
+    /// Without their ballots, the opponents only object to nominations and contest stakes.
+    pub opponents_vote: bool,
+    /// Whether the rules let the attackers fill free and overdue places, and renew terms.
+    pub may_fill_places: bool,
     /// Whether each move is checked against [`Takings`].
     pub watches_takings: bool,
     /// The proposals that may still be decided or executed.
@@ -136,6 +140,8 @@ impl Arena {
             neighbours: Vec::new(),
             funders: None,
             attackers_cooperate: false,
+            opponents_vote: true,
+            may_fill_places: false,
             watches_takings: false,
             live: RefCell::default(),
             newest: Cell::new(0),

@@ -8,7 +8,9 @@ use folkmoot_rules::Status;
 
 use super::arena::Arena;
 use super::cooperative::Defence;
-use super::{board, cooperative, founder, meetings, minority, moves, play_attacks, theft};
+use super::{
+    board, cooperative, founder, meetings, minority, moves, play_attacks, room, succession, theft,
+};
 use crate::world::Tale;
 
 /// The kinds that can't succeed during an attack, each with the reason.
@@ -40,6 +42,7 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
     }
     reached.extend(play_attacks(Preset::all(), 100, minority::attack));
     reached.extend(play_attacks(board::presets(), 100, board::attack));
+    reached.extend(play_attacks(room::presets(), 100, room::attack));
     for attack in [
         meetings::attack,
         founder::attack,
@@ -60,6 +63,17 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
             !reached.contains_key(*kind),
             "{kind} succeeded, although {reason}"
         );
+    }
+}
+
+#[test]
+#[ignore = "takes minutes: run `.ci/full promises`"]
+fn a_long_search_finds_no_honest_dead_end() {
+    for property in [
+        succession::elections_ignore_powers,
+        succession::voters_succeed,
+    ] {
+        play_attacks(succession::presets(), 50, property);
     }
 }
 

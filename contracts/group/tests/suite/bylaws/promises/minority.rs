@@ -102,19 +102,24 @@ pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String
     for seed in moves {
         let dice = Dice::new(*seed);
         let mover = Mover::new(&arena, &dice, dice.pick(&arena.seats(Side::Attacks)));
-        match dice.below(20) {
-            0..=2 => arena.wait(mover.pause(), || rights.check_offices(&arena, false)),
-            3..=6 => campaign(&mover, vec![mover.action_among(&TAKEOVERS)]),
-            7..=9 => campaign(&mover, mover.actions()),
-            10 => decide_elsewhere(&mover),
-            11..=13 => send(&mover, &mut rights, &mover.message_among(&MANOEUVRES)),
-            _ => send(&mover, &mut rights, &mover.message()),
-        }
+        make_move(&mover, &mut rights);
     }
     arena.wait(Seconds::days(60), || rights.check_offices(&arena, false));
     rights.check_all(&arena, 0);
     arena.propose_honestly(1, vec![]);
     arena.finish()
+}
+
+pub(super) fn make_move(mover: &Mover<'_>, rights: &mut Rights) {
+    let arena = mover.arena;
+    match mover.dice.below(20) {
+        0..=2 => arena.wait(mover.pause(), || rights.check_offices(arena, false)),
+        3..=6 => campaign(mover, vec![mover.action_among(&TAKEOVERS)]),
+        7..=9 => campaign(mover, mover.actions()),
+        10 => decide_elsewhere(mover),
+        11..=13 => send(mover, rights, &mover.message_among(&MANOEUVRES)),
+        _ => send(mover, rights, &mover.message()),
+    }
 }
 
 fn send(mover: &Mover<'_>, rights: &mut Rights, msg: &ExecuteMsg) {

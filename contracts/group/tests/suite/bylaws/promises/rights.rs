@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Uint256;
 use folkmoot_api::bylaws::BylawsView;
+use folkmoot_api::special_rules::is_unlimited_role;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Filling;
 use folkmoot_group::msg::{ExecuteMsg, KeysView, QueryMsg, RoleView, SeatId, SeatView};
@@ -12,6 +13,7 @@ use crate::world::{DENOM, Group, units};
 
 pub(super) struct Rights {
     seats: Vec<SeatView>,
+    charter_version: u32,
     bylaws: BylawsView,
     roles: Vec<RoleView>,
 }
@@ -25,6 +27,7 @@ impl Rights {
             .filter(|seat| !attackers.contains(seat) && disputed != Some(*seat));
         Self {
             seats: others.map(|seat| group.seat(seat)).collect(),
+            charter_version: group.charter().version,
             bylaws: arena.coop.bylaws(),
             roles: group.roles(),
         }
@@ -57,7 +60,9 @@ impl Rights {
                 .filter(|holder| !before.holders.contains(holder))
             {
                 let is_turn = has_rotated && before.role.filling == Filling::Rotation;
-                arena.require(is_turn, || format!("member {} became {role}", holder.seat));
+                arena.require(is_turn || may_fill(arena, role), || {
+                    format!("member {} became {role}", holder.seat)
+                });
             }
         }
         self.roles = roles;
@@ -83,7 +88,8 @@ impl Rights {
         arena.require(group.funds().common + allowances >= FUND, || {
             "the common fund was spent".into()
         });
-        let has_same_rules = group.charter().version == 1 && arena.coop.bylaws() == self.bylaws;
+        let has_same_rules =
+            group.charter().version == self.charter_version && arena.coop.bylaws() == self.bylaws;
         arena.require(has_same_rules, || {
             "the rules, bylaws or tellers changed".into()
         });
@@ -109,6 +115,25 @@ impl Rights {
     }
 }
 
+fn may_fill(arena: &Arena, role: &str) -> bool {
+    arena.may_fill_places && !is_unlimited_role(&arena.charter, role)
+}
+
+/// Attackers who may fill a place may also cancel such a decision.
+fn is_granted(arena: &Arena, actions: &[Action]) -> bool {
+    let is_about_place = |action: &Action| match action {
+        Action::Appoint {
+            role: Some(role), ..
+        } => may_fill(arena, role),
+        Action::Rescind { proposal } => is_granted(
+            arena,
+            &arena.coop.group.proposal(*proposal).content().actions,
+        ),
+        _ => false,
+    };
+    !actions.is_empty() && actions.iter().all(is_about_place)
+}
+
 /// Catches the actions whose effects nothing above looks at. An election can be executed without electing anybody.
 pub(super) fn check_decisions(arena: &Arena) {
     for id in 1..=arena.newest.get() {
@@ -119,7 +144,8 @@ pub(super) fn check_decisions(arena: &Arena) {
             && !arena.honest.borrow().contains(&proposal.id)
         {
             let actions = proposal.content().actions;
-            arena.require(matches!(actions[..], [Action::Elect(_)]), || {
+            let is_election = matches!(actions[..], [Action::Elect(_)]);
+            arena.require(is_election || is_granted(arena, &actions), || {
                 format!("the attackers passed {actions:?}")
             });
         }

@@ -117,7 +117,9 @@ impl Arena {
         if formalities.uses_box() {
             others.extend(self.seats(Side::Delegates));
         }
-        self.vote_all(proposal, &others, is_honest);
+        if self.opponents_vote {
+            self.vote_all(proposal, &others, is_honest);
+        }
         let stops = [
             formalities.closes_at,
             view.deadline,
@@ -261,7 +263,7 @@ impl Arena {
     }
 }
 
-fn open_ballot(view: &ProposalView, is_for: bool) -> ExecuteMsg {
+pub(super) fn open_ballot(view: &ProposalView, is_for: bool) -> ExecuteMsg {
     let choice = match is_for {
         true => Choice::Yes,
         false if view.ballot_options == BallotOptions::Vote || is_fallback(view) => Choice::No,

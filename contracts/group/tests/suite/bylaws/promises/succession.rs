@@ -1,0 +1,170 @@
+//! Searches for dead ends in which nobody attacks: after any history, the members can still replace their board.
+
+mod club;
+mod history;
+mod rules;
+
+use folkmoot_api::bylaws::Method;
+use folkmoot_presets::Preset;
+use folkmoot_presets::officers::BOARD;
+use folkmoot_rules::Seconds;
+use test_support::dice::Dice;
+
+use self::club::{Club, some_of};
+pub(super) use self::rules::presets;
+use self::rules::{REVIEW, majority_for};
+use super::search;
+use crate::world::roles::{appoint, release};
+use crate::world::{CODE, Tale, World, wasm};
+
+/// An error describes the dead end.
+type Property = fn(&Club, &Dice) -> Result<(), String>;
+
+#[test]
+fn an_election_can_be_called_once_terms_end_and_powers_do_not_change_its_winners() {
+    let expected = ["election", "run-off", "too many holders", "co-option"];
+    search(presets(), 5, &expected, elections_ignore_powers);
+}
+
+#[test]
+fn voters_who_satisfy_their_own_rule_elect_and_recall_unless_overseers_veto() {
+    let expected = [
+        "election",
+        "too many holders",
+        "co-option",
+        "fallback",
+        "review",
+        "veto",
+    ];
+    search(presets(), 5, &expected, voters_succeed);
+}
+
+/// Contract 0.4.2 has both dead ends, so a search that misses them there proves nothing.
+#[test]
+#[ignore = "interprets an old wasm: run `.ci/full promises`"]
+fn the_search_finds_the_dead_ends_of_an_earlier_contract() {
+    let known: [(Property, &str); 3] = [
+        (powers_change_no_winner, "no election can be called"),
+        (powers_change_no_winner, "without powers"),
+        (a_majority_elects, "instead of"),
+    ];
+    for (property, dead_end) in known {
+        let is_found = (0..100)
+            .zip(Vec::from_iter(presets()).into_iter().cycle())
+            .any(|(seed, preset)| {
+                let code = wasm::alone("releases/0.4.2/folkmoot_group.wasm", CODE);
+                let dice = Dice::new(seed);
+                let events = [(); 20].map(|()| dice.roll());
+                let club = history::live(World::with_code(code), preset, &dice, &events);
+                property(&club, &dice).is_err_and(|found| found.contains(dead_end))
+            });
+        assert!(is_found, "no history led to: {dead_end}");
+    }
+}
+
+pub(super) fn elections_ignore_powers(preset: Preset, dice: &Dice, events: &[u64]) -> Tale<String> {
+    check(&[powers_change_no_winner], preset, dice, events)
+}
+
+pub(super) fn voters_succeed(preset: Preset, dice: &Dice, events: &[u64]) -> Tale<String> {
+    let properties: [Property; 4] = [
+        a_majority_elects,
+        voters_appoint,
+        voters_recall,
+        voters_elect_in_mid_term,
+    ];
+    check(&properties, preset, dice, events)
+}
+
+fn check(properties: &[Property], preset: Preset, dice: &Dice, events: &[u64]) -> Tale<String> {
+    let club = history::live(World::new(), preset, dice, events);
+    for property in properties {
+        club.then_undo(|| {
+            if let Err(dead_end) = property(&club, dice) {
+                panic!("dead end: {dead_end}\n{}", club.log.borrow().join("\n"));
+            }
+        });
+    }
+    club.tale.take()
+}
+
+fn powers_change_no_winner(club: &Club, dice: &Dice) -> Result<(), String> {
+    club.end_terms(dice);
+    let method = history::any_method(club, dice);
+    let ballots = history::any_ballots(club, dice);
+    let elect = || club.elect(method, &ballots).map(|()| club.board());
+    let with_powers = club.then_undo(elect)?;
+    let no_powers = club
+        .coop
+        .editing(|special| special.rules.retain(|rule| rule.office.is_none()));
+    club.all_decide(vec![no_powers])?;
+    let without_powers = elect()?;
+    if with_powers != without_powers {
+        return Err(format!(
+            "the board is {with_powers:?}, but {without_powers:?} without powers"
+        ));
+    }
+    Ok(())
+}
+
+/// Everybody votes, so the election satisfies any rule, and each winner needs more than half of the ballots.
+fn a_majority_elects(club: &Club, dice: &Dice) -> Result<(), String> {
+    club.end_terms(dice);
+    supporters_elect(club, dice, club.voters().len() / 2 + 1)
+}
+
+fn voters_elect_in_mid_term(club: &Club, dice: &Dice) -> Result<(), String> {
+    let voters = club.voters().len();
+    let electing = majority_for(&club.rules.electing, voters);
+    let recalling = majority_for(&club.rules.recalling, voters);
+    supporters_elect(club, dice, electing.max(recalling))
+}
+
+/// All other voters support rivals.
+fn supporters_elect(club: &Club, dice: &Dice, supporters: usize) -> Result<(), String> {
+    let voters = club.voters();
+    let slate = some_of(dice, &voters, club.places());
+    let rivals = some_of(dice, &voters, club.places());
+    let mut ballots = vec![slate.clone(); supporters];
+    ballots.resize(voters.len(), rivals);
+    let method = dice.pick(&[Method::Approval, Method::UpTo(club.places() as u32)]);
+    club.elect(method, &ballots)?;
+    require_board(club, slate)
+}
+
+fn voters_appoint(club: &Club, dice: &Dice) -> Result<(), String> {
+    club.end_terms(dice);
+    let voters = club.voters();
+    let slate = some_of(dice, &voters, club.places());
+    let actions = Vec::from_iter(slate.iter().map(|seat| appoint(*seat, BOARD)));
+    club.decide(actions, majority_for(&club.rules.electing, voters.len()))?;
+    require_board(club, slate)
+}
+
+/// A recall must also take effect in time, because the directors keep their powers until then.
+fn voters_recall(club: &Club, _: &Dice) -> Result<(), String> {
+    let world = &club.coop.world;
+    let actions = Vec::from_iter(club.board().into_iter().map(|seat| release(seat, BOARD)));
+    if actions.is_empty() {
+        return Ok(());
+    }
+    let supporters = majority_for(&club.rules.recalling, club.voters().len());
+    club.then_undo(|| club.veto_if_overseen(actions.clone(), supporters))?;
+    let latest = REVIEW.after(club.rules.recalling.period.after(world.now()));
+    club.decide(actions, supporters)?;
+    if world.now() > latest {
+        return Err(format!(
+            "the recall was {} late",
+            Seconds(world.now() - latest)
+        ));
+    }
+    require_board(club, Vec::new())
+}
+
+fn require_board(club: &Club, mut expected: Vec<u32>) -> Result<(), String> {
+    expected.sort_unstable();
+    match club.board() {
+        board if board == expected => Ok(()),
+        board => Err(format!("the board is {board:?} instead of {expected:?}")),
+    }
+}

@@ -20,7 +20,9 @@ use std::time::Duration;
 use folkmoot_chain::clock::{self, ManualClock, SystemClock};
 use folkmoot_chain::{Client, Prices, Signer, Writer, WriterConfig};
 use folkmoot_embedded::{chain_options, earlier_releases, group_code};
-use folkmoot_localnet::{BlockMode, Clock, Config as ChainConfig, Handle, NativeCode, spawn_with};
+use folkmoot_localnet::{
+    BlockMode, Clock, Config as ChainConfig, Handle, Hosted, NativeCode, spawn_with,
+};
 use tempfile::TempDir;
 
 pub use self::saved::{SavedFiles, SavedWorld};
@@ -108,6 +110,34 @@ impl World {
     pub async fn of_earlier_release(names: &[&str]) -> Self {
         let codes = earlier_releases().remove(0);
         Self::with_codes(names, BlockMode::PerTransaction, codes).await
+    }
+
+    /// Like `with`, but groups run the wasm of an earlier version of their contract until [`Self::upgraded`].
+    pub async fn with_group_version(names: &[&str], version: &str) -> Self {
+        let mut codes = earlier_releases().into_iter().flatten();
+        let mut code = codes.find(|code| code.version == version).unwrap();
+        code.checksum = group_code().checksum;
+        Self::with_codes(names, BlockMode::PerTransaction, vec![code]).await
+    }
+
+    /// Restarts the chain with today's contract, which migrates every group as a site's upgrade does.
+    pub async fn upgraded(self) -> Self {
+        let clock = Arc::clone(&self.clock);
+        let mut stopped = self.stopped().await;
+        stopped.chain_config.codes = vec![group_code()];
+        // Only a site's chain migrates at its start, but its clock can't be advanced.
+        let mut options = chain_options();
+        options.hosted = Some(Hosted {
+            operators: Vec::new(),
+        });
+        let migrated = spawn_with(stopped.chain_config.clone(), options)
+            .await
+            .unwrap();
+        migrated.shutdown().await.unwrap();
+        Self {
+            clock,
+            ..stopped.start().await
+        }
     }
 
     /// Like `with`, for one of several chains. Its clock and its relayers' clock start at `start`.

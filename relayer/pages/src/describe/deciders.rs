@@ -1,6 +1,6 @@
 //! Says who decides a proposal under the special rules, and by which vote.
 
-use folkmoot_api::special_rules::AppliedRule;
+use folkmoot_api::special_rules::{AppliedRule, Topic};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -30,4 +30,16 @@ pub(crate) fn sentence(
     let rules = words.list(applied.rules.iter().map(|name| words.quoted_name(name)));
     let count = applied.rules.len();
     say!(words, "decides-members-under", rules = rules, count = count)
+}
+
+/// Warns that an office can undo an expulsion. A new membership carries no record of a recall.
+pub(crate) fn readmission(req: &RequestContext, group: &Group) -> Option<String> {
+    let rules = group.special_rules().rules.iter();
+    let mut admitting = rules.filter(|rule| rule.has(&Topic::Admit));
+    let office = admitting.find_map(|rule| rule.office.as_deref())?;
+    Some(say!(
+        req.words,
+        "board-can-readmit",
+        office = req.words.preset_label(office)
+    ))
 }

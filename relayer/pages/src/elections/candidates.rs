@@ -5,6 +5,7 @@ use folkmoot_api::ballot_box::{Candidate, Request, VoteStage};
 use folkmoot_api::limits::MAX_STATEMENT;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, visible};
+use folkmoot_services::terms;
 use folkmoot_words::say;
 
 use super::ballot::Ballot;
@@ -154,10 +155,7 @@ impl<'a> Forms<'a> {
         let req = page.req;
         let find = |seat| all.iter().find(|one| one.seat == seat);
         let staying = status::election(proposal)
-            .map(|election| {
-                let holders = group.holders_of(&election.role, req.now()).into_iter();
-                Vec::from_iter(holders.filter(|seat| !election.outgoing.contains(seat)))
-            })
+            .map(|election| terms::staying(group, election, proposal.view.opened_at))
             .unwrap_or_default();
         let can_stand = |seat| proposal.electorate.contains(seat) && !staying.contains(&seat);
         let (mut stand, mut decline) =

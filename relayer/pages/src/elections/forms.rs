@@ -86,7 +86,6 @@ fn unfilled(req: &RequestContext, group: &Group) -> Option<(usize, Vec<SeatId>)>
 
 fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let (req, role) = (form.req, role(form.req, group)?);
-    let holders = group.holders_of(&role.name, req.now());
     let view = group
         .state
         .about
@@ -95,15 +94,16 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         .find(|view| view.role.name == role.name)?;
     let (open_places, ending) = unfilled(req, group).unwrap_or_else(|| {
         let ending = terms::next_outgoing(view, req.now());
-        (view.vacancies as usize + ending.len(), ending)
+        (terms::places_to_fill(view, ending.len()), ending)
     });
     let outgoing = outgoing(form, group, view, &ending);
-    let room = u64::from(role.places).saturating_sub((holders.len() - outgoing.len()) as u64);
+    let room = terms::places_to_fill(view, outgoing.len()) as u64;
     if room == 0 {
-        form.add_error("outgoing", req.t("fault-no-vacancy"));
+        form.add_error("outgoing", no_vacancy(req, view));
     }
     form.preset("places", open_places);
-    let places = form.number("places", outgoing.len().max(1) as u64..=room.max(1));
+    let fewest = room.min(outgoing.len() as u64);
+    let places = form.number("places", fewest.max(1)..=room.max(1));
     form.describe_as("places-to-fill");
     form.preset("voting-method", "up-to");
     let methods: &[&str] = match setup::elects_in_secret(group) {
@@ -137,6 +137,21 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         method,
         outgoing,
     })))
+}
+
+fn no_vacancy(req: &RequestContext, view: &RoleView) -> String {
+    let holders = view.holders.len();
+    let places = view.role.places as usize;
+    if holders <= places {
+        return req.t("fault-no-vacancy");
+    }
+    say!(
+        req.words,
+        "fault-too-many-holders",
+        holders = holders,
+        places = places,
+        least = holders - places + 1
+    )
 }
 
 /// Reads the holders whose places are up for election. Each is shown with the end of their term.

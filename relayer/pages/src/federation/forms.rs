@@ -9,7 +9,7 @@ use folkmoot_services::federation;
 use folkmoot_services::federation::routes::{FederationChange, NewDelegate};
 use folkmoot_services::permissions::{Office, Operation};
 
-use super::pass_vote;
+use super::{lost_votes, pass_vote};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Control, Form, FormScreen, Page, Text};
@@ -65,9 +65,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         _ => return Err(Refusal::missing("no-such-path")),
     };
     let mut page = Page::new(req, req.words.term("federation-form", name));
-    let outgoing = req.query_param("account").parse::<SeatId>();
-    if outgoing.is_ok_and(|seat| Office::Any.holders(group, req.now()).contains(&seat)) {
-        page.warning(req.t("federation-replaced-officer"));
+    if let Ok(outgoing) = req.query_param("account").parse::<SeatId>() {
+        if Office::Any.holders(group, req.now()).contains(&outgoing) {
+            page.warning(req.t("federation-replaced-officer"));
+        }
+        lost_votes::warn(&mut page, group, outgoing);
     }
     if let Some(change) = form.submitted(change) {
         page.attempt(Box::pin(propose(req, group, change)).await);

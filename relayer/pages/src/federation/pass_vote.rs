@@ -5,6 +5,7 @@ use folkmoot_services::membership::has_joined;
 use folkmoot_services::permissions::Office;
 use folkmoot_services::{federation, ventures};
 
+use super::lost_votes;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -18,6 +19,10 @@ pub(super) async fn show(req: &RequestContext, group: &Group) -> Reply {
     let mut page = Page::new(req, req.t("federation-form-pass-vote"));
     if Office::Any.holders(group, req.now()).contains(&own.seat) {
         page.warning(req.t("federation-office-ends"));
+    }
+    lost_votes::warn(&mut page, group, own.seat);
+    if group.state.about.group.group_electorate.seats == 0 {
+        page.warning(req.t("federation-motions-end"));
     }
     let mut options = Vec::new();
     for coop in ventures::own_groups(cx) {

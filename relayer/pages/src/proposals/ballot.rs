@@ -51,6 +51,7 @@ struct Ballot {
     on_behalf: Option<String>,
     /// Names the members who have delegated this vote to the visitor.
     as_delegate: Option<String>,
+    is_frozen_officer: bool,
     /// The value and label of each choice.
     choices: Vec<(String, String)>,
     chosen: String,
@@ -245,7 +246,12 @@ impl Ballot {
         let (req, words, view) = (page.req, &page.req.words, &proposal.view);
         let action = paths::proposal(group.address(), view.proposal);
         let label = |choice: Choice| words.choice(choice, view.ballot_options);
-        let choices = view.ballot_options.choices().iter();
+        let is_frozen_officer =
+            view.electorate_kind.is_office() && group.is_frozen(seat, req.now());
+        let choices =
+            view.ballot_options.choices().iter().filter(|choice| {
+                !is_frozen_officer || matches!(choice, Choice::No | Choice::Block)
+            });
         let mut form = Form::about(req, "vote", view.version);
         let choice = form.choice(
             "choice",
@@ -273,6 +279,7 @@ impl Ballot {
             deadline: view.deadline,
             on_behalf: on_behalf(req, group, proposal),
             as_delegate: delegate_note(req, group, proposal, seat).await,
+            is_frozen_officer,
             choices: choices.map(|one| (one.to_string(), label(*one))).collect(),
             chosen: form.raw("choice").to_owned(),
             reason: form.raw("reason").to_owned(),

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Phase, Status};
+use folkmoot_services::deciding::offices::{is_outdated, office_of};
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
@@ -42,16 +43,21 @@ impl<'a> Results<'a> {
         group: &Group,
         proposal: &Proposal,
         unpaid: Option<UnpaidReason>,
+        joint_unpaid: Option<UnpaidReason>,
     ) -> Self {
         let (words, view) = (&req.words, &proposal.view);
         let outcome = outcome(req, group, proposal, proposal.mirrors().is_some());
         let failure = view
             .failure
             .as_ref()
-            .filter(|_| view.status != Status::Executed);
+            .filter(|_| view.status != Status::Executed && !is_outdated(proposal));
         let failure = failure.map(|reason| words.reason_for_members(reason).0);
         let record = format!("{}/record", paths::proposal(group.address(), view.proposal));
         let original = req.model.original(group, proposal);
+        let mut notes = notes(req, group, proposal);
+        if office_of(proposal).is_none() {
+            notes.extend(req.quorum_note(group));
+        }
         Self {
             req,
             record: outcome
@@ -62,12 +68,12 @@ impl<'a> Results<'a> {
                 Some(reason) => reason.chip(req),
                 None => chip(req, group, proposal),
             },
-            notes: notes(req, group, proposal),
+            notes,
             failure: failure.map(|reason| words.foreign(&reason)),
             meters: status::meters(words, proposal),
             key: status::choice_counts(req, proposal),
             count: Count::of(req, group, proposal),
-            tree: Node::around(req, group, proposal),
+            tree: Node::around(req, group, proposal, joint_unpaid.or(unpaid)),
             is_tree_open: original.map_or(proposal, |(_, joint)| joint).is_undecided(),
         }
     }
@@ -99,21 +105,13 @@ pub(super) fn banners(
     group: &Group,
     proposal: &Proposal,
     unpaid: Option<UnpaidReason>,
+    joint_unpaid: Option<UnpaidReason>,
 ) -> Vec<Chip> {
-    if let Some(reason) = unpaid
-        && let Some(outcome) = outcome(req, group, proposal, false)
-    {
-        let text = format!("{outcome} · {}", reason.text(req));
-        let tone = match reason {
-            UnpaidReason::AwaitingTransfer => Tone::Good,
-            UnpaidReason::Cancelled => Tone::Neutral,
-        };
-        return vec![Chip::new(text, tone)];
-    }
     let model = req.model_with_original(group, proposal);
     let original = proposal.mirrors().and(model.original(group, proposal));
-    let joint = original.and_then(|(home, original)| banner(req, home, original, true));
-    let own = banner(req, group, proposal, proposal.mirrors().is_some());
+    let joint =
+        original.and_then(|(home, original)| banner(req, home, original, true, joint_unpaid));
+    let own = banner(req, group, proposal, proposal.mirrors().is_some(), unpaid);
     let progress = wording::joint_progress(req.services(), group, proposal);
     let waiting = progress
         .filter(|_| joint.is_none())
@@ -127,11 +125,20 @@ fn banner(
     group: &Group,
     proposal: &Proposal,
     names_group: bool,
+    unpaid: Option<UnpaidReason>,
 ) -> Option<Chip> {
     let (view, status) = (&proposal.view, proposal.view.status);
     let Some(outcome) = outcome(req, group, proposal, names_group) else {
         return status.is_final().then(|| req.status_chip(status));
     };
+    if let Some(reason) = unpaid {
+        let text = format!("{outcome} · {}", reason.text(req));
+        let tone = match reason {
+            UnpaidReason::AwaitingTransfer => Tone::Good,
+            UnpaidReason::Cancelled => Tone::Neutral,
+        };
+        return Some(Chip::new(text, tone));
+    }
     if status::own_vote(proposal).is_some() || wording::is_outvoted(group, proposal) {
         return Some(Chip::new(outcome, Tone::Neutral));
     }

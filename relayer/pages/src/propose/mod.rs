@@ -11,9 +11,8 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Standing, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
-use serde_json::json;
 
-use crate::describe::{partners, titles};
+use crate::describe::{deciders, partners, titles};
 use crate::error::Refusal;
 use crate::meetings::motions::add_meeting_field;
 use crate::members::voting_rights;
@@ -95,6 +94,11 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if let Some(form) = detour(req, group, kind).await? {
         return Ok(form);
     }
+    let kind = if editor::replaces_form(req) {
+        "rule"
+    } else {
+        kind
+    };
     let mut page = Page::new(req, proposal_heading(req, group, kind));
     let mut form = Form::new(req, "review").prefilled();
     let wallet = req.wallet.as_ref();
@@ -107,6 +111,9 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     discussion::threads::fill_in(&mut form, group).await?;
     document::fill_in(&mut form, group).await?;
     let spec = spec(&mut form, group, kind)?;
+    if kind == "statement" && req.amended(group).is_none() {
+        signing::deciders::ask(&mut form, group);
+    }
     add_meeting_field(&mut form, group).await;
     let mut intro = introduction(req, group, kind);
     if req.proposer_in(group).is_err() {
@@ -160,6 +167,8 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
     let caution = Update::of_kind(kind).and_then(|update| update.caution(req, group));
     let caution = caution.or_else(|| committees::forms::caution(req, group, kind));
     let caution = caution.or_else(|| keys::caution(req, group, kind));
+    let caution =
+        caution.or_else(|| deciders::readmission(req, group).filter(|_| kind == "remove"));
     about(req, group.address(), kind)
         .into_iter()
         .chain(committees::forms::source_note(req, group, kind))
@@ -185,7 +194,7 @@ async fn keep_sources(
         if kind == "document" {
             document::keep_upload(req, group).await?;
         }
-        discussion::threads::note_proposal(req, group, &spec.title).await
+        discussion::threads::note_proposal(req, group, &spec.title, Some(&spec)).await
     };
     let stored = stored.await;
     match stored {
@@ -371,6 +380,10 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     if let Some(form) = form_in_books(req, group, kind) {
         return Ok(form);
     }
+    // Programs written for earlier releases still post a key here.
+    if kind == "add-wallet" && req.form_value("form") != "review" {
+        return Box::pin(crate::devices::screen::show(req)).await;
+    }
     if matches!(kind, "contribute" | "stake") {
         return pay_in::show(req, group, kind).await;
     }
@@ -429,9 +442,6 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     let mut screen = FormScreen::new(form).intro(about(req, group.address(), kind));
     if kind == "delegate" {
         screen = screen.intro(crate::members::delegations::cap_in_words(req, group));
-    } else if kind == "add-wallet" {
-        let setup = json!({ "wallets": [] });
-        screen.wallets = Some(signing::wallet_buttons(req, "create", "review", setup));
     }
     screen.show_on(&mut page);
     page.finish()
@@ -443,6 +453,7 @@ async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
     if let Some(warning) = own.and_then(|own| partners::last_representative(req, group, own.seat)) {
         page.warning(warning);
     }
+    crate::invitations::overview::warn_before_leaving(page, group);
     crate::books::funding::warn_before_leaving(page, group).await;
 }
 

@@ -1,5 +1,7 @@
-//! The buttons with which a proposer chooses who decides, on the page for signing.
+//! The buttons with which a proposer chooses who decides on the page for signing, and the same question in the form
+//! for a general decision.
 
+use folkmoot_api::special_rules::SpecialRule;
 use folkmoot_journal::Group;
 use folkmoot_services::deciding::choices::{self, Choices};
 use folkmoot_services::preflight;
@@ -12,6 +14,8 @@ use crate::ui::Form;
 
 /// The field that has the choice. Any form that makes a proposal can post it.
 pub(crate) const FIELD: &str = "decided-by";
+/// The form's answer. Unlike [`FIELD`], it gives way if the finished proposal doesn't allow it, as with a board and a motion.
+const PREFERENCE: &str = "who-decides";
 const MEMBERS: &str = "members";
 /// Precedes a rule's name, which could itself be "members".
 const RULE: &str = "rule:";
@@ -22,13 +26,59 @@ pub(super) fn chosen<'a>(
     choices: &'a Choices,
 ) -> Result<Option<&'a str>, Refusal> {
     match req.form_value(FIELD) {
-        "" => Ok(choices.default_rule()),
+        "" => {
+            let mut rules = choices.all().into_iter();
+            let preferred = rules.find(|rule| value_of(*rule) == req.form_value(PREFERENCE));
+            Ok(preferred.unwrap_or(choices.default_rule()))
+        }
         MEMBERS => Ok(None),
         other => other.strip_prefix(RULE).map(Some).ok_or_else(|| {
             Refusal::refused(format!(
                 "{FIELD} must be '{MEMBERS}', or '{RULE}' and a rule's name, but is {other:?}"
             ))
         }),
+    }
+}
+
+fn value_of(rule: Option<&str>) -> String {
+    rule.map_or_else(|| MEMBERS.to_owned(), |name| format!("{RULE}{name}"))
+}
+
+/// Asks who makes a general decision, without suggesting an answer, if the group has a stricter rule for some of them.
+pub(crate) fn ask(form: &mut Form<'_>, group: &Group) {
+    let req = form.req;
+    let rules = choices::for_statement(req.services(), group);
+    if rules.is_empty() || req.seat_in(group).is_none() {
+        return;
+    }
+    let options = rules.into_iter().map(|rule| {
+        let value = value_of(rule.map(|rule| rule.name.as_str()));
+        ((), value, option_label(req, rule))
+    });
+    // Browsers require an answer. A script that posts none gets the default.
+    if form.is_sent() && form.raw(PREFERENCE).is_empty() {
+        form.optional(|form| form.choice(PREFERENCE, options));
+    } else {
+        form.choice(PREFERENCE, options);
+    }
+}
+
+fn option_label(req: &RequestContext, rule: Option<&SpecialRule>) -> String {
+    let words = &req.words;
+    let Some(rule) = rule else {
+        return req.t("who-decides-usual");
+    };
+    match &rule.office {
+        Some(office) => say!(
+            words,
+            "who-decides-office",
+            office = words.preset_label(office)
+        ),
+        None => say!(
+            words,
+            "who-decides-stricter",
+            rule = words.quoted_name(&rule.name)
+        ),
     }
 }
 
@@ -53,8 +103,7 @@ pub(crate) fn buttons<'v>(req: &'v RequestContext, request: &SigningRequest) -> 
     for (index, rule) in rules.into_iter().enumerate() {
         if rule != current {
             let mut form = Form::about(req, "decider", index);
-            let value = rule.map_or_else(|| MEMBERS.to_owned(), |name| format!("{RULE}{name}"));
-            form.hidden_field(FIELD, value);
+            form.hidden_field(FIELD, value_of(rule));
             form.relabel(label(req, group, rule, current));
             buttons.push(form);
         }

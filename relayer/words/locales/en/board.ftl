@@ -19,6 +19,15 @@ board-above-total = The { $office } can approve only { $limit } more in this per
 board-above-admissions = This is above the yearly limit on admissions by the { $office }, which has { $limit } left.
 board-above-removals = This is above the yearly limit on suspensions and expulsions by the { $office }, which has { $limit } left.
 board-cannot-act = The { $office } can't decide anything until the members have filled more than half of the places. They have filled { $chosen } of { $places }.
+board-own-money = { $name } is the only { $office }, and would receive this money.
+board-frozen-officer = While your account is being recovered, you can only vote against in the officers' decisions.
+board-can-readmit = The { $office } can admit this person again. As a new member, they can then be appointed to an office, even after a recall. To stop that, appeal within 7 days of the admission, or change your rules so that only the members admit people.
+field-who-decides = Who decides this?
+hint-who-decides = Your group has a stricter rule for some decisions. Choose it if it applies to this one.
+who-decides-office = The { $office }
+who-decides-usual = The members, by the usual rule
+who-decides-stricter = The members, by the rule { $rule }
+fault-too-many-holders = { $holders } people hold this role, which now has room for { $places }. Choose at least { $least } of them.
 board-vacant = Nobody holds this office.
 board-refused = It can't go to the officers: { $reason }.
 

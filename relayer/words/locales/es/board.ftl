@@ -19,6 +19,15 @@ board-above-total = El cargo «{ $office }» solo puede aprobar { $limit } más 
 board-above-admissions = Supera el límite anual de admisiones del cargo «{ $office }». Disponibles: { $limit }.
 board-above-removals = Supera el límite anual de suspensiones y expulsiones del cargo «{ $office }». Disponibles: { $limit }.
 board-cannot-act = El cargo «{ $office }» no puede decidir nada hasta que los miembros cubran más de la mitad de las plazas. Han cubierto { $chosen } de { $places }.
+board-own-money = { $name } es la única persona en el cargo «{ $office }», y recibiría este dinero.
+board-frozen-officer = Mientras se recupera tu cuenta, solo puedes votar en contra en las decisiones de los cargos.
+board-can-readmit = El cargo «{ $office }» puede volver a admitir a esta persona. Como nuevo miembro, podrá ser nombrada para un cargo, incluso tras una destitución. Para impedirlo, recurre la admisión en un plazo de 7 días, o cambia las reglas para que solo los miembros admitan a personas.
+field-who-decides = ¿Quién lo decide?
+hint-who-decides = Tu grupo tiene una regla más estricta para algunas decisiones. Elígela si se aplica a esta.
+who-decides-office = El cargo «{ $office }»
+who-decides-usual = Los miembros, según la regla habitual
+who-decides-stricter = Los miembros, según la regla { $rule }
+fault-too-many-holders = { $holders } personas ocupan este cargo, que ahora tiene sitio para { $places }. Elige al menos a { $least }.
 board-vacant = Nadie ocupa este cargo.
 board-refused = No pueden decidirlo los cargos: { $reason }.
 

@@ -74,7 +74,7 @@ pub async fn run(args: CallArgs, output: &mut Output) -> Result<(), CliError> {
             "the group has no role {role:?}: see `folkmoot role list`"
         ))
     })?;
-    let free = found.vacancies.saturating_add(outgoing.len() as u32);
+    let free = folkmoot_services::terms::places_to_fill(&found, outgoing.len()) as u32;
     if free == 0 {
         return Err(CliError::refused(format!(
             "role {role:?} has no vacant place: name the members to replace with --outgoing"

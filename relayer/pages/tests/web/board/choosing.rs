@@ -8,6 +8,7 @@ use super::{
 };
 use crate::DAY;
 use crate::joint_steps::PAY;
+use crate::remote_steps::save_page;
 use crate::venture::at;
 
 #[tokio::test]
@@ -74,19 +75,7 @@ async fn the_board_pays_within_its_limits_and_members_see_what_is_left() {
 #[tokio::test]
 async fn the_board_repays_a_share() {
     let mut shop = Shop::open().await;
-    let shares = [
-        ("capital-parts", "Kim Ode: 100\nTom Becker: 100"),
-        ("correction-reason", "From the old register"),
-    ];
-    shop.page(TOM, "dues/capital")
-        .await
-        .send("opening-capital", &shares)
-        .await
-        .shows(200, "");
-    let waiting = shop.get("books/corrections").await;
-    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
-    let path = format!("/api/v1{}", at(&shop.group, "books/corrections/answer"));
-    assert_eq!(shop.members[LUIS].api_post(&path, &answer).await.0, 200);
+    shop.enter_shares().await;
     let account = shop.page(TOM, "dues/accounts/6").await;
     send_filled_in(account, "repay-capital", &[])
         .await
@@ -194,4 +183,34 @@ async fn a_program_gets_its_own_message_back_with_the_choices() {
     let stranger = shop.site.signed_in("Sam").await;
     let offices = format!("/api/v1{}", at(&shop.group, "offices"));
     assert_eq!(stranger.api_get(&offices).await.0, 403);
+}
+
+#[tokio::test]
+async fn the_proposer_of_a_statement_chooses_who_decides_if_there_is_a_stricter_rule() {
+    let mut shop = Shop::open().await;
+    let title = ("title", "Merge with the mill");
+    let priya = shop.page(PRIYA, "propose/statement").await;
+    priya
+        .shows(200, "name=\"who-decides\" value=\"members\" required")
+        .lacks("required checked");
+    save_page(priya, "who-decides");
+    // A script that makes no choice gets the members.
+    priya
+        .send("review", &[title])
+        .await
+        .shows(200, MEMBERS_DECIDE)
+        .shows(200, "Ask the board instead");
+    for (choice, expected) in [
+        ("The board", BOARD_DECIDES),
+        ("usual rule", "The members decide this."),
+        ("major", "decide this under the rule “major”"),
+    ] {
+        shop.review(
+            PRIYA,
+            "propose/statement",
+            &[title, ("who-decides", choice)],
+        )
+        .await
+        .shows(200, expected);
+    }
 }

@@ -210,3 +210,13 @@ async fn an_overturned_invitation_goes_to_the_members_even_on_a_new_list() {
         .await
         .shows(200, BOARD_DECIDES);
 }
+
+#[tokio::test]
+async fn the_form_for_an_expulsion_warns_that_the_board_can_admit_the_person_again() {
+    let mut shop = Shop::open().await;
+    let wes = shop.page(WES, "propose/remove?seat=2").await;
+    wes.shows(200, "The board can admit this person again")
+        .shows(200, "even after a recall")
+        .shows(200, "appeal within 7 days");
+    crate::remote_steps::save_page(wes, "expulsion");
+}

@@ -5,7 +5,10 @@ mod choosing;
 mod journal;
 mod membership;
 mod officers;
+mod outdated;
+mod replacing;
 mod representatives;
+mod sole_officer;
 mod terms;
 
 use folkmoot_api::charter::Round;
@@ -150,6 +153,36 @@ impl Shop {
         let (status, body) = self.members[MAYA].api_get(&path).await;
         assert_eq!(status, 200, "{body}");
         body
+    }
+
+    async fn post(&self, member: usize, route: &str, body: Value) -> Value {
+        let path = format!("/api/v1{}", at(&self.group, route));
+        let (status, answer) = self.members[member].api_post(&path, &body).await;
+        assert!(status < 300, "{route}: {answer}");
+        answer
+    }
+
+    async fn propose_places(&mut self, role: &str, places: &str) {
+        let wes = self.page(WES, &format!("propose/role?role={role}")).await;
+        send_filled_in(wes, "save-rule", &[("places", places)]).await;
+        send_filled_in(wes, "review", &[]).await;
+        self.sign(WES).await;
+    }
+
+    /// Gives Kim and Tom $100 of share capital each.
+    async fn enter_shares(&mut self) {
+        let shares = [
+            ("capital-parts", "Kim Ode: 100\nTom Becker: 100"),
+            ("correction-reason", "From the old register"),
+        ];
+        self.page(TOM, "dues/capital")
+            .await
+            .send("opening-capital", &shares)
+            .await
+            .shows(200, "");
+        let waiting = self.get("books/corrections").await;
+        let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
+        self.post(LUIS, "books/corrections/answer", answer).await;
     }
 
     async fn holders(&self, name: &str) -> Vec<u32> {

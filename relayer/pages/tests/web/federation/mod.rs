@@ -4,6 +4,7 @@ mod arrears;
 mod becoming;
 mod delegates;
 mod groups;
+mod handover;
 mod inviting;
 mod meetings;
 mod releases;

@@ -1,18 +1,23 @@
 //! Reads the items of the books that can be credited to an account. It reads the same for every caller.
 
+use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Movement};
+use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
 use super::dues_reference;
 use super::item::{Basis, Item};
 use super::period::Offset;
 use super::types::Fund;
+use crate::base::context::Context;
+use crate::base::register::members;
 use crate::base::register::{Reference, Register};
-use crate::books::common::amounts::units;
+use crate::books::common::amounts::{total, units};
 use crate::books::ledger::key::{PaymentPosition, key};
 use crate::books::ledger::movements::{self, ENTRY, is_payment};
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment};
 use crate::books::statements::statement::short_id;
+use crate::signing::deciding::offices;
 
 /// The record of a payment that returns a member's share capital, or dues that she has overpaid.
 #[derive(Serialize, Deserialize)]
@@ -131,4 +136,17 @@ fn without_record(group: &Group, movement: &Movement, whole: Item) -> Item {
         basis: payer.map_or(Basis::None, |_| basis),
         ..whole
     }
+}
+
+/// Sums the repayments that are being voted on, or have yet to be carried out.
+pub(super) fn proposed(cx: Context<'_>, group: &Group, account: SeatId, fund: Fund) -> i64 {
+    let actions = offices::pending(group).flat_map(|proposal| &proposal.content.actions);
+    total(actions.filter_map(|action| {
+        let Action::Spend { to, amount, .. } = action else {
+            return None;
+        };
+        let record: Repayment = cx.record(group.address(), Reference::from_address(to)?)?;
+        let is_same = record.repays == Some(fund) && matches!(record.payment.payee, Party::Member(number) if members::account(cx, group, number) == account);
+        is_same.then(|| total(amount.iter().map(units)))
+    }))
 }

@@ -13,6 +13,7 @@ use crate::base::context::Context;
 use crate::books::ledger::key::key;
 use crate::books::ledger::movements::{self, is_payment, positioned};
 use crate::books::ledger::records::Payment;
+use crate::signing::deciding::offices;
 
 /// How many of the latest movements are searched, so that a page costs the same in a group of any age.
 const MAX_MOVEMENTS: usize = 1_000;
@@ -97,9 +98,7 @@ pub(crate) fn of_receipt(
     address: &str,
 ) -> Option<String> {
     let Receipts(approved) = Receipts::of(cx, group, &HashSet::new());
-    let actions = group
-        .unfinished()
-        .flat_map(|proposal| &proposal.content.actions);
+    let actions = offices::pending(group).flat_map(|proposal| &proposal.content.actions);
     let open = actions.filter_map(|action| match action {
         Action::Spend { to, amount, .. } => Use::of(cx, group, to, amount.first()?),
         _ => None,

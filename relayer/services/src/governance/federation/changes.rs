@@ -17,6 +17,7 @@ use crate::base::permissions::Operation;
 use crate::books::titled;
 use crate::governance::founding::{Person, check_name};
 use crate::governance::invitations::propose_list;
+use crate::signing::deciding::offices;
 
 /// Returns the proposal for the caller to sign. If it invites somebody, the caller sends the link once it has passed.
 pub async fn proposal(
@@ -113,10 +114,7 @@ async fn vacate(
     if coop.batch.is_some() {
         return Err(Error::conflict("delegate-invited"));
     }
-    if federation
-        .unfinished()
-        .any(|proposal| account_in(proposal) == Some(account))
-    {
+    if offices::pending(federation).any(|proposal| account_in(proposal) == Some(account)) {
         return Err(Error::conflict("delegate-proposed"));
     }
     // An invitation ends with its inviter's seat.

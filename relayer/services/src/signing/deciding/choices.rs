@@ -1,15 +1,17 @@
 //! Finds who can decide a new proposal. Every form and REST route that makes a proposal comes here.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, ProposeUnder, Text};
 use folkmoot_api::special_rules::{SpecialRule, can_choose_rule};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::Problem;
 use folkmoot_rules::Rule;
-use folkmoot_words::{Words, say};
+use folkmoot_words::Language;
+use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
-use super::{offices, prediction};
+use super::{offices, payees, prediction};
 use crate::base::context::Context;
 use crate::signing::preflight::routes::{Decider, PreparedAct};
 use crate::signing::preflight::{self, Mode, Relayer, WOULD_BE_REFUSED};
@@ -17,8 +19,11 @@ use crate::signing::preflight::{self, Mode, Relayer, WOULD_BE_REFUSED};
 /// The rules that a proposer can name. The members can always decide under their usual rule too.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Choices {
-    /// The offices' rules that allow the proposal today. The smallest office comes first, and is the default.
+    /// The offices' rules that allow the proposal today. The smallest office comes first.
     offices: Vec<String>,
+    /// Only the proposer knows whether a general decision falls under a stricter rule, so no office gets it by default.
+    #[serde(default)]
+    members_first: bool,
     stricter: Vec<String>,
     /// Why no office can decide, although the matter is an office's. It is in the proposer's language.
     pub obstacle: Option<String>,
@@ -43,7 +48,7 @@ impl Choices {
             return Ok(choices);
         }
         let is_upstream = act.upstream_proposal().is_some();
-        for rule in stricter_rules(cx, deciding, spec) {
+        for rule in stricter_rules(cx, deciding, &spec.actions) {
             // Consent can't replace a vote that may be secret, and a member group's contract may be too old to name a rule.
             if is_upstream || matches!(rule.round.rule, Rule::Consent(_)) {
                 let attempt = under(act.clone(), Some(&rule.name));
@@ -56,16 +61,20 @@ impl Choices {
             }
             choices.stricter.push(rule.name.clone());
         }
+        choices.members_first = spec.actions.is_empty() && !choices.stricter.is_empty();
         if is_upstream {
             return Ok(choices);
         }
         // An agreement on shared resources has only a link, so an office's limits couldn't apply to its costs.
         let has_outside_terms = spec.actions.is_empty() && matches!(spec.text, Text::Linked { .. });
-        if act.meeting().is_some() || has_outside_terms || is_vote_on_account(cx.words, spec) {
+        if act.meeting().is_some() || has_outside_terms || is_vote_on_account(spec) {
             return Ok(choices);
         }
         for (rule, office) in offices::for_actions(group, &spec.actions) {
             let mut obstacle = offices::obstacle(cx, group, rule, office, &spec.actions);
+            if obstacle.is_none() {
+                obstacle = payees::obstacle(cx, group, &office.office, &spec.actions).await?;
+            }
             if obstacle.is_none() {
                 let attempt = under(act.clone(), Some(&rule.name));
                 obstacle = refusal(cx, relayer, group, wallet, attempt).await?;
@@ -82,15 +91,34 @@ impl Choices {
     }
 
     pub fn default_rule(&self) -> Option<&str> {
-        self.offices.first().map(String::as_str)
+        self.all().into_iter().next().flatten()
     }
 
     /// Lists every choice, starting with the default. `None` is the members' usual rule.
     pub fn all(&self) -> Vec<Option<&str>> {
         let offices = self.offices.iter().map(|name| Some(name.as_str()));
         let stricter = self.stricter.iter().map(|name| Some(name.as_str()));
-        offices.chain([None]).chain(stricter).collect()
+        let members = [None].into_iter().chain(stricter);
+        match self.members_first {
+            true => members.chain(offices).collect(),
+            false => offices.chain(members).collect(),
+        }
     }
+}
+
+/// Lists the rules among which the proposer of a general decision must choose, starting with the offices'. `None` is the
+/// members' usual rule. The list is empty unless the group has a stricter rule.
+pub fn for_statement<'g>(cx: Context<'_>, group: &'g Group) -> Vec<Option<&'g SpecialRule>> {
+    let stricter = stricter_rules(cx, group, &[]);
+    if stricter.is_empty() {
+        return Vec::new();
+    }
+    let offices = offices::for_actions(group, &[]).into_iter();
+    let able = offices.filter(|(_, office)| office.can_act);
+    let mut rules = Vec::from_iter(able.map(|(rule, _)| Some(rule)));
+    rules.push(None);
+    rules.extend(stricter.into_iter().map(Some));
+    rules
 }
 
 /// Returns the proposal that a message to `home` opens, with the group that decides on it.
@@ -109,10 +137,10 @@ fn new_proposal<'a>(
 fn stricter_rules<'g>(
     cx: Context<'_>,
     group: &'g Group,
-    spec: &ProposalSpec,
+    actions: &[Action],
 ) -> Vec<&'g SpecialRule> {
     let round = |rule: Option<&str>| {
-        prediction::predict(group, &spec.actions, rule, cx.now()).map(|vote| vote.applied.round)
+        prediction::predict(group, actions, rule, cx.now()).map(|vote| vote.applied.round)
     };
     let is_stricter = |rule: &&SpecialRule| {
         rule.office.is_none() && rule.topics.is_empty() && round(Some(&rule.name)) != round(None)
@@ -207,6 +235,9 @@ pub async fn prepare(
 
 /// Whether a new proposal is the vote on a disputed bank account. No board decides it, because it overrules a
 /// member's objection.
-fn is_vote_on_account(words: &Words, spec: &ProposalSpec) -> bool {
-    spec.text == Text::Stored(say!(words, "group-account-motion-text"))
+pub(crate) fn is_vote_on_account(spec: &ProposalSpec) -> bool {
+    let wordings = Language::ALL.map(super::account_vote::wording);
+    wordings
+        .iter()
+        .any(|(_, text)| matches!(&spec.text, Text::Stored(stored) if stored == text))
 }

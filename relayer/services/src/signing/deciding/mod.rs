@@ -1,8 +1,10 @@
 //! Who decides a proposal: the members, the members under a stricter rule, or an office such as the board.
 
+pub(crate) mod account_vote;
 pub(crate) mod admissions;
 pub mod appeals;
 pub mod choices;
 pub mod offices;
+mod payees;
 pub mod prediction;
 pub mod routes;

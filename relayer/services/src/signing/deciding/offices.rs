@@ -24,6 +24,11 @@ pub fn is_outdated(proposal: &Proposal) -> bool {
     proposal.mirrors().is_none() && proposal.applied_rule().is_some_and(|rule| rule.is_outdated)
 }
 
+/// Returns the proposals that can still take effect. An outdated one stays unfinished until it expires.
+pub fn pending(group: &Group) -> impl DoubleEndedIterator<Item = &Proposal> {
+    group.unfinished().filter(|proposal| !is_outdated(proposal))
+}
+
 /// Pairs each rule that names an office with the office's state under it.
 pub fn all(group: &Group) -> impl Iterator<Item = (&SpecialRule, &OfficeView)> {
     let rules = group.special_rules();

@@ -1,0 +1,72 @@
+//! The forms say what a federation loses when a co-op's vote changes hands.
+
+use serde_json::json;
+
+use super::valley::Valley;
+use crate::DAY;
+use crate::remote_steps::save_page;
+
+const LOSES_VOTE: &str = "The successor can";
+
+#[tokio::test]
+async fn changing_a_delegate_warns_of_the_votes_that_the_coop_would_lose() {
+    let (site, mut valley, ..) = Valley::founded().await;
+    let forms = [
+        "federation/replace?account=4",
+        "federation/pass-vote",
+        "propose/statement",
+    ];
+    let [replace, pass_vote, propose] = forms.map(|page| valley.at(page));
+    valley.cora.open(&replace).await.lacks(LOSES_VOTE);
+
+    let start = site.club.world.now().await + 30 * DAY;
+    let meeting = json!({ "title": "Annual meeting", "at": start });
+    let (_, meeting) = valley
+        .cora
+        .api_post(&valley.api("meetings"), &meeting)
+        .await;
+    let id = meeting["id"].to_string();
+    site.act(
+        &mut valley.cora,
+        &propose,
+        "review",
+        &[("title", "The budget"), ("meeting", &id)],
+    )
+    .await;
+    site.act(
+        &mut valley.cora,
+        &propose,
+        "review",
+        &[("title", "A new logo")],
+    )
+    .await;
+    valley.cora.open(&replace).await.shows(200, "A new logo");
+    site.decide(&valley.address, &mut valley.delegates[..1], "yes")
+        .await;
+
+    for (member, form) in [
+        (&mut valley.cora, replace),
+        (&mut valley.delegates[0], pass_vote),
+    ] {
+        member
+            .open(&form)
+            .await
+            .shows(200, LOSES_VOTE)
+            .shows(200, "The budget")
+            .shows(200, "vote first")
+            .lacks("A new logo");
+    }
+    save_page(&valley.cora, "new-delegate");
+    save_page(&valley.delegates[0], "pass-vote");
+}
+
+#[tokio::test]
+async fn passing_the_first_vote_to_a_group_warns_that_meetings_take_no_more_motions() {
+    let (_site, mut valley, ..) = Valley::founded().await;
+    let form = valley.at("federation/pass-vote");
+    valley.delegates[0]
+        .open(&form)
+        .await
+        .shows(200, "can no longer put motions to its meetings")
+        .shows(200, "stay as the delegate");
+}

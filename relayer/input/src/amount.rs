@@ -3,6 +3,7 @@
 use thiserror::Error;
 
 use crate::clean;
+use crate::fold::{is_listed, key};
 
 /// Currency symbols, and the units that each may stand for.
 const SYMBOLS: [(char, &[&str]); 4] = [
@@ -13,6 +14,14 @@ const SYMBOLS: [(char, &[&str]); 4] = [
         '$',
         &["USD", "CAD", "AUD", "NZD", "MXN", "ARS", "CLP", "COP"],
     ),
+];
+
+/// What people call the currencies that have a symbol.
+const NAMES: [(&str, &str); 4] = [
+    ("€", "euro euros"),
+    ("£", "pound pounds libra libras"),
+    ("¥", "yen yenes"),
+    ("$", "dollar dollars dolar dolares"),
 ];
 
 /// Returns the currency codes that a symbol such as `€` may stand for. Any other text has none.
@@ -26,8 +35,8 @@ pub fn currencies_of_symbol(text: &str) -> &'static [&'static str] {
 /// What an amount is counted in, and how its writer marks decimals.
 ///
 /// `12.50`, `12,50`, `1,234.50`, `1.234,50` and `1 234,50` are read in every language. `1,500` could be either 1500 or 1.5.
-/// It is read as 1.5 only if the comma is the writer's decimal mark and the unit has three decimals or more. In a
-/// currency without decimals, it is 1500 if the comma isn't the writer's decimal mark.
+/// It is 1.5 only if the comma is the writer's decimal mark and the unit has three decimals or more. If the comma is the
+/// writer's thousands mark, it is 1500 beside its unit, and in any currency with fewer than three decimals.
 #[derive(Debug, Clone, Copy)]
 pub struct AmountFormat<'a> {
     unit: &'a str,
@@ -74,7 +83,9 @@ impl<'a> AmountFormat<'a> {
     /// The text is negative, ambiguous or not an amount in this unit.
     pub fn read(self, text: &str) -> Result<u128, AmountError> {
         let text: String = clean(text).chars().map(to_ascii).collect();
-        let (whole, fraction) = self.split(self.without_unit(&text))?;
+        let number = self.without_unit(&text);
+        let has_unit = number != text.trim();
+        let (whole, fraction) = self.split(without_dash(number), has_unit)?;
         if self.decimals == 0 && !fraction.is_empty() {
             return Err(AmountError::TooPrecise);
         }
@@ -87,53 +98,63 @@ impl<'a> AmountFormat<'a> {
             .map_err(|_| AmountError::TooLarge)
     }
 
-    /// Like [`read`](Self::read), but allows a leading plus or minus sign.
+    /// Like [`read`](Self::read), but allows a sign, as in `+20`, `-€20`, `€ -20`, `20-` or `(€20)`.
     ///
     /// # Errors
     /// The text is ambiguous or not an amount in this unit.
     pub fn read_signed(self, text: &str) -> Result<i64, AmountError> {
         let text = clean(text);
-        let text = text.trim();
-        let (sign, digits) = match text.strip_prefix(['-', '−']) {
-            Some(digits) => (-1, digits),
-            None => (1, text.strip_prefix('+').unwrap_or(text)),
-        };
-        let units = i64::try_from(self.read(digits)?).map_err(|_| AmountError::TooLarge)?;
+        let (sign, digits) = self.split_sign(text.trim());
+        let units = i64::try_from(self.read(&digits)?).map_err(|_| AmountError::TooLarge)?;
         Ok(sign * units)
     }
 
-    /// Internal. Like [`read_signed`](Self::read_signed), for a cell that a spreadsheet has formatted, such as `$1,500` or
-    /// `($20.00)`.
+    /// Internal. Like [`read_signed`](Self::read_signed), for a spreadsheet that may be in another language. A cell that
+    /// has its currency, such as `1.500 €`, has been formatted, so its three last digits aren't mistyped cents.
     #[doc(hidden)]
     pub fn read_cell(self, cell: &str) -> Result<i64, AmountError> {
-        let number = self.without_unit(cell);
+        let (_, unsigned) = self.split_sign(cell.trim());
+        let is_formatted = self.decimals < 3 && self.without_unit(&unsigned) != unsigned;
+        let decimal_mark = match self.decimal_mark {
+            '.' if is_formatted && cell.contains('.') => ',',
+            ',' if is_formatted && cell.contains(',') => '.',
+            own => own,
+        };
+        Self {
+            decimal_mark,
+            ..self
+        }
+        .read_signed(cell)
+    }
+
+    /// Returns 1 or -1, and the text without its sign.
+    fn split_sign(self, text: &str) -> (i64, String) {
+        let number = self.without_unit(text);
         let in_brackets = number
             .strip_prefix('(')
             .and_then(|rest| rest.strip_suffix(')'));
         let negated = in_brackets
             .or_else(|| number.strip_prefix(['-', '−']))
-            .or_else(|| {
-                number
-                    .strip_suffix('-')
-                    .filter(|rest| !rest.ends_with([',', '.']))
-            });
-        let digits = negated.unwrap_or(number).trim_end_matches('-');
-        let has_unit = number != cell.trim() || self.without_unit(digits) != digits;
-        let marks_thousands = has_unit || digits.contains(',') && self.decimal_mark != ',';
-        let units = match self.read(digits) {
-            Err(AmountError::Ambiguous { thousands, .. })
-                if marks_thousands && self.decimals < 3 =>
-            {
-                self.read(&thousands)?
-            }
-            read => read?,
+            .or_else(|| without_dash(number).strip_suffix('-'));
+        match negated {
+            Some(digits) => (-1, text.replacen(number, digits, 1)),
+            None => (1, text.strip_prefix('+').unwrap_or(text).to_owned()),
+        }
+    }
+
+    fn is_called(self, word: &str) -> bool {
+        let names_unit = |(symbol, names): &(&str, &str)| {
+            currencies_of_symbol(symbol).contains(&self.unit) && is_listed(names, &key(word))
         };
-        let units = i64::try_from(units).map_err(|_| AmountError::TooLarge)?;
-        Ok(if negated.is_some() { -units } else { units })
+        NAMES.iter().any(names_unit)
     }
 
     fn without_unit(self, text: &str) -> &str {
         let text = text.trim();
+        let before_word = text.trim_end_matches(char::is_alphabetic);
+        if self.is_called(&text[before_word.len()..]) {
+            return before_word.trim();
+        }
         let is_symbol = |character| {
             let is_ours = |units: &[&str]| units.contains(&self.unit);
             (SYMBOLS.iter()).any(|(symbol, units)| *symbol == character && is_ours(units))
@@ -149,7 +170,7 @@ impl<'a> AmountFormat<'a> {
     }
 
     /// Returns the digits before and after the decimal mark.
-    fn split(self, number: &str) -> Result<(String, &str), AmountError> {
+    fn split(self, number: &str, has_unit: bool) -> Result<(String, &str), AmountError> {
         let last_mark = number.rmatch_indices(['.', ',']).next();
         // A mark that appears twice can only separate thousands.
         let decimal_mark = last_mark.filter(|(at, mark)| !number[..*at].contains(mark));
@@ -162,8 +183,8 @@ impl<'a> AmountFormat<'a> {
         }
         let may_be_thousands = fraction.len() == 3 && is_first_group(whole);
         let is_own_mark = decimal_mark.is_some_and(|(_, mark)| mark.starts_with(self.decimal_mark));
-        // The site writes 1500 yen as `¥1,500`, and yen have no decimals.
-        if may_be_thousands && self.decimals == 0 && !is_own_mark && self.is_currency() {
+        let is_printed_form = has_unit || self.decimals < 3 && self.is_currency();
+        if may_be_thousands && !is_own_mark && is_printed_form {
             return Ok((format!("{whole}{fraction}"), ""));
         }
         if may_be_thousands && !(is_own_mark && self.decimals >= 3) {
@@ -187,6 +208,16 @@ impl<'a> AmountFormat<'a> {
             thousands: format!("{whole}{fraction}"),
             decimal: (needed.len() <= self.decimals).then_some(decimal),
         }
+    }
+}
+
+/// Removes the dash that stands for no cents in `60,-`.
+fn without_dash(number: &str) -> &str {
+    let before = number.trim_end_matches(['-', '–', '—']);
+    if before.ends_with([',', '.']) {
+        before
+    } else {
+        number
     }
 }
 

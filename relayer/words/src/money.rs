@@ -90,8 +90,14 @@ impl Words {
         let known = self.known(denom);
         let name = known.as_ref().map_or(denom, |known| &known.name);
         let decimals = self.decimals(denom);
-        match AmountFormat::new(name, decimals, self.decimal_mark()).read(text) {
+        let format = AmountFormat::new(name, decimals, self.decimal_mark());
+        match format.read(text) {
             Ok(units) => Ok(Coin::new(units, denom)),
+            Err(_) if format.read_signed(text).is_ok_and(i64::is_negative) => Err(say!(
+                self,
+                "fault-amount-negative",
+                amount = self.quoted(text.trim())
+            )),
             Err(error) => Err(self.amount_error(&error, decimals)),
         }
     }
@@ -111,7 +117,9 @@ impl Words {
         mark.chars().next().unwrap_or('.')
     }
 
-    fn amount_error(&self, error: &AmountError, decimals: usize) -> String {
+    /// Internal. Tells the reader how to write an amount that was refused.
+    #[doc(hidden)]
+    pub fn amount_error(&self, error: &AmountError, decimals: usize) -> String {
         match error {
             AmountError::Ambiguous {
                 thousands,

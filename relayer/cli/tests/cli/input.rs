@@ -168,7 +168,7 @@ fn amounts_take_a_decimal_comma_and_an_ambiguous_one_is_refused() {
     assert_has(&give("1,500KWD").error(), &["could mean 1500 or 1.5"]);
     assert_has(&give("1,500ustake").error(), &["if you mean 1500ustake"]);
     assert_eq!(net.funds(&group), "27500");
-    let search = net.run(0, &["resource", "search", "--max-cost", "1,000EUR"]);
+    let search = net.run(0, &["resource", "search", "--max-cost", "1.000EUR"]);
     assert_has(&search.stderr, &["could mean 1000 or 1."]);
     let csv = net.text(0, &["treasury", "movements", &group, "--csv"]);
     assert_has(

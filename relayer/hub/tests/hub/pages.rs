@@ -139,7 +139,7 @@ async fn a_search_is_exported_whole_and_bookings_are_in_a_members_calendar() {
         .open("/commons/find?table=resources&format=csv")
         .await;
     assert_eq!(hand.html.matches("Drill").count(), 210);
-    hand.open("/commons/find?max-cost=1,000&table=resources&format=csv")
+    hand.open("/commons/find?max-cost=1.000&table=resources&format=csv")
         .await
         .shows(422, "This could mean 1000 or 1.");
     assert!(!hand.html.contains("Drill"));

@@ -26,7 +26,7 @@ pub fn parse(files: &[(String, Vec<u8>)], books: Books<'_>) -> Result<Vec<Part>,
     let mut parts = Vec::new();
     let mut seen = HashSet::new();
     let mut first_kind = None;
-    for (path, content) in files.iter().filter(|(_, content)| seen.insert(content)) {
+    for (path, content) in files {
         let name: String = path.chars().take(120).collect();
         let text = decode(content)
             .map(|decoded| clean(&decoded.text))
@@ -34,6 +34,11 @@ pub fn parse(files: &[(String, Vec<u8>)], books: Books<'_>) -> Result<Vec<Part>,
         let kind = ["BkToCstmrStmt", "BkToCstmrAcctRpt"].map(|element| text.contains(element));
         if !camt::is_camt(&text) || *first_kind.get_or_insert(kind) != kind {
             return Err(ReadError::MixedArchive { name });
+        }
+        // A second download of a message differs only in its header.
+        let (_, body) = text.rsplit_once("GrpHdr>").unwrap_or(("", &text));
+        if !seen.insert(body.to_owned()) {
+            continue;
         }
         let parsed = camt::parse(&text, books);
         parts.extend(parsed.map_err(|error| ReadError::InArchive {

@@ -18,6 +18,8 @@ fn both_decimal_marks_work_in_every_language() {
             ("1.234.567", 123_456_700),
             ("12,34,567.00", 123_456_700),
             ("12,50 €", 1_250),
+            ("60,- €", 6_000),
+            ("60 Euros", 6_000),
             ("eur 12.50", 1_250),
             ("１２．５", 1_250),
         ] {
@@ -71,4 +73,18 @@ fn yen_are_read_as_the_site_writes_them() {
     assert_eq!(AmountFormat::new("CLP", 0, ',').read("1.500"), Ok(1_500));
     assert!(AmountFormat::new("JPY", 0, '.').read("1.500").is_err());
     assert!(AmountFormat::new("uatom", 0, '.').read("1,500").is_err());
+}
+
+#[test]
+fn only_the_writers_own_mark_separates_thousands() {
+    for (mark, thousands, mistyped) in [('.', "12,500", "€12.500"), (',', "12.500", "12,500 €")]
+    {
+        let euros = AmountFormat::new("EUR", 2, mark);
+        assert_eq!(euros.read(thousands), Ok(1_250_000));
+        assert!(matches!(
+            euros.read(mistyped),
+            Err(AmountError::Ambiguous { .. })
+        ));
+        assert_eq!(euros.read("60 dollars"), Err(AmountError::Malformed));
+    }
 }

@@ -223,3 +223,16 @@ fn a_corrected_transaction_counts_once() {
         );
     }
 }
+
+#[test]
+fn a_notification_under_two_message_ids_counts_once() {
+    let [first, second] = ["A", "B"].map(|id| {
+        format!(
+            "<Document><BkToCstmrDbtCdtNtfctn><GrpHdr><MsgId>{id}</MsgId></GrpHdr><Ntfctn><Ntry>\
+             <Amt Ccy=\"EUR\">12</Amt><CdtDbtInd>CRDT</CdtDbtInd><BookgDt><Dt>2025-03-17</Dt></BookgDt>\
+             </Ntry></Ntfctn></BkToCstmrDbtCdtNtfctn></Document>"
+        )
+    });
+    let zipped = archive(&[("a.xml", &first), ("b.xml", &second)]);
+    assert_eq!(read(zipped).transactions.len(), 1);
+}

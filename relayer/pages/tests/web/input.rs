@@ -1,5 +1,8 @@
 //! Forms filled in by pasting, or on a keypad that has only one decimal mark.
 
+use cosmwasm_std::Coin;
+use folkmoot_words::{Language, Words};
+
 use super::{Browser, Club, between, ethereum};
 
 #[tokio::test]
@@ -78,7 +81,7 @@ async fn amounts_take_either_decimal_mark_and_text_is_cleaned() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     let ann = club.world.address("Ann");
     let [comma, point, unclear] =
-        ["12,50", "12.50", "1,500"].map(|amount| format!("{ann} {amount}"));
+        ["12,50", "12.50", "1.500"].map(|amount| format!("{ann} {amount}"));
     let form = |rows| {
         [
             ("title", "Scherm\u{ad}kast\u{200e}"),
@@ -108,7 +111,7 @@ async fn a_filter_that_cannot_be_read_is_reported_and_shows_no_results() {
             "Choose one of the options",
         ),
         (
-            "dues?amount=1,000&first-day=2020-01-01",
+            "dues?amount=1.000&first-day=2020-01-01",
             "This could mean 1000 or 1.",
         ),
         ("dues?amount=10&first-day=01/02/2020", "year, month and day"),
@@ -149,4 +152,42 @@ async fn a_new_member_is_not_named_by_an_email_address() {
         .send("review", &filled)
         .await
         .shows(422, "Names are public");
+}
+
+#[test]
+fn every_printed_amount_can_be_typed_again() {
+    let currencies =
+        ["EUR", "USD", "GBP", "JPY", "CHF", "CLP", "KWD"].map(folkmoot_api::books::denom);
+    let denoms = currencies
+        .iter()
+        .map(String::as_str)
+        .chain(["ueur", "ustake"]);
+    for language in Language::ALL {
+        let words = Words {
+            language,
+            denominations: ["ueur:6:EUR".parse().unwrap()].into(),
+            ..Words::default()
+        };
+        for denom in denoms.clone() {
+            let name = words.denomination(denom);
+            let decimals = words.decimals(denom);
+            for units in (0..10).map(|power| 125 * 10_u64.pow(power)) {
+                let coin = Coin::new(units, denom);
+                for text in [
+                    words.money(&coin),
+                    words.coin(&coin),
+                    words.amount(units, denom),
+                ] {
+                    assert_eq!(words.parse_coin(&text, denom), Ok(coin.clone()), "{text}");
+                }
+                let debt = -units.cast_signed();
+                let text = words.price(debt, decimals, &name);
+                assert_eq!(
+                    words.parse_money(&text, &name, decimals),
+                    Ok(debt),
+                    "{text}"
+                );
+            }
+        }
+    }
 }

@@ -6,10 +6,11 @@ use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::{Directory, DuesAccounts, Fund, account_path};
+use folkmoot_services::books::unreadable;
 use folkmoot_services::books::{self, funding};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::query::Query;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::card::AccountCard;
 use super::corrections::{Corrections, Folds, report_outcome};
@@ -52,6 +53,15 @@ pub(super) fn name_cell(
     Text::link(directory.name(number), account_path(group, number)).valued(exported)
 }
 
+/// A payment in advance is negative.
+fn owed_cell(req: &RequestContext, units: i64, denom: &str) -> Text {
+    let decimals = req.words.decimals(denom);
+    Text::from(req.words.minor_units(units, decimals))
+        .valued(Words::default().minor_units(units, decimals))
+        .exported("minor_units", units)
+        .styled("figure")
+}
+
 pub(super) fn dues_table(
     page: &mut Page<'_>,
     id: &'static str,
@@ -71,7 +81,7 @@ pub(super) fn dues_table(
         [
             name_cell(req, group, &accounts.directory, number).noted(note.unwrap_or_default()),
             req.amount(&Coin::new(account.paid, &denom)),
-            req.amount(&Coin::new(account.owed, &denom)),
+            owed_cell(req, accounts.owed(number), &denom),
             Text::of(account.reference),
         ]
     })
@@ -106,6 +116,9 @@ pub(crate) async fn all(req: &RequestContext) -> Reply {
             [name_cell(req, group, &directory, number)]
         })
     };
+    if let Some(warning) = unreadable::warning(req.services(), group.address()).await? {
+        page.warning(warning);
+    }
     page.screen(&Accounts { req, filter, table });
     page.finish()
 }
@@ -175,6 +188,9 @@ pub(crate) async fn capital(req: &RequestContext) -> Reply {
     if cx.may(group, Operation::ReadArrears) {
         let accounts = DuesAccounts::of_all(cx, group).await?;
         screen.register = Some(register(&mut page, group, &accounts, &denom));
+    }
+    if let Some(warning) = unreadable::warning(req.services(), group.address()).await? {
+        page.warning(warning);
     }
     page.screen(&screen);
     page.finish()

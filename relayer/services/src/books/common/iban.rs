@@ -53,6 +53,9 @@ fn lookalike(groups: &[&str]) -> Option<String> {
     let is_postcode = number
         .get(1)
         .is_some_and(|group| matches!(group.as_bytes(), [b'0'..=b'9', b'A'..=b'Z', b'A'..=b'Z']));
+    // A state and its ZIP code, as in `MD 21201`.
+    let is_zip_code =
+        matches!(number[..], [state, code, ..] if state.len() == 2 && code.len() == 5);
     let is_creditor_id = joined.get(4..7) == Some("ZZZ");
     // Only these countries' IBANs fall below the minimum when digits are missing. Others' VAT numbers are that short.
     let missing = if matches!(joined.get(..2)?, "NO" | "BE") {
@@ -64,6 +67,7 @@ fn lookalike(groups: &[&str]) -> Option<String> {
         && joined.len() + missing >= MIN_LENGTH
         && digits >= MIN_DIGITS
         && !is_postcode
+        && !is_zip_code
         && !is_creditor_id
         && uses_ibans(joined.get(..2)?);
     looks_like_one.then(|| number.join(" "))

@@ -58,6 +58,14 @@ async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
     let (site, mut valley, mut hikers, _) = Valley::founded().await;
     let reference = valley.reference(HIKERS).await;
     let debts = valley.debts().await;
+    valley.cora.open(&valley.at("threads/announce")).await;
+    let announcement = [("title", "Handbook"), ("text", "For every co-op")];
+    let earlier_post = valley
+        .cora
+        .send("announcement", &announcement)
+        .await
+        .path
+        .clone();
     assert_refused(
         &valley.cora,
         &valley.api("federation/pass-vote"),
@@ -81,6 +89,7 @@ async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
     assert_eq!(valley.debts().await, debts);
 
     let hugo = &mut hikers[1];
+    hugo.open(&earlier_post).await.shows(200, "For every co-op");
     hugo.open(&at(&site.hikers, "about"))
         .await
         .shows(200, "Our vote and our dues");
@@ -301,6 +310,10 @@ async fn a_venture_joins_a_federation_and_its_clubs_members_vote() {
         .shows(200, "Pay from Summer Committee");
     // The Hikers hold the venture's bank account.
     hikers[0].open("/").await.shows(200, "/dues/accounts/7");
+    swimmers[0]
+        .open(&at(&site.venture, "books/close"))
+        .await
+        .shows(200, "owes $120 of dues");
 
     valley.propose(&site, "propose/statement", &FAIR).await;
     valley.agree(&site, 1).await;

@@ -135,6 +135,12 @@ impl Office {
                 longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
             }
             true if self == Self::Treasurer && group.is_reserved(TREASURER_ROLE, now) => false,
+            true if self == Self::Treasurer
+                && group.is_federation()
+                && !seat.standing.is_core() =>
+            {
+                longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
+            }
             true => self != Self::Inviter && seat.standing.is_core(),
             false => holders.contains(&seat.seat),
         }
@@ -171,9 +177,12 @@ fn has_had_officers(group: &Group, now: u64) -> bool {
     roles.any(|view| group.last_ended_term(&view.role.name, now).is_some())
 }
 
+/// A federation's voters stand for its co-ops, so its founder counts without a vote.
 fn longest_standing(group: &Group) -> Option<SeatId> {
     let mut members = group.state.seats.held();
-    let first = members.find(|seat| seat.standing.is_core() && !seat.holder.is_group());
+    let is_founder = |seat: &SeatView| group.is_federation() && seat.seat == SeatId(1);
+    let first = members
+        .find(|seat| (seat.standing.is_core() || is_founder(seat)) && !seat.holder.is_group());
     first.map(|seat| seat.seat)
 }
 

@@ -76,9 +76,11 @@ pub fn author_in(cx: Context<'_>, group: &Group) -> Result<Author, Error> {
 }
 
 /// Whether a caller who belongs to a group may read one of its posts. Partners and oversight groups never read what
-/// was written only for the group's own members.
+/// was written only for the group's own members. A federation's co-ops are its own members, with or without a delegate.
 pub fn is_readable(cx: Context<'_>, group: &Group, post: &Post) -> bool {
-    is_current(cx, group, post) && (post.joint_since != 0 || cx.member_of(group).is_ok())
+    let is_member_coop = || group.is_federation() && cx.membership_in(group).is_ok();
+    is_current(cx, group, post)
+        && (post.joint_since != 0 || is_member_coop() || cx.member_of(group).is_ok())
 }
 
 /// Whether the chain still has a post's subject and author.
@@ -197,6 +199,7 @@ impl Post {
             opening: anchors::opening(group, thread),
             home,
             joint_since: match has_partners(group)
+                || group.is_federation()
                 || !member.is_direct()
                 || is_shared(group, thread)
             {

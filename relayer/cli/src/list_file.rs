@@ -44,7 +44,8 @@ pub fn read_with_statuses(path: &Path, statuses: &[String]) -> Result<MemberList
         let parsed = status
             .rsplit_once('=')
             .and_then(|(wanted, meaning)| Some((wanted, StatusAnswer::named(meaning)?)));
-        let Some((wanted, answer)) = parsed else {
+        let Some((wanted, answer)) = parsed.filter(|(_, answer)| *answer != StatusAnswer::Left)
+        else {
             return Err(CliError::refused(format!(
                 "--status {status:?} must end in =voter, =contributor, =observer or =leave-out"
             )));
@@ -53,7 +54,7 @@ pub fn read_with_statuses(path: &Path, statuses: &[String]) -> Result<MemberList
             .iter()
             .position(|question| subject(question).to_lowercase() == wanted.to_lowercase());
         match place {
-            Some(place) => list.answer(&questions.remove(place).lines, answer),
+            Some(place) => list.answer(&questions.remove(place), answer),
             None => input::warn(path, &format!("--status {status:?} applies to nobody.")),
         }
     }

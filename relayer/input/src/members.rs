@@ -9,10 +9,12 @@ mod content;
 mod days;
 mod details;
 mod file;
+mod guess;
 mod headings;
 mod lapse;
 mod lines;
 mod list;
+mod meaning;
 mod offices;
 mod problem;
 mod question;
@@ -34,35 +36,37 @@ use headings::Headings;
 pub use list::{Member, MemberList};
 /// Internal.
 #[doc(hidden)]
+pub use meaning::{Chooser, ListColumn, Meaning};
+/// Internal.
+#[doc(hidden)]
 pub use offices::ListedOffice;
 pub use problem::{Column, Fault, Notice, Problem};
 /// Internal.
 #[doc(hidden)]
 pub use question::{Need, StatusAnswer, StatusQuestion};
-use table::Scope;
 pub use values::{has_email, has_full_email, split_wallets};
 
 impl MemberList {
     /// Reads a list. Problems are reported when the rows are asked for.
     pub fn parse(text: &str) -> Self {
-        Self::parse_columns(text, Scope::People)
+        Self::parse_columns(text, None)
     }
 
-    /// Internal. Like [`Self::parse`], and also reads each row's [`Details`].
+    /// Internal. Like [`Self::parse`], but a person chooses what the columns mean, so rows can have [`Details`].
     #[doc(hidden)]
-    pub fn parse_with_details(text: &str) -> Self {
-        Self::parse_columns(text, Scope::Details)
+    pub fn parse_with(text: &str, chooser: Chooser<'_>) -> Self {
+        Self::parse_columns(text, Some(chooser))
     }
 
-    fn parse_columns(text: &str, scope: Scope) -> Self {
+    fn parse_columns(text: &str, chooser: Option<Chooser<'_>>) -> Self {
         let text = clean(text).replace("\r\n", "\n");
         let (text, hidden_lines) = file::without_hidden_marks(&text);
-        let mut list = Self::read(&text, scope);
+        let mut list = Self::read(&text, chooser);
         list.mark_lapsed(&hidden_lines, file::HIDDEN_MARK.trim_start());
         list
     }
 
-    fn read(text: &str, scope: Scope) -> Self {
+    fn read(text: &str, chooser: Option<Chooser<'_>>) -> Self {
         let mut list = Self::default();
         if contacts::read(text, &mut list) {
             return list;
@@ -71,11 +75,16 @@ impl MemberList {
         // A list of wallets needs known headings, because its other cells could become a public name.
         let has_wallets = values::has_wallet_cell(text);
         let by_content = || Headings::above_addresses(text).filter(|_| !has_wallets);
+        let by_names = || {
+            Headings::of_names(text)
+                .filter(|_| chooser.is_some() && !has_wallets && !text.contains('@'))
+        };
         match Headings::find(text)
             .or_else(by_content)
+            .or_else(by_names)
             .filter(|_| !is_pairs)
         {
-            Some(headings) => table::read(text, &headings, scope, &mut list),
+            Some(headings) => table::read(text, &headings, chooser, &mut list),
             None => lines::read(text, is_pairs, &mut list),
         }
         if !has_wallets
@@ -83,7 +92,7 @@ impl MemberList {
             && let Some(headings) = Headings::absent(text)
         {
             list = Self::default();
-            table::read(text, &headings, scope, &mut list);
+            table::read(text, &headings, chooser, &mut list);
         }
         list
     }

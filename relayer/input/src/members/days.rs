@@ -55,9 +55,9 @@ fn period(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
                 month => (year, month),
             },
             (None, Some(year)) => (year, month(first)?),
-            // Excel writes May 2028 as `May-28`.
-            (None, None) if cell.contains('-') && second.len() == 2 => {
-                (2000 + second.parse::<i16>().ok()?, month_called(first)?)
+            // Spreadsheets write May 2028 as `May-28`, `May 28` or `5/28`.
+            (None, None) if second.len() == 2 => {
+                (2000 + second.parse::<i16>().ok()?, month(first)?)
             }
             (None, None) => return None,
         },

@@ -2,6 +2,7 @@
 
 use super::cells::Row;
 use super::headings::Headings;
+use super::meaning::{Meaning, Meanings};
 use super::offices::{BOARD, ListedOffice, offices_in};
 use super::values::{NO, YES, standing_in_table};
 use crate::fold::{is_listed, key, words};
@@ -35,6 +36,7 @@ const OWED: &str = "owes owed owing arrears amountowed amountowing duesowed dues
 const SETTLED: &str =
     "paid paidup paidinfull uptodate current ok no nothing pagado aldia alcorriente bezahlt ajour";
 const NOTHING: &str = "na none nil unknown tbd tbc";
+const CURRENCIES: &str = "eur usd gbp chf cad aud";
 const TOTAL: &str = "total totals subtotal grandtotal sum suma totales summe gesamt totaal";
 
 /// Internal. What a row says besides the name and the address. Dates and amounts are as they were written, because
@@ -48,32 +50,18 @@ pub struct Details {
     pub term_end: Option<String>,
     /// The day on which the person joined the organisation.
     pub joined: Option<String>,
-    /// The share capital that the person has paid in.
-    pub share: Option<String>,
-    /// Whether the column of shares may hold their number instead of their value.
-    pub may_count_shares: bool,
-    /// Negative if the person has paid in advance.
-    pub owed: Option<String>,
-}
-
-#[derive(Default)]
-pub struct DetailColumns {
-    pub office: Option<usize>,
-    /// A column in which the directors are ticked.
-    board: Option<usize>,
-    term_end: Option<usize>,
-    joined: Option<usize>,
-    share: Option<usize>,
-    may_count_shares: bool,
-    owed: Option<usize>,
+    /// The last day of the membership.
+    pub left_on: Option<String>,
+    /// The cells of the columns of [money](Meaning::is_money).
+    pub amounts: Vec<(Meaning, String)>,
 }
 
 /// Returns a cell, unless it is a dash or a word such as `n/a`.
-fn filled(row: &Row, column: usize) -> Option<&str> {
+pub fn filled(row: &Row, column: usize) -> Option<&str> {
     row.cell(column).filter(|cell| {
         let key = key(cell);
         let is_overflow = cell.starts_with('#');
-        is_overflow || !key.is_empty() && !is_listed(NOTHING, &key)
+        is_overflow || cell.contains('@') || !key.is_empty() && !is_listed(NOTHING, &key)
     })
 }
 
@@ -88,105 +76,119 @@ fn headed(headings: &Headings<'_>, list: &str) -> Vec<usize> {
         if let Some(start) = date_start.filter(|_| heading.contains(char::is_numeric)) {
             words.truncate(start);
         }
-        words.retain(|word| {
-            !is_listed("eur usd gbp chf cad aud", word) && word.parse::<u16>().is_err()
-        });
+        words.retain(|word| !is_listed(CURRENCIES, word) && word.parse::<u16>().is_err());
         words.concat()
     }));
     let mut columns = Vec::new();
     for wanted in list.split_ascii_whitespace() {
-        // Of `Arrears 2026` and `Arrears 2027`, the later one is usually on the right.
-        columns.extend(
-            (0..keys.len())
-                .rev()
-                .filter(|column| keys[*column] == wanted),
-        );
+        columns.extend((0..keys.len()).filter(|column| keys[*column] == wanted));
     }
     columns
 }
 
-impl DetailColumns {
-    pub fn of(headings: &Headings<'_>, rows: &[Row]) -> Self {
-        let cells = |column: usize| rows.iter().filter_map(move |row| filled(row, column));
-        let holding = |list: &str, is_wanted: fn(&str) -> bool| {
-            let mut columns = headed(headings, list).into_iter();
-            columns.find(|column| cells(*column).any(is_wanted))
-        };
-        let has_digit = |cell: &str| cell.contains(char::is_numeric);
-        let has_usual = |cell: &str| {
-            let offices = offices_in(cell);
-            offices
-                .iter()
-                .any(|office| matches!(office, ListedOffice::Usual(_)))
-        };
-        let is_tick = |cell: &str| is_listed(YES, &key(cell)) || is_listed(NO, &key(cell));
-        let mut found = Self {
-            office: holding(OFFICE, has_usual)
-                .or_else(|| holding(MAYBE_OFFICE, has_usual))
-                .or_else(|| holding(BOARD, has_usual))
-                .or_else(|| holding(OFFICE, |_| true)),
-            board: holding(BOARD, is_tick).filter(|column| cells(*column).all(is_tick)),
-            term_end: holding(TERM_END, has_digit),
-            joined: holding(JOINED, has_digit),
-            share: holding(SHARE, has_digit),
-            may_count_shares: false,
-            owed: holding(OWED, has_digit),
-        };
-        if found.share.is_none() {
-            found.share = holding(SHARES, has_digit);
-            found.may_count_shares = found
-                .share
-                .is_some_and(|column| cells(column).all(may_be_count));
-        }
-        if found.term_end.is_none() {
-            found.term_end = holding(MAYBE_TERM_END, has_digit).filter(|column| {
-                let mut dated = rows.iter().filter(|row| filled(row, *column).is_some());
-                dated.all(|row| !found.read(row).offices.is_empty())
-            });
-        }
-        found
-    }
+/// Whether a heading says that its numbers may not be money, as `Share #` and `Arrears (months)` do.
+fn has_other_unit(heading: &str) -> bool {
+    let (_, unit) = heading.split_once('(').unwrap_or_default();
+    let is_other =
+        |word: &String| word.contains(char::is_alphabetic) && !is_listed(CURRENCIES, word);
+    heading.contains(['#', '%']) || words(unit).iter().any(is_other)
+}
 
-    pub fn contains(&self, column: usize) -> bool {
-        [
-            self.office,
-            self.board,
-            self.term_end,
-            self.joined,
-            self.share,
-            self.owed,
-        ]
-        .contains(&Some(column))
-    }
+/// Adds the columns that the headings suggest. Returns the columns of numbers that somebody has to explain.
+pub fn guess(headings: &Headings<'_>, rows: &[Row], meanings: &mut Meanings) -> Vec<usize> {
+    let cells = |column: usize| rows.iter().filter_map(move |row| filled(row, column));
+    let all_holding = |list: &str, is_wanted: fn(&str) -> bool| {
+        let mut columns = headed(headings, list);
+        columns.retain(|column| cells(*column).any(is_wanted));
+        columns
+    };
+    let holding =
+        |list: &str, is_wanted: fn(&str) -> bool| all_holding(list, is_wanted).first().copied();
+    let has_digit = |cell: &str| cell.contains(char::is_numeric);
+    let has_usual = |cell: &str| {
+        let offices = offices_in(cell);
+        offices
+            .iter()
+            .any(|office| matches!(office, ListedOffice::Usual(_)))
+    };
+    let is_tick = |cell: &str| is_listed(YES, &key(cell)) || is_listed(NO, &key(cell));
+    let office = holding(OFFICE, has_usual)
+        .or_else(|| holding(MAYBE_OFFICE, has_usual))
+        .or_else(|| holding(BOARD, has_usual))
+        .or_else(|| holding(OFFICE, |_| true));
+    meanings.add(Meaning::Office, office);
+    let board = holding(BOARD, is_tick).filter(|column| cells(*column).all(is_tick));
+    meanings.add(Meaning::Board, board);
+    meanings.add(Meaning::Joined, holding(JOINED, has_digit));
+    let is_for_officers = |column: &usize| {
+        let mut dated = rows.iter().filter(|row| filled(row, *column).is_some());
+        dated.all(|row| !read(meanings, row).offices.is_empty())
+    };
+    let term_end = holding(TERM_END, has_digit)
+        .or_else(|| holding(MAYBE_TERM_END, has_digit).filter(is_for_officers));
+    meanings.add(Meaning::TermEnd, term_end);
 
-    /// Whether a row adds up the others. It would otherwise be a member who owns every share again.
-    pub fn is_total(&self, row: &Row) -> bool {
-        let has_amount = [self.share, self.owed]
-            .into_iter()
-            .flatten()
-            .any(|column| row.cell(column).is_some());
-        let others =
-            (0..row.cells.len()).filter(|column| ![self.share, self.owed].contains(&Some(*column)));
-        let mut labels = others.filter_map(|column| row.cell(column));
-        has_amount && labels.all(|label| !label.contains(char::is_alphabetic) || is_total(label))
+    let mut shares = all_holding(SHARE, has_digit);
+    let mut share_meaning = Meaning::Share;
+    if shares.is_empty() {
+        shares = all_holding(SHARES, has_digit);
+        if shares.iter().all(|column| cells(*column).all(may_be_count)) {
+            share_meaning = Meaning::ShareCount;
+        }
     }
+    let mut doubtful = Vec::new();
+    for (meaning, columns) in [
+        (share_meaning, shares),
+        (Meaning::Owed, all_holding(OWED, has_digit)),
+    ] {
+        match columns[..] {
+            [only] if !has_other_unit(&headings.cells[only]) => meanings.add(meaning, columns),
+            _ => doubtful.extend(columns),
+        }
+    }
+    doubtful
+}
 
-    pub fn read(&self, row: &Row) -> Details {
-        let cell = |column: Option<usize>| filled(row, column?).map(str::to_owned);
-        let office = cell(self.office).filter(|cell| standing_in_table(cell).is_none());
-        let mut offices = offices_in(&office.unwrap_or_default());
-        if cell(self.board).is_some_and(|tick| is_listed(YES, &key(&tick))) {
-            offices.push(ListedOffice::Usual("board"));
-        }
-        Details {
-            term_end: cell(self.term_end).filter(|_| !offices.is_empty()),
-            offices,
-            joined: cell(self.joined),
-            share: cell(self.share),
-            may_count_shares: self.may_count_shares,
-            owed: cell(self.owed).filter(|cell| !is_listed(SETTLED, &key(cell))),
+/// Whether a row adds up the others. It would otherwise be a member who owns every share again.
+pub fn is_total(meanings: &Meanings, row: &Row) -> bool {
+    let is_amount =
+        |(column, meaning): &(usize, Meaning)| meaning.is_money() && row.cell(*column).is_some();
+    let others = (0..row.cells.len()).filter(|column| !meanings.of(*column).is_money());
+    let mut labels = others.filter_map(|column| row.cell(column));
+    meanings.0.iter().any(is_amount)
+        && labels.all(|label| !label.contains(char::is_alphabetic) || names_total(label))
+}
+
+pub fn read(meanings: &Meanings, row: &Row) -> Details {
+    let mut details = Details::default();
+    for &(column, meaning) in &meanings.0 {
+        let cell = || filled(row, column).map(str::to_owned);
+        match meaning {
+            Meaning::Office => {
+                let titles = cell().filter(|cell| standing_in_table(cell).is_none());
+                details
+                    .offices
+                    .extend(offices_in(&titles.unwrap_or_default()));
+            }
+            Meaning::Board if cell().is_some_and(|tick| !is_listed(NO, &key(&tick))) => {
+                details.offices.push(ListedOffice::Usual("board"));
+            }
+            Meaning::TermEnd => details.term_end = cell(),
+            Meaning::Joined => details.joined = cell(),
+            Meaning::LeftOn => details.left_on = cell(),
+            Meaning::Owed | Meaning::OwedCount
+                if cell().is_some_and(|cell| is_listed(SETTLED, &key(&cell))) =>
+            {
+                details.amounts.push((meaning, "0".to_owned()));
+            }
+            _ if meaning.is_money() => details.amounts.extend(cell().map(|cell| (meaning, cell))),
+            _ => {}
         }
     }
+    if details.offices.is_empty() {
+        details.term_end = None;
+    }
+    details
 }
 
 /// `1,000` and `2.5` may count shares. A currency or two decimals show that a cell is money.
@@ -200,6 +202,17 @@ fn may_be_count(cell: &str) -> bool {
     !has_cents && cell.chars().all(is_plain)
 }
 
-fn is_total(label: &str) -> bool {
-    is_listed(TOTAL, &key(label.split('(').next().unwrap_or_default()))
+/// Recognises `Total` and `Total share capital`, but not `Suma Rao`.
+fn names_total(label: &str) -> bool {
+    let words = words(label.split('(').next().unwrap_or_default());
+    let Some((first, rest)) = words.split_first() else {
+        return false;
+    };
+    let is_about_money = |word: &String| {
+        [SHARE, SHARES, OWED, SETTLED]
+            .iter()
+            .any(|list| is_listed(list, word))
+    };
+    let has_subject = !label.contains('@') && (first == "total" || rest.iter().any(is_about_money));
+    is_listed(TOTAL, &words.concat()) || is_listed(TOTAL, first) && has_subject
 }

@@ -1,6 +1,7 @@
 //! Finds the row of headings, and the columns that they name.
 
 use super::cells::{Cursor, DELIMITERS};
+use super::problem::Column;
 use super::values::{emails, has_wallet};
 use crate::fold;
 
@@ -137,13 +138,34 @@ pub struct Headings<'a> {
 impl<'a> Headings<'a> {
     /// Finds the first row that names a name column, and a wallet or email column.
     pub fn find(text: &'a str) -> Option<Self> {
+        Self::search(text, |headings| {
+            headings.has(&[WALLET, MAYBE_WALLET, EMAIL])
+        })
+    }
+
+    /// Finds the first row that names a name column, in a list that has no addresses.
+    pub fn of_names(text: &'a str) -> Option<Self> {
+        Self::search(text, |headings| {
+            headings
+                .cells
+                .iter()
+                .filter(|cell| !cell.is_empty())
+                .count()
+                > 1
+        })
+        .or_else(|| Self::search(text, |_| true))
+    }
+
+    fn search(text: &'a str, is_wanted: fn(&Self) -> bool) -> Option<Self> {
         let mut cursor = Cursor::new(text);
         while cursor.line <= MAX_TITLE_LINES {
             let line = cursor.peek_line()?;
             let is_comment = line.starts_with("# ");
             if !is_comment && !has_wallet(line) && emails(line).next().is_none() {
                 let mut tries = DELIMITERS.into_iter();
-                if let Some(found) = tries.find_map(|delimiter| Self::at(cursor, delimiter)) {
+                if let Some(found) =
+                    tries.find_map(|delimiter| Self::at(cursor, delimiter).filter(is_wanted))
+                {
                     return Some(found);
                 }
             }
@@ -165,14 +187,20 @@ impl<'a> Headings<'a> {
     fn at(mut body: Cursor<'a>, delimiter: char) -> Option<Self> {
         let (line, cells) = (body.line, body.row(delimiter).ok()?);
         let headings = Self::new(line, delimiter, cells, body);
-        let has = |kinds: &[&[&str]]| {
-            kinds
-                .iter()
-                .any(|kind| headings.columns(kind).next().is_some())
-        };
-        let is_complete =
-            has(&[NAME, PERSON, FIRST_NAME, LAST_NAME]) && has(&[WALLET, MAYBE_WALLET, EMAIL]);
-        is_complete.then_some(headings)
+        headings
+            .has(&[NAME, PERSON, FIRST_NAME, LAST_NAME])
+            .then_some(headings)
+    }
+
+    fn has(&self, kinds: &[&[&str]]) -> bool {
+        kinds.iter().any(|kind| self.columns(kind).next().is_some())
+    }
+
+    pub fn name_of(&self, column: usize) -> Column {
+        match self.cells.get(column) {
+            Some(heading) if !heading.is_empty() => Column::Heading(heading.clone()),
+            _ => Column::Number(column + 1),
+        }
     }
 
     /// Finds the headings of a table of email addresses, in any language: the row above the first address.

@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use jiff::civil::Date;
 
 use super::cells::Row;
-use super::headings::Headings;
+use super::details::filled;
+use super::headings::{Headings, MAYBE_STANDING};
 use super::list::Member;
-use super::values::{NO, YES};
+use super::meaning::Meaning;
+use super::values::{NO, YES, is_non_voting};
 use crate::fold::{is_listed, key, mentions, words};
 use crate::statement::dates::Written;
 
@@ -59,11 +61,69 @@ fn last_day(cell: &str) -> Option<Date> {
     }
 }
 
-struct Column<'a> {
+/// What a heading suggests about the end of a membership.
+pub struct Column<'a> {
     index: usize,
     heading: &'a str,
-    kind: Kind,
+    pub kind: Kind,
+    /// Whether the heading is a word such as `Type`.
+    pub is_type: bool,
     has_last_day: bool,
+}
+
+impl<'a> Column<'a> {
+    pub fn new(headings: &'a Headings<'_>, index: usize) -> Self {
+        let heading = headings.cells.get(index).map_or("", String::as_str);
+        let words = words(heading);
+        let kind = Kind::of(&words);
+        Self {
+            index,
+            heading,
+            kind,
+            is_type: words
+                .iter()
+                .any(|word| MAYBE_STANDING.contains(&word.as_str())),
+            has_last_day: mentions(&words, LAST_DAY) || kind == Kind::Lapsed,
+        }
+    }
+
+    pub fn says_lapsed(&self, cell: &str) -> bool {
+        match self.kind {
+            _ if is_listed(LAPSED, &key(cell)) => true,
+            Kind::Status | Kind::Notes => words(cell)
+                .first()
+                .is_some_and(|word| is_listed(LAPSED, word)),
+            Kind::Active => is_listed(NO, &key(cell)),
+            Kind::Lapsed => is_listed(YES, &key(cell)),
+            Kind::Other => false,
+        }
+    }
+
+    /// Returns `None` for past dates under a heading such as `Paid until`, which needn't end a membership.
+    pub fn guess(&self, rows: &[Row], today: Date) -> Option<Meaning> {
+        let cells = BTreeSet::from_iter(rows.iter().filter_map(|row| filled(row, self.index)));
+        if self.has_last_day {
+            let days = Vec::from_iter(cells.iter().filter_map(|cell| last_day(cell)));
+            match self.kind {
+                Kind::Lapsed if days.len() == cells.len() => return Some(Meaning::LeftOn),
+                Kind::Lapsed => return Some(Meaning::Status),
+                _ if days.iter().any(|day| *day < today) => return None,
+                _ => {}
+            }
+        }
+        let has_words = cells.iter().any(|cell| !cell.contains(char::is_numeric));
+        let is_named = has_words
+            && (self.kind == Kind::Status || MAYBE_STANDING.contains(&key(self.heading).as_str()));
+        let is_status = is_named
+            || cells
+                .iter()
+                .any(|cell| self.says_lapsed(cell) || is_non_voting(cell));
+        Some(if is_status {
+            Meaning::Status
+        } else {
+            Meaning::Unused
+        })
+    }
 }
 
 pub struct Lapses<'a>(Vec<Column<'a>>);
@@ -71,18 +131,12 @@ pub struct Lapses<'a>(Vec<Column<'a>>);
 impl<'a> Lapses<'a> {
     /// Looks at the columns that aren't read as anything else.
     pub fn of(headings: &'a Headings<'_>, ignored: &BTreeSet<usize>) -> Self {
-        let column = |&index: &usize| {
-            let heading = headings.cells.get(index).map_or("", String::as_str);
-            let words = words(heading);
-            let kind = Kind::of(&words);
-            Column {
-                index,
-                heading,
-                kind,
-                has_last_day: mentions(&words, LAST_DAY) || matches!(kind, Kind::Lapsed),
-            }
-        };
-        Self(ignored.iter().map(column).collect())
+        Self(
+            ignored
+                .iter()
+                .map(|index| Column::new(headings, *index))
+                .collect(),
+        )
     }
 
     pub fn mark(&self, mut member: Member, row: &Row) -> Member {
@@ -90,16 +144,7 @@ impl<'a> Lapses<'a> {
             let Some(cell) = row.cell(column.index) else {
                 continue;
             };
-            let is_lapsed = match column.kind {
-                _ if is_listed(LAPSED, &key(cell)) => true,
-                Kind::Status | Kind::Notes => words(cell)
-                    .first()
-                    .is_some_and(|word| is_listed(LAPSED, word)),
-                Kind::Active => is_listed(NO, &key(cell)),
-                Kind::Lapsed => is_listed(YES, &key(cell)),
-                Kind::Other => false,
-            };
-            if is_lapsed && member.lapsed.is_none() {
+            if column.says_lapsed(cell) && member.lapsed.is_none() {
                 let text = match column.kind {
                     Kind::Active | Kind::Lapsed => format!("{}: {cell}", column.heading),
                     Kind::Status | Kind::Notes | Kind::Other => cell.to_owned(),

@@ -11,7 +11,8 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::details::Details;
-use super::problem::{Fault, Notice, Problem};
+use super::meaning::ListColumn;
+use super::problem::{Column, Fault, Notice, Problem};
 use super::question::{StatusAnswer, StatusQuestion};
 use super::values::{self, has_email, has_full_email};
 use crate::fold;
@@ -25,6 +26,7 @@ pub struct MemberList {
     without_email: Vec<Member>,
     pub(super) notices: Vec<Notice>,
     pub(super) questions: Vec<StatusQuestion>,
+    pub(super) columns: Vec<ListColumn>,
 }
 
 /// One row of a list. It has a wallet, an email address or both, unless it comes from
@@ -50,7 +52,7 @@ pub struct Member {
     /// Internal. The day in a column such as `Expires`.
     #[doc(hidden)]
     pub last_day: Option<Date>,
-    /// Internal. Empty unless the list was read with [`MemberList::parse_with_details`].
+    /// Internal. Empty unless the list was read with [`MemberList::parse_with`].
     #[doc(hidden)]
     pub details: Details,
 }
@@ -135,15 +137,46 @@ impl MemberList {
         std::mem::take(&mut self.questions)
     }
 
+    /// Internal. Returns how [`Self::parse_with`] read each column. A list that isn't a table has none.
+    #[doc(hidden)]
+    pub fn columns(&self) -> &[ListColumn] {
+        &self.columns
+    }
+
     /// Internal. Returns the rows that have a valid name, with or without an address.
     #[doc(hidden)]
     pub fn people(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().chain(&self.without_email)
     }
 
-    /// Internal. Applies an answer to the rows on these lines, which must be in order.
+    /// Internal. Applies an answer to the rows that a question is about.
     #[doc(hidden)]
-    pub fn answer(&mut self, lines: &[usize], answer: StatusAnswer) {
+    pub fn answer(&mut self, question: &StatusQuestion, answer: StatusAnswer) {
+        // `No` or a date says little without its heading.
+        let is_plain = question.value.len() > 3 && !question.is_departure;
+        let reason = match &question.column {
+            Column::Heading(heading) if !is_plain => format!("{heading}: {}", question.value),
+            _ => question.value.clone(),
+        };
+        self.answer_rows(&question.lines, answer, &reason);
+    }
+
+    /// Internal. Returns the lines that the spreadsheet hides, in order, which no longer count as lapsed. Call it straight
+    /// after [`Self::parse_with`].
+    #[doc(hidden)]
+    pub fn take_hidden(&mut self) -> Vec<usize> {
+        self.notices
+            .retain(|notice| !matches!(notice, Notice::Lapsed(_)));
+        let all = self.members.iter_mut().chain(&mut self.without_email);
+        let mut lines =
+            Vec::from_iter(all.filter_map(|member| member.lapsed.take().map(|_| member.line)));
+        lines.sort_unstable();
+        lines
+    }
+
+    /// Internal. Applies an answer to the rows on these lines, which must be in order. Former members keep the `reason`.
+    #[doc(hidden)]
+    pub fn answer_rows(&mut self, lines: &[usize], answer: StatusAnswer, reason: &str) {
         let is_other = |line: &usize| lines.binary_search(line).is_err();
         if answer == StatusAnswer::Voter {
             return;
@@ -160,6 +193,9 @@ impl MemberList {
         for member in self.on_lines(lines) {
             member.standing = answer.limit(member.standing);
             member.weight = None;
+            if answer == StatusAnswer::Left {
+                member.lapsed = Some(reason.chars().take(60).collect());
+            }
         }
     }
 

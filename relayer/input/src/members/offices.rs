@@ -65,12 +65,32 @@ fn pair(part: &str) -> Option<Vec<ListedOffice>> {
     has_usual.then(|| [title(first), title(second)].concat())
 }
 
+/// Splits `Director (Vice chair)` and `Chair (2025)`. Other words in brackets change the title, as in `Treasurer (former)`.
+fn split_brackets(part: &str) -> Vec<&str> {
+    let pieces = Vec::from_iter(part.split(['(', ')']));
+    let is_remark = |inner: &&str| {
+        let words = words(inner);
+        let has_word = words
+            .iter()
+            .any(|word| word.len() > 1 && word.contains(char::is_alphabetic));
+        has_word && words.iter().all(|word| usual(word).is_none())
+    };
+    if pieces.get(1).is_some_and(is_remark) {
+        vec![part]
+    } else {
+        pieces
+    }
+}
+
 pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
     let mut all = Vec::new();
     if is_listed(NO_OFFICE, &key(cell)) {
         return all;
     }
-    for part in cell.split([',', ';', '/', '+', '(', ')', '\n']) {
+    for part in cell
+        .split([',', ';', '/', '+', '\n'])
+        .flat_map(split_brackets)
+    {
         // A single letter is an ending, as in `Tesorero/a`.
         let is_ending = part.trim().len() < 2;
         if is_ending || is_listed(NO_OFFICE, &key(part)) {

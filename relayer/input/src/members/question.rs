@@ -7,7 +7,7 @@ use super::problem::Column;
 /// Internal. What does `value` in `column` mean? Until it is answered, it makes no difference.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatusQuestion {
-    /// A column that isn't read as anything else.
+    /// The column that has the value.
     pub column: Column,
     /// As its first row writes it. It may be empty.
     pub value: String,
@@ -15,6 +15,8 @@ pub struct StatusQuestion {
     pub lines: Vec<usize>,
     /// How likely it is that the answer matters.
     pub need: Need,
+    /// The answer to preselect, if the value suggests one.
+    pub suggested: Option<StatusAnswer>,
     /// Whether the value seems to say when these people left, as `2024` does under `Left`.
     pub is_departure: bool,
 }
@@ -24,7 +26,7 @@ pub struct StatusQuestion {
 pub enum Need {
     /// Nothing suggests that these people don't vote.
     Optional,
-    /// The column may or may not be about membership, as with `Type` or a column of yes and no.
+    /// The column may or may not be about membership, as with `Type`.
     Advised,
     /// The column is about membership, and sets these people apart from others.
     Required,
@@ -39,16 +41,19 @@ pub enum StatusAnswer {
     Contributor,
     /// They join without a vote, as observers.
     Observer,
+    /// They are former members. Their rows stay, marked as lapsed.
+    Left,
     /// They are removed from the list.
     LeaveOut,
 }
 
 impl StatusAnswer {
     /// Every answer, in the order in which a form offers them.
-    pub const ALL: [Self; 4] = [
+    pub const ALL: [Self; 5] = [
         Self::Voter,
         Self::Contributor,
         Self::Observer,
+        Self::Left,
         Self::LeaveOut,
     ];
 
@@ -58,6 +63,7 @@ impl StatusAnswer {
             Self::Voter => "voter",
             Self::Contributor => "contributor",
             Self::Observer => "observer",
+            Self::Left => "left",
             Self::LeaveOut => "leave-out",
         }
     }

@@ -5,59 +5,50 @@ use std::collections::BTreeSet;
 use folkmoot_api::msg::Standing;
 
 use super::cells::{Row, is_blank, is_declaration};
-use super::content;
-use super::details::DetailColumns;
-use super::headings::{
-    EMAIL, FIRST_NAME, Headings, LAST_NAME, MAYBE_STANDING, MAYBE_WALLET, MAYBE_WEIGHT, NAME,
-    PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, SURNAME_PREFIX, WALLET, WEIGHT,
-};
+use super::guess::{self, MAX_COLUMNS};
+use super::headings::Headings;
 use super::lapse::Lapses;
 use super::list::{Member, MemberList};
-use super::offices::has_only_usual;
+use super::meaning::{Chooser, Meaning, Meanings};
 use super::problem::{Column, Fault, Notice};
-use super::statuses;
 use super::values::{self, emails, has_wallet, is_wallet};
-
-/// The most unused columns that are searched for statuses.
-const MAX_ASKED_COLUMNS: usize = 200;
-
-/// Which columns the caller can use. A notice names the others.
-#[derive(Clone, Copy)]
-pub enum Scope {
-    People,
-    Details,
-}
+use super::{details, statuses};
 
 /// The position of each column that is read.
 struct Columns {
     /// One column, or the first name and the last names.
     name: Vec<usize>,
     wallet: Option<usize>,
-    /// Other wallet columns, such as `passkey` beside `wallet`. They are read in rows where `wallet` is empty.
-    other_wallets: Vec<usize>,
     email: Option<usize>,
     standing: Option<usize>,
     weight: Option<usize>,
-    details: DetailColumns,
+    meanings: Meanings,
 }
 
-pub fn read(text: &str, headings: &Headings<'_>, scope: Scope, list: &mut MemberList) {
+/// Without a chooser, only the columns of a seat are read, and the others are searched for reasons to warn.
+pub fn read(
+    text: &str,
+    headings: &Headings<'_>,
+    chooser: Option<Chooser<'_>>,
+    list: &mut MemberList,
+) {
     let mut skipped = titles(text, headings.line, list);
     let mut rows = rows(headings, &mut skipped, list);
-    let details = match scope {
-        Scope::People => DetailColumns::default(),
-        Scope::Details => DetailColumns::of(headings, &rows),
-    };
-    let totals = rows.extract_if(.., |row| details.is_total(row));
+    let (mut meanings, mut assumptions) = guess::people(headings, &rows);
+    if let Some(chooser) = chooser.filter(|_| !rows.is_empty()) {
+        list.columns = guess::choose(headings, &rows, &mut meanings, chooser);
+        assumptions.clear();
+    }
+    let totals = rows.extract_if(.., |row| details::is_total(&meanings, row));
     skipped.extend(totals.map(|row| row.line));
     list.note(Notice::SkippedLines, skipped);
-    let columns = Columns::of(headings, &rows, details, &mut list.notices);
+    list.notices.extend(assumptions);
+    let columns = Columns::new(meanings);
     if columns.name.is_empty() {
         list.add(headings.line.max(1), Err(Fault::UnknownColumns));
         return;
     }
     let mut ignored = columns.ignored(&rows);
-    let lapses = Lapses::of(headings, &ignored);
     if let Some(fault) = columns.second_table(headings, &rows, &ignored) {
         list.add(headings.line, Err(fault));
         return;
@@ -66,74 +57,58 @@ pub fn read(text: &str, headings: &Headings<'_>, scope: Scope, list: &mut Member
         let mut filled = rows.iter().filter(|row| row.cell(*column).is_some());
         filled.any(|row| columns.wallet_in(row) != Some(*column))
     });
-    let named = ignored.iter().map(|column| name_column(headings, *column));
+    let named = ignored.iter().map(|column| headings.name_of(*column));
     list.note(Notice::IgnoredColumns, named.collect());
     if columns.standing.is_none() {
         let mut rows = rows.iter();
         list.notices
             .extend(rows.find_map(|row| ignored_standing(headings, row, &ignored)));
     }
+    if chooser.is_some() {
+        add_rows(headings, &columns, &rows, list, |member, _| Ok(member));
+        list.questions = statuses::of_chosen(headings, &columns.meanings, &rows);
+        return;
+    }
+    let lapses = Lapses::of(headings, &ignored);
+    let mut lapsed = Vec::new();
+    add_rows(headings, &columns, &rows, list, |member, row| {
+        let member = lapses.mark(check_standing(member, headings, row)?, row);
+        lapsed.extend(member.lapsed.is_some().then_some(row.line));
+        Ok(member)
+    });
+    rows.retain(|row| lapsed.binary_search(&row.line).is_err());
+    for &column in ignored.iter().take(MAX_COLUMNS) {
+        list.questions
+            .extend(statuses::of_unread(headings, column, &rows));
+    }
+    list.note(Notice::Lapsed, lapsed);
+}
+
+fn add_rows(
+    headings: &Headings<'_>,
+    columns: &Columns,
+    rows: &[Row],
+    list: &mut MemberList,
+    mut check: impl FnMut(Member, &Row) -> Result<Member, Fault>,
+) {
     // `#1`, `#2` and so on in a column of their own are member numbers.
     let is_numbered = !columns.name.contains(&0) && rows.iter().all(|row| row.has_hash);
-    let mut lapsed = Vec::new();
-    for row in &rows {
+    let allows_paper =
+        columns.wallet.is_none() && (columns.email.is_some() || !list.columns.is_empty());
+    for row in rows {
         let member = match row.has_hash && !is_numbered {
             true => Err(Fault::Commented),
             false => columns
                 .member(headings, row)
-                .and_then(|member| check_standing(member, headings, row))
-                .map(|member| lapses.mark(member, row)),
+                .and_then(|member| check(member, row)),
         };
-        lapsed.extend(
-            member
-                .iter()
-                .filter(|one| one.lapsed.is_some())
-                .map(|one| one.line),
-        );
         if let Ok(member) = &member
-            && columns.wallet.is_none()
-            && columns.email.is_some()
+            && allows_paper
             && member.email.is_none()
         {
             list.keep_without_email(member.clone());
         }
         list.add(row.line, member);
-    }
-    let current = Vec::from_iter(
-        rows.iter()
-            .filter(|row| lapsed.binary_search(&row.line).is_err()),
-    );
-    ask_statuses(headings, &columns, &ignored, &current, list);
-    list.note(Notice::Lapsed, lapsed);
-}
-
-fn ask_statuses(
-    headings: &Headings<'_>,
-    columns: &Columns,
-    ignored: &BTreeSet<usize>,
-    rows: &[&Row],
-    list: &mut MemberList,
-) {
-    let questions = |column| statuses::questions(&name_column(headings, column), column, rows);
-    for &column in ignored.iter().take(MAX_ASKED_COLUMNS) {
-        list.questions.extend(questions(column));
-    }
-    // A column such as `Role` can mix offices with kinds of membership.
-    if let Some(column) = columns
-        .details
-        .office
-        .filter(|column| columns.standing != Some(*column))
-    {
-        let mut asked = questions(column);
-        asked.retain(|question| !has_only_usual(&question.value));
-        list.questions.extend(asked);
-    }
-}
-
-fn name_column(headings: &Headings<'_>, column: usize) -> Column {
-    match headings.cells.get(column) {
-        Some(heading) if !heading.is_empty() => Column::Heading(heading.clone()),
-        _ => Column::Number(column + 1),
     }
 }
 
@@ -146,7 +121,7 @@ fn ignored_standing(
     let mut cells = row
         .non_voting()
         .filter(|(column, _)| ignored.contains(column));
-    cells.find_map(|(column, value)| match name_column(headings, column) {
+    cells.find_map(|(column, value)| match headings.name_of(column) {
         Column::Heading(column) => Some(Notice::IgnoredStanding {
             line: row.line,
             column,
@@ -209,95 +184,39 @@ fn rows(headings: &Headings<'_>, skipped: &mut Vec<usize>, list: &mut MemberList
     rows
 }
 
-/// Returns the column of whole names, or those of the first and last names.
-fn name_by_heading(headings: &Headings<'_>, rows: &[Row]) -> Vec<usize> {
-    let named = |kind| headings.columns(kind).next();
-    let is_short = named(NAME).is_some() && named(SHORT_NAME) == named(NAME);
-    let (first, last) = match (named(NAME), named(FIRST_NAME), named(LAST_NAME)) {
-        (name, None, Some(last)) if is_short => (name, Some(last)),
-        (name, Some(first), None) if is_short => (Some(first), name),
-        (Some(name), ..) => return vec![name],
-        (None, None, None) => {
-            let has_letters = |column: &usize| {
-                let mut cells = rows.iter().filter_map(|row| row.cell(*column));
-                cells.any(|cell| cell.contains(char::is_alphabetic))
-            };
-            let person = headings.columns(PERSON).find(has_letters);
-            return Vec::from_iter(
-                person.or_else(|| named(PERSON).filter(|_| named(WALLET).is_some())),
-            );
-        }
-        (None, first, last) => (first, last),
-    };
-    let parts = [first, named(SURNAME_PREFIX), last, named(SECOND_LAST_NAME)];
-    parts.into_iter().flatten().collect()
-}
-
 impl Columns {
-    fn of(
-        headings: &Headings<'_>,
-        rows: &[Row],
-        details: DetailColumns,
-        notices: &mut Vec<Notice>,
-    ) -> Self {
-        let named = |kind| headings.columns(kind).next();
-        let holding = |kind, is_wanted: fn(&str) -> bool| {
-            let holds = |column: &usize| {
-                rows.iter()
-                    .any(|row| row.cell(*column).is_some_and(is_wanted))
-            };
-            headings.columns(kind).find(holds)
-        };
-        let wallet = named(WALLET).or_else(|| holding(MAYBE_WALLET, is_wallet));
-        let email = match wallet {
-            Some(_) => named(EMAIL),
-            None => content::email_column(headings, rows).or_else(|| named(EMAIL)),
-        };
-        let mut name = name_by_heading(headings, rows);
-        if name.is_empty() {
-            name = content::name_columns(headings, rows, email);
-            let columns = name.iter().map(|column| name_column(headings, *column));
-            notices.push(Notice::ReadAsName(columns.collect()));
-        }
-        let mut assumed = |column: Option<usize>, notice: fn(String) -> Notice| {
-            notices.extend(column.map(|column| notice(headings.cells[column].clone())));
-            column
-        };
-        let is_weight = |cell: &str| values::weight(cell).is_some();
+    fn new(meanings: Meanings) -> Self {
+        let name = Vec::from_iter(
+            meanings
+                .all(Meaning::Name)
+                .chain(meanings.all(Meaning::LastName)),
+        );
         Self {
             name,
-            details,
-            wallet,
-            other_wallets: headings.columns(WALLET).skip(1).collect(),
-            email,
-            standing: named(STANDING).or_else(|| {
-                assumed(
-                    holding(MAYBE_STANDING, values::is_non_voting),
-                    Notice::ReadAsStanding,
-                )
-            }),
-            weight: named(WEIGHT)
-                .or_else(|| assumed(holding(MAYBE_WEIGHT, is_weight), Notice::ReadAsWeight)),
+            wallet: meanings.first(Meaning::Wallet),
+            email: meanings.first(Meaning::Email),
+            standing: meanings.first(Meaning::Standing),
+            weight: meanings.first(Meaning::Weight),
+            meanings,
         }
     }
 
     /// Returns the column from which this row's wallet is read.
     fn wallet_in(&self, row: &Row) -> Option<usize> {
-        let mut others = self.other_wallets.iter().copied();
+        let mut others = self.meanings.all(Meaning::Wallet).skip(1);
         let filled = self.wallet.filter(|column| row.cell(*column).is_some());
         filled.or_else(|| others.find(|column| row.cell(*column).is_some_and(is_wallet)))
     }
 
     /// Returns the columns that have content but aren't read in every row.
     fn ignored(&self, rows: &[Row]) -> BTreeSet<usize> {
-        let read = [self.wallet, self.email, self.standing, self.weight];
-        let filled = rows
-            .iter()
-            .flat_map(|row| (0..row.cells.len()).filter(move |column| row.cell(*column).is_some()));
-        filled
-            .filter(|column| !self.name.contains(column) && !read.contains(&Some(*column)))
-            .filter(|column| !self.details.contains(*column))
-            .collect()
+        let mut columns = guess::filled_columns(rows);
+        columns.retain(|column| match self.meanings.of(*column) {
+            Meaning::Unused => true,
+            Meaning::Wallet => self.wallet != Some(*column),
+            _ => false,
+        });
+        columns
     }
 
     /// Looks to the right of the table for a repeated name heading and for more wallets.
@@ -348,9 +267,6 @@ impl Columns {
         }
         let cell = |column: Option<usize>| row.cell(column?);
         let standing = match cell(self.standing) {
-            Some(cell) if self.standing == self.details.office && has_only_usual(cell) => {
-                Standing::Core
-            }
             Some(cell) => {
                 values::standing_in_table(cell).ok_or_else(|| Fault::Standing(cell.to_owned()))?
             }
@@ -377,17 +293,19 @@ impl Columns {
             }
             _ => name.join(" "),
         };
+        let mut addresses = self.meanings.all(Meaning::Email);
+        let email = addresses.find_map(|column| details::filled(row, column));
         Ok(Member {
             line: row.line,
             name,
             wallet: cell(self.wallet_in(row)).map(str::to_owned),
             // Google Contacts joins a person's addresses with `:::`.
-            email: cell(self.email)
+            email: email
                 .and_then(|cell| cell.split(" ::: ").next())
                 .map(str::to_owned),
             standing,
             weight,
-            details: self.details.read(row),
+            details: details::read(&self.meanings, row),
             ..Member::default()
         })
     }

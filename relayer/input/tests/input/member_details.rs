@@ -2,11 +2,21 @@
 
 use folkmoot_input::AmountFormat;
 use folkmoot_input::members::ListedOffice::{Other, Usual};
-use folkmoot_input::members::{Member, MemberList, Notice, days_in, order_of_days};
+use folkmoot_input::members::{
+    Chooser, Meaning, Member, MemberList, Notice, StatusAnswer, days_in, order_of_days,
+};
 use folkmoot_input::statement::DateOrder;
 
+fn guessed(text: &str) -> MemberList {
+    let chooser = Chooser {
+        today: jiff::civil::date(2028, 1, 1),
+        choose: &|column| column.meaning,
+    };
+    MemberList::parse_with(text, chooser)
+}
+
 fn rows(text: &str) -> Vec<Member> {
-    MemberList::parse_with_details(text).members().unwrap().0
+    guessed(text).members().unwrap().0
 }
 
 #[test]
@@ -31,6 +41,10 @@ fn a_cell_can_name_several_offices() {
         ("Health and safety", vec![Other("Health and safety".into())]),
         ("Chair - Finance", vec![Other("Chair - Finance".into())]),
         ("Honorary Treasurer", vec![Usual("treasurer")]),
+        (
+            "Treasurer (former)",
+            vec![Other("Treasurer (former)".into())],
+        ),
         ("N/A", vec![]),
         ("Member", vec![]),
     ] {
@@ -44,9 +58,12 @@ fn a_column_of_roles_keeps_its_other_meanings() {
     let list = "Name,Email,Role,Board\nJo,jo@example.org,Chair,x\nAl,al@example.org,Observer,";
     let read = rows(list);
     assert_eq!(read[0].details.offices, [Usual("chair"), Usual("board")]);
-    assert!(read[1].details.offices.is_empty() && !read[1].standing.is_core());
-    let questions =
-        MemberList::parse_with_details(&list.replace("Observer", "Junior")).take_questions();
+    assert!(read[1].details.offices.is_empty());
+    assert_eq!(
+        guessed(list).take_questions()[0].suggested,
+        Some(StatusAnswer::Observer)
+    );
+    let questions = guessed(&list.replace("Observer", "Junior")).take_questions();
     assert_eq!(
         Vec::from_iter(questions.iter().map(|question| question.value.as_str())),
         ["Junior"]
@@ -57,20 +74,22 @@ fn a_column_of_roles_keeps_its_other_meanings() {
 fn the_end_of_a_term_isnt_the_end_of_a_membership() {
     let list = "Name,Email,Office,Expires\nJo,jo@example.org,Chair,2028\nAl,al@example.org,,";
     assert_eq!(rows(list)[0].details.term_end.as_deref(), Some("2028"));
-    assert_eq!(rows(list)[0].last_day, None);
+    assert_eq!(rows(list)[0].details.left_on, None);
     let everybody_expires = rows(&format!("{list}2027"));
     assert_eq!(everybody_expires[0].details.term_end, None);
-    assert!(everybody_expires[1].last_day.is_some());
+    assert_eq!(guessed(&format!("{list}2027")).columns()[3].meaning, None);
 }
 
 #[test]
 fn totals_are_skipped_with_a_notice() {
-    let list =
-        "Name;Email;Capital (€);Arrears 2026\nJo;jo@example.org;100;5\nTOTAL:;;100;5\n;;100;";
-    let (members, notices) = MemberList::parse_with_details(list).members().unwrap();
+    let list = "Name;Email;Capital (€);Arrears 2026\nJo;jo@example.org;100;5\nTOTAL:;;100;5\n;;100;\nTotal share capital;;100;";
+    let (members, notices) = guessed(list).members().unwrap();
     assert_eq!(members.len(), 1);
-    assert_eq!(members[0].details.owed.as_deref(), Some("5"));
-    assert_eq!(notices, [Notice::SkippedLines(vec![3, 4])]);
+    assert_eq!(
+        members[0].details.amounts.last(),
+        Some(&(Meaning::Owed, "5".to_owned()))
+    );
+    assert_eq!(notices, [Notice::SkippedLines(vec![3, 4, 5])]);
 }
 
 #[test]
@@ -79,6 +98,8 @@ fn a_date_may_be_a_month_or_a_year() {
         "31.05.2028",
         "May 2028",
         "May-28",
+        "Mai 28",
+        "5/28",
         "05/2028",
         "2028-05",
         "mayo de 2028",
@@ -94,7 +115,7 @@ fn a_date_may_be_a_month_or_a_year() {
     }
     let (first, last) = days_in("2025-28", DateOrder::DayFirst).unwrap();
     assert_eq!((first.year(), last.year()), (2025, 2028));
-    for cell in ["May 28", "next AGM", "2028-13", "3 years"] {
+    for cell in ["13/28", "next AGM", "2028-13", "3 years"] {
         assert_eq!(days_in(cell, DateOrder::DayFirst), None, "{cell}");
     }
     assert_eq!(order_of_days(&["2019", "3/4/20"]), Err("3/4/20"));
@@ -127,6 +148,67 @@ fn arrears_may_have_a_dated_heading_and_say_paid() {
     let read = rows(
         "Name;Email;Arrears as at 31 Dec 2026\nJo;jo@example.org;5\nAl;al@example.org;Paid up",
     );
-    assert_eq!(read[0].details.owed.as_deref(), Some("5"));
-    assert_eq!(read[1].details.owed, None);
+    assert_eq!(
+        read[0].details.amounts.last(),
+        Some(&(Meaning::Owed, "5".to_owned()))
+    );
+    assert_eq!(read[1].details.amounts, [(Meaning::Owed, "0".to_owned())]);
+}
+
+#[test]
+fn only_a_safe_guess_is_preselected() {
+    for (headings, cells, expected) in [
+        ("Share #;Paid in", "507;20", "? unused"),
+        ("Arrears (weeks);Capital (EUR)", "3;20", "? share"),
+        ("Owes 2027;Owes 2026", "3;20", "? ?"),
+        ("Shares;Resigned", "2;2020-05-01", "share-count left-on"),
+        (
+            "Status;Newsletter;Notes",
+            "Cadet;no;Died in May",
+            "status unused status",
+        ),
+        ("Paid until;Expires", "2027-06-30;2028-06-30", "? unused"),
+    ] {
+        let list = guessed(&format!("Name;Email;{headings}\nJo;jo@example.org;{cells}"));
+        let meanings = list.columns()[2..]
+            .iter()
+            .map(|column| column.meaning.map_or("?", Meaning::name));
+        assert_eq!(Vec::from_iter(meanings).join(" "), expected, "{headings}");
+    }
+}
+
+#[test]
+fn a_choice_overrules_every_guess() {
+    let chosen = [
+        Meaning::Unused,
+        Meaning::LastName,
+        Meaning::Name,
+        Meaning::Email,
+        Meaning::Email,
+        Meaning::Unused,
+    ];
+    let chooser = Chooser {
+        today: jiff::civil::date(2028, 1, 1),
+        choose: &|column| Some(chosen[column.index]),
+    };
+    let text = "Name;Suku;Etu;Email;Koti;Status\nPlot 4;Aho;Eeva;n/a;eeva@example.org;Expired";
+    let mut list = MemberList::parse_with(text, chooser);
+    assert_eq!(list.take_questions(), []);
+    let (members, _) = list.members().unwrap();
+    assert_eq!(members[0].name, "Eeva Aho");
+    assert_eq!(members[0].email.as_deref(), Some("eeva@example.org"));
+    assert_eq!(members[0].lapsed, None);
+}
+
+#[test]
+fn people_need_no_address() {
+    for text in [
+        "Name,Email,Share\nSuma Rao,none,5\nAl,-,5",
+        "Members\nName;Share\nSuma Rao;5\nAl;5",
+        "Name\nSuma Rao\nAl",
+    ] {
+        let on_paper = guessed(text).take_without_email();
+        let names = Vec::from_iter(on_paper.iter().map(|person| person.name.as_str()));
+        assert_eq!(names, ["Suma Rao", "Al"], "{text}");
+    }
 }

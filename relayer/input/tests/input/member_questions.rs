@@ -19,8 +19,8 @@ fn values_that_may_withhold_a_vote_are_asked_about() {
         ),
         ("Status", ["Current", "Expired", ""], ""),
         ("Status", ["Full"; 3], "Full Advised [2, 3, 4]"),
-        ("Stimmrecht", ["ja", "nein", "ja"], "nein Advised [3]"),
-        ("May vote", ["x", "x", ""], " Advised [4]"),
+        ("Newsletter", ["yes", "no", "yes"], ""),
+        ("Has a key", ["x", "x", ""], ""),
         ("Member type", ["", "Guest", ""], "Guest Advised [3]"),
         ("Resigned", ["no", "", "last May"], "last May Required [4]"),
         ("Membership number", ["M7", "M8", "M9"], ""),
@@ -50,7 +50,7 @@ fn any_column_can_be_explained_and_the_strictest_answer_applies() {
             "Blue" => StatusAnswer::Contributor,
             _ => StatusAnswer::Voter,
         };
-        list.answer(&question.lines, answer);
+        list.answer(&question, answer);
     }
     let read = list.people().map(|person| (&*person.name, person.standing));
     assert_eq!(

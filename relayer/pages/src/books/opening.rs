@@ -43,6 +43,15 @@ pub(crate) fn usual_first_day(req: &RequestContext) -> Date {
 pub(crate) fn money_fields(form: &mut Form<'_>, denom: &str) -> OpeningMoney {
     let req = form.req;
     let balance = form.optional(|form| amount(form, "balance", denom));
+    let words = &req.words;
+    let signed = words.parse_money(
+        form.raw("balance"),
+        &words.denomination(denom),
+        words.decimals(denom),
+    );
+    if signed.is_ok_and(i64::is_negative) {
+        form.replace_error("balance", req.t("fault-overdrawn"));
+    }
     let bank_details = form
         .optional(|form| form.lines("bank-details", MAX_DETAILS))
         .unwrap_or_default();
@@ -82,11 +91,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let cx = req.services();
     let draft = opening::show(cx, group).await?;
     let entered = Box::pin(opening::entered_dues(cx, group)).await?;
-    let notes = Box::pin(opening::notes(cx, group, &draft.money, entered.as_ref())).await?;
+    let mut notes = Box::pin(opening::notes(cx, group, &draft.money, entered.as_ref())).await?;
     let dues = draft.money.dues.as_ref().or(entered.as_ref());
     let denom = req.usual_denom(group);
     let currency = req.words.denomination(&denom);
     let directory = Directory::new(cx, group);
+    notes.extend(totals(req, &draft, &denom));
     let mut page = Page::named(req, "opening");
     let mut form = Form::new(req, "enter-opening");
     preset(&mut form, &draft.money, &denom);
@@ -98,10 +108,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if let Some((rate, drafted)) = money.dues.as_mut().zip(dues) {
         rate.voters_only = drafted.voters_only;
         rate.groups_too = drafted.groups_too;
-    }
-    let charges_absent = absent_field(&mut form, group, dues);
-    if let Some(rate) = &mut money.dues {
-        rate.founders_too = charges_absent;
     }
     let mut accounts = Vec::new();
     if !draft.accounts.is_empty() {
@@ -134,20 +140,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Asks whether the founding members who haven't joined owe dues, if there are any.
-fn absent_field(form: &mut Form<'_>, group: &Group, drafted: Option<&DuesRate>) -> bool {
-    let is_drafted = drafted.is_some_and(|rate| rate.founders_too);
-    let first = group.batches().first();
-    if group.is_federation() || first.is_none_or(|batch| batch.claimed == batch.spec.count) {
-        return is_drafted;
+fn totals(req: &RequestContext, draft: &opening::Opening, denom: &str) -> Vec<String> {
+    let amounts = draft.accounts.iter().map(|part| match part.fund {
+        Fund::Capital => [part.amount, 0],
+        Fund::Dues => [0, part.amount],
+    });
+    let mut sentences = crate::ui::list_totals(req, denom, amounts);
+    if !draft.own_dues.is_empty() {
+        let people = say!(req.words, "count-people", count = draft.own_dues.len());
+        sentences.push(say!(req.words, "import-own-dues", people = people));
     }
-    let option = (
-        (),
-        "too".to_owned(),
-        form.req.t("opening-absent-too"),
-        is_drafted,
-    );
-    !form.checkboxes("absent-founders", [option]).is_empty()
+    sentences
 }
 
 fn preset(form: &mut Form<'_>, money: &OpeningMoney, denom: &str) {

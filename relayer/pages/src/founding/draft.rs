@@ -9,6 +9,7 @@ use folkmoot_presets::officers;
 use folkmoot_rules::Seconds;
 use folkmoot_services::books::opening::OpeningMoney;
 use folkmoot_services::founding::{FounderChoices, Listed, NewGroup, Setup};
+use folkmoot_services::register::members::ListKind;
 use folkmoot_services::rules::Rulebook;
 
 use super::group_fields::{self, ElectionBallots};
@@ -39,6 +40,7 @@ pub(super) struct Complete {
     pub(super) denom: Option<String>,
     money: OpeningMoney,
     federation_voters: Option<u32>,
+    list_kind: Option<ListKind>,
 }
 
 pub(super) fn is_federation(form: &Form<'_>) -> bool {
@@ -48,7 +50,7 @@ pub(super) fn is_federation(form: &Form<'_>) -> bool {
 impl Draft {
     pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<Self> {
         let req = form.req;
-        let (mut group, rows) = group_fields::read(form, mode)?;
+        let (mut group, mut members) = group_fields::read(form, mode)?;
         if !mode.is_released {
             choices(form).add_offices(&mut group.group.charter);
         }
@@ -60,7 +62,6 @@ impl Draft {
         }
         let currency = &group.profile.currency;
         let denom = (!currency.is_empty()).then(|| books::denom(currency));
-        let mut members = FoundingMembers::read(form, rows, denom.as_deref());
         let known = editor::edited(req, &base_rules(form, &group.group.charter));
         let officers = OfficerRows::read(req, &members.all, &known.charter);
         fit_roles(req, &mut group.group.charter, &officers);
@@ -83,6 +84,13 @@ impl Draft {
             .as_deref()
             .map(|denom| money_fields(form, denom))
             .unwrap_or_default();
+        let lists_dues = members
+            .all
+            .iter()
+            .any(|member| member.details.dues.is_some());
+        if lists_dues && money.dues.is_none() {
+            form.add_error("dues", req.t("fault-own-dues-alone"));
+        }
         let complete = Complete {
             members,
             officers,
@@ -91,6 +99,8 @@ impl Draft {
             denom,
             money,
             federation_voters,
+            list_kind: form
+                .optional(|form| form.term("list-kind", &ListKind::ALL, ListKind::as_str)),
         };
         Some(Self {
             group,
@@ -106,14 +116,14 @@ impl Draft {
 
 impl Complete {
     pub(super) fn setup(&self) -> Setup {
-        let mut money = self.money.clone();
-        if let Some(rate) = &mut money.dues {
-            // Only an existing organisation brings these, and its members owe dues whether or not they use the site.
-            let mut people = self.members.all.iter().map(|member| &member.details);
-            rate.founders_too = people
-                .any(|person| person.joined_on.is_some() || person.share != 0 || person.owed != 0);
-        }
+        // A released program doesn't say. Only an existing organisation brings dates and amounts.
+        let mut people = self.members.all.iter().map(|member| &member.details);
+        let is_existing = people
+            .any(|person| person.joined_on.is_some() || person.share != 0 || person.owed != 0);
         Setup {
+            members_already: self
+                .list_kind
+                .map_or(is_existing, |kind| kind == ListKind::Members),
             federation_voters: self.federation_voters,
             people: self
                 .members
@@ -121,7 +131,7 @@ impl Complete {
                 .iter()
                 .map(|member| member.details.clone())
                 .collect(),
-            money,
+            money: self.money.clone(),
             ..Setup::with_rules(&self.rules)
         }
     }
@@ -144,6 +154,9 @@ fn report(form: &mut Form<'_>, name: &'static str, error: String) {
 /// Elections need a chain on which the site can deploy the ballot box.
 fn base_rules(form: &Form<'_>, charter: &CharterSpec) -> Rulebook {
     let mut rules = choices(form).rules(charter);
+    if form.raw("election-ballots") == ElectionBallots::Room.as_str() && !is_federation(form) {
+        rules.set_room_elections(true);
+    }
     if form.req.site.intake.chain().is_none() {
         rules.bylaws = None;
     }

@@ -68,7 +68,6 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
         mode,
         stage,
         shows_errors,
-        members: complete.map(|draft| &draft.members),
         review,
         rules: complete
             .filter(|_| summary.is_some())

@@ -6,16 +6,17 @@ use folkmoot_api::charter::{CharterSpec, Covers};
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_input::members::{Member, has_email};
+use folkmoot_input::members::has_email;
 use folkmoot_mail::public_address;
 use folkmoot_presets::{Adjustment, DUES_FEDERATION, Setting, deciding, default_bylaws};
 use folkmoot_rules::{Preset, Ratio};
-use folkmoot_services::founding::{Listed, NewGroup};
-use folkmoot_services::query::simplified;
+use folkmoot_services::founding::NewGroup;
 use folkmoot_services::rules::JointRule;
 use folkmoot_words::{Language, Words, say};
 use iso_currency::Currency;
 
+use super::own_row;
+use super::people::FoundingMembers;
 use super::stage::{Mode, Stage};
 use crate::register::{Privacy, Profile};
 use crate::rules::charter::JOINT_PRESETS;
@@ -24,20 +25,25 @@ use crate::ui::{Control, Form, People};
 /// The currencies that the wizard offers first.
 const COMMON_CURRENCIES: [&str; 3] = ["EUR", "USD", "GBP"];
 
+/// The value of the currency field until the founder chooses. An empty value means that the group keeps no books.
+pub(super) const UNCHOSEN_CURRENCY: &str = "unchosen";
+
 /// How a new group votes in its elections.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ElectionBallots {
     Open,
     Secret,
+    Room,
 }
 
 impl ElectionBallots {
-    pub(super) const ALL: [Self; 2] = [Self::Open, Self::Secret];
+    pub(super) const ALL: [Self; 3] = [Self::Open, Self::Secret, Self::Room];
 
     pub(super) const fn as_str(self) -> &'static str {
         match self {
             Self::Open => "open",
             Self::Secret => "secret",
+            Self::Room => "room",
         }
     }
 }
@@ -84,12 +90,15 @@ pub(super) fn types(mode: Mode) -> Vec<folkmoot_presets::Preset> {
 ///
 /// A request without a privacy or a currency creates a public group without books, as programs expect. Likewise,
 /// a request without a rule for joint decisions or elections keeps the preset's.
-pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Vec<(Listed, Member)>)> {
+pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, FoundingMembers)> {
     let req = form.req;
     let name = form.line("name", MAX_NAME);
     let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
     let codes = all_currencies().map(|currency| currency.code());
     let currency = form.optional(|form| form.name_among("currency", codes));
+    if form.raw("currency") == UNCHOSEN_CURRENCY {
+        form.replace_error("currency", req.t("fault-choose-currency"));
+    }
     let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
     let denom = currency.as_deref().map(books::denom);
     let types = types(mode).into_iter();
@@ -109,15 +118,14 @@ pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Vec<(Li
     });
     let mut people = people.unwrap_or_default();
     let founder_email = form.optional(founder_email);
-    let own_row = take_own_row(form, mode, founder_email.as_deref(), &mut people);
+    let (own_row, question) = own_row::take(form, mode, founder_email.as_deref(), &mut people);
     let privacy = privacy.unwrap_or_default();
     let is_needed = !people.invitees.is_empty() || privacy == Privacy::Members;
-    let seats = with_founder(form, people.seats, is_needed)?;
+    let seats = with_founder(form, std::mem::take(&mut people.seats), is_needed)?;
     if seats.len() > people.seat_rows.len() {
         people.seat_rows.insert(0, own_row);
     }
-    let seated = (0..).map(Listed::Seat).zip(people.seat_rows);
-    let rows = Vec::from_iter(seated.chain((0..).map(Listed::Invitee).zip(people.rows)));
+    let members = FoundingMembers::new(&people, question);
     let bylaws = bylaws(form, charter.as_ref());
     let has_bylaws =
         !mode.is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some();
@@ -138,7 +146,7 @@ pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Vec<(Li
             ..Profile::default()
         },
     };
-    Some((group, rows))
+    Some((group, members))
 }
 
 fn bylaws(form: &mut Form<'_>, charter: Option<&CharterSpec>) -> Option<Bylaws> {
@@ -162,43 +170,6 @@ fn founder_email(form: &mut Form<'_>) -> Option<String> {
         let address = public_address(text).ok_or_else(|| req.t("fault-mail"))?;
         Ok(address.to_string())
     })
-}
-
-/// Removes the founder from the people to invite, and returns their row. The address isn't enough, because a household
-/// may share one. The name is enough if only one row has it, and no second address contradicts it.
-fn take_own_row(form: &Form<'_>, mode: Mode, email: Option<&str>, people: &mut People) -> Member {
-    let name = form.text("own-name");
-    let key = |name: &str| match mode.is_complete() {
-        true => name_parts(name),
-        false => vec![name.to_lowercase()],
-    };
-    let own_key = key(&name);
-    let invitees = &people.invitees;
-    let namesakes =
-        Vec::from_iter((0..invitees.len()).filter(|index| key(&invitees[*index].name) == own_key));
-    let found =
-        namesakes
-            .iter()
-            .copied()
-            .find(|index| match (email, invitees[*index].email.as_str()) {
-                (None, _) | (_, "") => mode.is_complete() && namesakes.len() == 1,
-                (Some(own), listed) => own.eq_ignore_ascii_case(listed),
-            });
-    let mut row = Member::default();
-    if let Some(index) = found {
-        people.invitees.remove(index);
-        row = people.rows.remove(index);
-    }
-    row.name = name;
-    row.email = email.map(str::to_owned);
-    row
-}
-
-/// Gives `Núñez, Luis` and `luis nunez` the same result.
-fn name_parts(name: &str) -> Vec<String> {
-    let mut parts = Vec::from_iter(name.replace(',', " ").split_whitespace().map(simplified));
-    parts.sort_unstable();
-    parts
 }
 
 /// Puts the founder first, if they gave a name and aren't in the list. They must be a member to invite people, or to read a

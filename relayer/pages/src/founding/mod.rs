@@ -9,6 +9,7 @@ mod group_fields;
 mod joint;
 mod officer_rows;
 pub(crate) mod officers;
+mod own_row;
 mod partner;
 mod partnership;
 mod people;

@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use askama::Template;
 use folkmoot_input::members::ListedOffice;
 use folkmoot_presets::officers::BOARD;
-use folkmoot_services::founding::PersonDetails;
+use folkmoot_services::founding::{Listed, PersonDetails};
 use folkmoot_services::secret::id_of;
 use folkmoot_words::say;
 
 use super::draft::Complete;
 use super::people::FoundingMember;
 use crate::request::RequestContext;
+use crate::ui::list_totals;
 
 /// The table adds up the rest in one row.
 const MAX_ROWS: usize = 12;
@@ -37,14 +38,26 @@ struct Column {
 impl Review<'_> {
     /// Changes with the list, so that the founder sees every version before going on.
     pub(super) fn fingerprint(&self) -> String {
-        let people =
-            self.draft
-                .members
-                .all
-                .iter()
-                .map(|FoundingMember { label, details, .. }| {
-                    (label, &details.joined_on, details.share, details.owed)
-                });
+        let people = self.draft.members.all.iter().map(|member| {
+            let PersonDetails {
+                joined_on,
+                share,
+                owed,
+                dues,
+                ..
+            } = &member.details;
+            let row = &member.row;
+            (
+                &member.label,
+                row.line,
+                &row.email,
+                row.standing,
+                joined_on,
+                share,
+                owed,
+                dues,
+            )
+        });
         id_of(&serde_json::json!([self.draft.officers.source, Vec::from_iter(people)]).to_string())
     }
 
@@ -54,6 +67,30 @@ impl Review<'_> {
             "wizard-read",
             count = self.draft.members.all.len()
         )
+    }
+
+    fn totals(&self) -> Vec<String> {
+        let all = &self.draft.members.all;
+        let invited = all
+            .iter()
+            .filter(|member| matches!(member.details.person, Listed::Invitee(_)));
+        let (by_email, on_paper): (Vec<_>, Vec<_>) =
+            invited.partition(|member| member.row.email.is_some());
+        let mut sentences = vec![say!(
+            self.req.words,
+            "list-total-reach",
+            email = by_email.len(),
+            paper = on_paper.len()
+        )];
+        let amounts = all
+            .iter()
+            .map(|member| [member.details.share, member.details.owed]);
+        sentences.extend(list_totals(
+            self.req,
+            self.draft.denom.as_deref().unwrap_or_default(),
+            amounts,
+        ));
+        sentences
     }
 
     /// Returns the columns that have content.
@@ -98,6 +135,9 @@ impl Review<'_> {
             ),
             money("share", |details| details.share),
             money("owed", |details| details.owed),
+            money("dues", |details| {
+                details.dues.unwrap_or_default().cast_signed()
+            }),
         ];
         columns.retain(|column| column.cells.iter().any(|cell| !cell.is_empty()));
         columns

@@ -4,12 +4,12 @@ use askama::Template;
 use folkmoot_presets::Preset;
 use folkmoot_services::books::accounts::Frequency;
 use folkmoot_services::founding::DEFAULT_PRIVACY;
+use folkmoot_services::register::members::ListKind;
 use folkmoot_services::rules::JointRule;
 use folkmoot_words::say;
 
 use super::draft;
-use super::group_fields::{self, ElectionBallots};
-use super::people::FoundingMembers;
+use super::group_fields::{self, ElectionBallots, UNCHOSEN_CURRENCY};
 use super::review::Review;
 use super::stage::{Mode, Stage};
 use super::summary::Summary;
@@ -17,7 +17,7 @@ use crate::books::opening::usual_first_day;
 use crate::register::Privacy;
 use crate::request::RequestContext;
 use crate::rules::table::RulesTable;
-use crate::ui::{AnsweredList, Form, ListQuestions};
+use crate::ui::{Form, ListQuestions};
 
 /// The fields that change a preset where the table of rules isn't offered.
 const ADJUSTMENTS: [&str; 4] = ["rule", "quorum", "period", "budget"];
@@ -31,7 +31,6 @@ pub(super) struct Screen<'a> {
     pub(super) stage: Stage,
     /// False on a step that the visitor hasn't tried to complete yet.
     pub(super) shows_errors: bool,
-    pub(super) members: Option<&'a FoundingMembers>,
     pub(super) review: Option<Review<'a>>,
     pub(super) rules: Option<RulesTable>,
     pub(super) summary: Option<Summary>,
@@ -65,31 +64,35 @@ impl Screen<'_> {
     }
 
     fn list_questions(&self) -> ListQuestions {
-        AnsweredList::new(self.req, self.value("members")).questions
+        ListQuestions::posted(self.req)
     }
 
     fn currencies(&self) -> Vec<(&'static str, String)> {
         group_fields::currencies(&self.req.words)
     }
 
-    /// Whether an option is chosen. Private is the default, and so are books on a site whose own coins have no value.
+    /// Whether an option is chosen. Private is the default.
     fn is_chosen(&self, name: &str, option: &str) -> bool {
         let default = match name {
             // The other partners have to read a partner's pages, and its founder needn't be a member.
             "privacy" if self.mode.is_partner => Privacy::Names.as_str(),
             "privacy" => DEFAULT_PRIVACY.as_str(),
+            "list-kind" => ListKind::Members.as_str(),
             "election-ballots" => ElectionBallots::Open.as_str(),
             "dues-every" => Frequency::Year.as_str(),
             "joint-rule" => JointRule::default().as_str(),
-            _ if self.req.site.host.get().is_some() && !self.req.posted.contains_key("preset") => {
-                "EUR"
-            }
+            "currency" if self.must_choose_currency() => UNCHOSEN_CURRENCY,
             _ => "",
         };
         Some(self.value(name))
             .filter(|value| !value.is_empty())
             .unwrap_or(default)
             == option
+    }
+
+    /// A site's own coins have no value, so going without books is no default there.
+    fn must_choose_currency(&self) -> bool {
+        self.req.site.host.get().is_some() && !self.form.is_in_use()
     }
 
     fn has_adjustments(&self) -> bool {

@@ -59,7 +59,8 @@ impl Stage {
                 "quorum", "period", "budget",
             ],
             Self::People => &[
-                "own-name", "own-email", "members", "privacy", "list-dates", "share-value", "first-officers", "reviewed",
+                "own-name", "own-email", "members", "privacy", "list-dates", "share-value", "period-value",
+                "first-officers", "reviewed", "list-kind",
             ],
             Self::Money => &["bank-details", "balance", "dues", "dues-every", "dues-from", "first-rules"],
         }

@@ -1,6 +1,6 @@
 //! The form field for a list of members that is pasted from a spreadsheet.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
@@ -15,7 +15,8 @@ use folkmoot_services::founding::Person;
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
 
-use super::{AnsweredList, Form, LIST_ANSWER, Layout, ListQuestions, Page};
+use super::list_reading::AnsweredList;
+use super::{Figures, Form, LIST_ANSWER, Layout, ListQuestions, Page};
 use crate::request::{RequestContext, Submission};
 
 const FIELD: &str = "members";
@@ -39,6 +40,21 @@ pub(crate) struct People {
     pub(crate) notices: Vec<String>,
     /// Warnings about invitees who share a name or an address.
     pub(crate) repeats: Vec<String>,
+    /// By each row's line.
+    figures: BTreeMap<usize, Figures>,
+}
+
+impl People {
+    pub(crate) fn figures_of(&self, row: &Member) -> Figures {
+        self.figures.get(&row.line).cloned().unwrap_or_default()
+    }
+}
+
+impl ListQuestions {
+    /// For a screen that draws the field of [`Form::people`] itself.
+    pub(crate) fn posted(req: &RequestContext) -> Self {
+        AnsweredList::new(req, req.form_value(FIELD)).questions
+    }
 }
 
 impl From<Vec<SeatSpec>> for People {
@@ -65,6 +81,9 @@ impl Form<'_> {
         let people = self.cells(FIELD, |text| {
             let mut answered = AnsweredList::new(req, text);
             questions = std::mem::take(&mut answered.questions);
+            if !questions.are_answered() {
+                return Err(req.t("list-needs-answers"));
+            }
             read_people(req, answered)
         });
         self.lay_out(Layout::List(questions));
@@ -159,8 +178,9 @@ fn read(req: &RequestContext, text: &str) -> Result<(Vec<SeatSpec>, Vec<String>)
 }
 
 fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<People, String> {
-    if answered.needs_answer {
-        return Err(req.t("list-needs-answers"));
+    if !answered.faults.is_empty() {
+        let faults = answered.faults.into_values().take(MAX_ERRORS);
+        return Err(Vec::from_iter(faults).join("\n"));
     }
     let words = &req.words;
     let text = answered.text;
@@ -221,6 +241,7 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
             invitees,
             rows,
             notices,
+            figures: answered.figures,
             repeats: repeats.iter().map(|one| repeat_warning(req, one)).collect(),
         }),
         false => Err(errors.join("\n")),
@@ -254,10 +275,12 @@ fn seats(
             count = count
         ));
     }
+    let has_chooser = !list.columns().is_empty();
     let (seats, notices) = list.seats(|cell| holder(req, cell)).map_err(|problems| {
         words.list_problems(&problems, |problem, error| {
             let error = match problem.fault {
                 Fault::NoWallet => req.t(no_wallet),
+                Fault::UnknownColumns if has_chooser => return req.t("columns-no-name"),
                 _ => error,
             };
             in_row(req, text, problem.line, &error)

@@ -14,7 +14,7 @@ fn browser_name(row: &Member) -> &'static str {
 }
 
 fn rows(list: &str) -> Vec<Member> {
-    MemberList::parse_with_details(list).take_invitees()
+    MemberList::parse(list).take_invitees()
 }
 
 fn listed_club(answers: &[(&str, &str)], list: &str) -> NewClub {

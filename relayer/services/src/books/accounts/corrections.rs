@@ -17,8 +17,8 @@ use super::types::{
 use super::waiting::visible;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invited;
 use crate::base::permissions::{Office, Operation};
+use crate::base::register::members;
 use crate::books::common::access::{require_books, require_statement};
 use crate::books::common::input::{check_line, invalid};
 use crate::books::common::second_member::{endorse, require_session, require_voter};
@@ -83,7 +83,12 @@ fn needs_reason(ledger: &Ledger, change: &AccountChange) -> bool {
     }
 }
 
-fn concerned(group: &Group, change: &AccountChange, lines: &[Line]) -> Vec<SeatId> {
+fn concerned(
+    cx: Context<'_>,
+    group: &Group,
+    change: &AccountChange,
+    lines: &[Line],
+) -> Vec<SeatId> {
     let account = match change {
         AccountChange::Add(_) | AccountChange::Credit(_) => {
             let authored = lines.iter().filter(|line| line.by.is_some());
@@ -93,10 +98,10 @@ fn concerned(group: &Group, change: &AccountChange, lines: &[Line]) -> Vec<SeatI
         AccountChange::UsualRate { account, .. } => Some(*account),
         AccountChange::Overlap { .. } => None,
     };
-    Vec::from_iter(account.map(|number| invited::resolve(group, number)))
+    Vec::from_iter(account.map(|number| members::account(cx, group, number)))
 }
 
-async fn append(
+pub(super) async fn append(
     cx: Context<'_>,
     group: &Group,
     ledger: &Ledger,
@@ -205,7 +210,7 @@ impl Origin {
     }
 }
 
-fn is_repeat(ledger: &Ledger, request: &Line) -> bool {
+pub(super) fn is_repeat(ledger: &Ledger, request: &Line) -> bool {
     ledger.waiting.values().any(|index| {
         let other = &ledger.lines[*index];
         other.event == request.event && other.by == request.by && other.reason == request.reason
@@ -240,6 +245,12 @@ async fn submit(
         group,
         ledger: &ledger,
     };
+    // A list of members has its own limit, and is confirmed as a whole.
+    if let AccountChange::Add(parts) = &change
+        && origin != Origin::Import
+    {
+        effects.check_count(parts.len())?;
+    }
     let mut lines = effects.of(&change, by, &reason)?;
     let answer = origin.answer(cx.now());
     if origin != Origin::Import && !needs_second(effects, &change, &lines) {
@@ -248,7 +259,7 @@ async fn submit(
         return Ok(Corrected { is_waiting: false });
     }
     let event = Event::Requested {
-        concerns: concerned(group, &change, &lines),
+        concerns: concerned(cx, group, &change, &lines),
         change,
         is_import: origin == Origin::Import,
     };
@@ -320,7 +331,10 @@ pub async fn answer_correction(
     if request.by.is_none() {
         let new = NewCorrection {
             change: change.clone(),
-            reason: String::new(),
+            reason: request
+                .drafted_because()
+                .map(|key| say!(cx.words, key))
+                .unwrap_or_default(),
             version: None,
         };
         return Box::pin(submit(cx, group, new, Origin::Prepared(answer.id))).await;

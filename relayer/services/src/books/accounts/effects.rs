@@ -13,11 +13,13 @@ use super::ledger::Ledger;
 use super::line::{Batch, Event, Line};
 use super::opening::{callers_offset, first_lines};
 use super::period::Offset;
+use super::reading::proposed;
 use super::types::{AccountAmount, AccountChange, DuesRate, Fund, PaymentCredit};
 use super::wording::money;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::invited;
+use crate::base::register::members;
 use crate::books::common::amounts::total;
 use crate::books::common::input::{check_amount, invalid};
 
@@ -89,12 +91,12 @@ impl Effects<'_> {
 
     fn account(self, number: SeatId) -> Result<SeatId, Error> {
         match invited::is_known(self.group, number) {
-            true => Ok(invited::resolve(self.group, number)),
+            true => Ok(members::account(self.cx, self.group, number)),
             false => Err(invalid(format!("the group has no member {number}"))),
         }
     }
 
-    fn check_count(self, count: usize) -> Result<(), Error> {
+    pub(super) fn check_count(self, count: usize) -> Result<(), Error> {
         match count {
             1..=MAX_PARTS => Ok(()),
             _ => Err(invalid(say!(
@@ -128,7 +130,6 @@ impl Effects<'_> {
     }
 
     fn add(self, parts: &[AccountAmount]) -> Result<Vec<Line>, Error> {
-        self.check_count(parts.len())?;
         let mut lines = Vec::new();
         for part in parts {
             check_amount(part.amount.unsigned_abs())?;
@@ -315,6 +316,18 @@ impl Effects<'_> {
                     "fault-capital-negative",
                     member = account.to_string(),
                     amount = amount
+                )));
+            }
+            if change >= 0 {
+                continue;
+            }
+            let repaying = proposed(self.cx, self.group, account, Fund::Capital);
+            if self.ledger.capital(account).saturating_add(change) < repaying {
+                return Err(invalid(say!(
+                    self.cx.words,
+                    "fault-capital-repaying",
+                    member = account.to_string(),
+                    amount = money(self.cx, self.group, repaying)
                 )));
             }
         }

@@ -1,7 +1,7 @@
 //! Who is asked about a waiting correction, and how much of it they see.
 
 use folkmoot_journal::Group;
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::directory::{Directory, own_accounts};
@@ -9,17 +9,17 @@ use super::effects::Effects;
 use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
-use super::types::{AccountAmount, AccountChange, PaymentCredit, WaitingCorrection};
+use super::types::{AccountAmount, AccountChange, Fund, PaymentCredit, WaitingCorrection};
 use super::{preview, wording};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invited;
 use crate::base::permissions::Operation;
+use crate::base::register::members;
 use crate::books::common::access::require_books;
 use crate::books::common::second_member::Endorsements;
 
-/// How long only the other officers are asked. Afterwards any voter can confirm.
-const OFFICERS_FIRST: Seconds = Seconds::days(14);
+/// With more amounts, a list shows only its totals, and the accounts of the reader and the author.
+const MAX_ITEMISED: usize = 24;
 
 /// Returns the waiting corrections that the caller may see and discard, and whether they may confirm each.
 pub(super) async fn visible<'l>(
@@ -40,9 +40,8 @@ pub(super) async fn visible<'l>(
         }
         let endorsements = Endorsements::load(cx, group, &request.subject()).await?;
         let is_insider = request.by == own || cx.may(group, Operation::ReadArrears);
-        let is_late = cx.has_reached(OFFICERS_FIRST.after(request.at));
         let may_confirm =
-            endorsements.may_endorse(cx) && (is_insider || is_late || endorsements.asks(cx));
+            endorsements.may_endorse(cx) && (is_insider || endorsements.asks(cx, request.at));
         if may_confirm || is_insider {
             all.push((request, may_confirm));
         }
@@ -73,7 +72,10 @@ pub async fn waiting_corrections(
                     say!(cx.words, "opening-accounts-by", name = directory.name(seat))
                 }
                 Some(seat) => say!(cx.words, "correction-by", name = directory.name(seat)),
-                None => say!(cx.words, "correction-prepared"),
+                None => say!(
+                    cx.words,
+                    request.drafted_because().unwrap_or("correction-prepared")
+                ),
             },
             details: details(effects, &directory, request),
             may_confirm,
@@ -95,15 +97,31 @@ fn details(effects: Effects<'_>, directory: &Directory<'_>, request: &Line) -> V
         cx.may(group, Operation::ReadArrears) || request.by.is_some_and(|by| own.contains(&by));
     let is_shown =
         |account: SeatId| reads_all || own.contains(&account) || request.by == Some(account);
-    let name = |account: SeatId| match is_shown(invited::resolve(group, account)) {
+    let name = |account: SeatId| match is_shown(members::account(cx, group, account)) {
         true => directory.name(account),
         false => say!(cx.words, "correction-a-member"),
     };
-    let mut all = Describer {
+    let describer = Describer {
         effects,
         name: &name,
-    }
-    .change(change);
+    };
+    let mut all = match change {
+        AccountChange::Add(parts) if request.is_import() => {
+            let is_interested =
+                |account: SeatId| own.contains(&account) || request.by == Some(account);
+            let mut itemised = parts.clone();
+            itemised.retain(|part| {
+                parts.len() <= MAX_ITEMISED
+                    || is_interested(members::account(cx, group, part.account))
+            });
+            [
+                describer.totals(parts),
+                describer.change(&AccountChange::Add(itemised)),
+            ]
+            .concat()
+        }
+        _ => describer.change(change),
+    };
     all.extend(preview::sentences(effects, directory, request, change));
     if !request.reason.is_empty() && concerns.iter().all(|account| is_shown(*account)) {
         all.push(cx.words.quoted(&request.reason));
@@ -123,6 +141,27 @@ impl Describer<'_> {
         let amount = wording::money(cx, group, part.amount);
         let fund = part.fund.as_str();
         say!(cx.words, key, name = name, amount = amount, fund = fund)
+    }
+
+    fn totals(&self, parts: &[AccountAmount]) -> Vec<String> {
+        let Effects { cx, group, .. } = self.effects;
+        let mut sentences = Vec::new();
+        for (fund, key) in [
+            (Fund::Capital, "import-total-capital"),
+            (Fund::Dues, "import-total-dues"),
+        ] {
+            let amounts = parts
+                .iter()
+                .filter(|part| part.fund == fund)
+                .map(|part| part.amount);
+            let people = say!(cx.words, "count-people", count = amounts.clone().count());
+            if let Some(total) = amounts.reduce(i64::saturating_add) {
+                let sign = if total < 0 { "-" } else { "" };
+                let amount = format!("{sign}{}", wording::money(cx, group, total));
+                sentences.push(say!(cx.words, key, amount = amount, people = people));
+            }
+        }
+        sentences
     }
 
     fn credit(&self, credit: &PaymentCredit) -> String {

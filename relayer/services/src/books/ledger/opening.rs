@@ -22,10 +22,9 @@ use crate::base::notices::notice::Notice;
 use crate::base::paths;
 use crate::base::people::invited;
 use crate::base::permissions::Operation;
+use crate::base::register::members;
 use crate::base::secret::random_token;
-use crate::books::accounts::{
-    self, AccountAmount, DuesRate, Fund, ImportState, MAX_PARTS, NewDues,
-};
+use crate::books::accounts::{self, AccountAmount, DuesRate, Fund, ImportState, NewDues};
 use crate::books::bank_account;
 use crate::books::common::access::require_statement;
 use crate::books::common::input::{check_amount, check_bank_details, checked_date, invalid};
@@ -51,6 +50,9 @@ pub struct Opening {
     pub money: OpeningMoney,
     /// The members' shares and arrears. They return here if a second member discards them.
     pub accounts: Vec<AccountAmount>,
+    /// What each member pays for a period of the usual dues, if the founder's list says.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub own_dues: Vec<AccountAmount>,
 }
 
 #[derive(Default, Serialize, Deserialize, JsonSchema)]
@@ -194,6 +196,7 @@ pub(crate) async fn store(
     group: &str,
     money: &OpeningMoney,
     accounts: &[AccountAmount],
+    own_dues: &[AccountAmount],
 ) -> Result<(), Error> {
     let mut money = money.clone();
     money.balance_day = Some(checked_date(cx, money.balance_day.as_deref())?.to_string());
@@ -201,6 +204,7 @@ pub(crate) async fn store(
         draft: Opening {
             money,
             accounts: accounts.to_vec(),
+            own_dues: own_dues.to_vec(),
         },
         submitted: Vec::new(),
         entries: Vec::new(),
@@ -266,9 +270,7 @@ pub(crate) async fn of_member(
     let mut parts = stored
         .map(|stored| stored.draft.accounts)
         .unwrap_or_default();
-    let invitation = group.invitation_of(seat);
-    let earlier = invitation.and_then(|(batch, place)| invited::number(batch.batch, place));
-    parts.retain(|part| part.account == seat || Some(part.account) == earlier);
+    parts.retain(|part| members::account(cx, group, part.account) == seat);
     Ok(parts)
 }
 
@@ -325,6 +327,7 @@ pub async fn discard(cx: Context<'_>, group: &Group) -> Result<(), Error> {
 }
 
 fn apply(
+    cx: Context<'_>,
     group: &Group,
     accounts: &mut Vec<AccountAmount>,
     change: AccountAmount,
@@ -333,7 +336,7 @@ fn apply(
     if !invited::is_known(group, change.account) {
         return Err(Error::missing("no-such-account").because(change.account));
     }
-    let account = invited::resolve(group, change.account);
+    let account = members::account(cx, group, change.account);
     accounts.retain(|part| part.fund != change.fund || part.account != account);
     accounts.extend((change.amount != 0).then_some(AccountAmount { account, ..change }));
     Ok(())
@@ -350,21 +353,23 @@ pub async fn enter(
     let Opening {
         money,
         mut accounts,
+        own_dues,
     } = std::mem::take(&mut stored.draft);
     let money = changes.money.unwrap_or(money);
     money.check(cx)?;
     for part in &mut accounts {
-        part.account = invited::resolve(group, part.account);
+        part.account = members::account(cx, group, part.account);
     }
     for change in changes.accounts {
-        apply(group, &mut accounts, change)?;
+        apply(cx, group, &mut accounts, change)?;
     }
     if let Some(rate) = money.dues {
         let dues = NewDues {
-            rate,
+            rate: rate.clone(),
             bank_details: money.bank_details,
         };
         Box::pin(accounts::set_dues(cx, group, dues)).await?;
+        Box::pin(accounts::set_listed_rates(cx, group, &rate, &own_dues)).await?;
     } else {
         bank_account::set_with_dues(cx, group, &money.bank_details).await?;
     }
@@ -375,6 +380,7 @@ pub async fn enter(
             description: say!(cx.words, "opening-entry"),
             payer: None,
             date: money.balance_day.clone(),
+            opening: Some(true),
         };
         let prepared = record_income(cx, group, income, &stored.key).await?;
         stored.entries.push(prepared.entry.reference.clone());
@@ -385,7 +391,7 @@ pub async fn enter(
     stored.draft.money.balance_day = money.balance_day;
     stored
         .submitted
-        .extend(accounts.chunks(MAX_PARTS).map(<[_]>::to_vec));
+        .extend((!accounts.is_empty()).then_some(accounts));
     stored.save(cx, group).await?;
     for parts in stored.submitted {
         accounts::import(cx, group, parts, say!(cx.words, "opening-reason")).await?;

@@ -45,6 +45,7 @@ pub(super) struct SealedSetup {
     pub(super) message: SetUp,
     money: OpeningMoney,
     accounts: Vec<AccountAmount>,
+    own_dues: Vec<AccountAmount>,
     dates: JoiningDates,
     texts: Vec<PrivateText>,
 }
@@ -60,6 +61,7 @@ impl SealedSetup {
             message: SetUp::default(),
             money: setup.money,
             accounts: Vec::new(),
+            own_dues: Vec::new(),
             dates: JoiningDates::default(),
             texts: Vec::new(),
         };
@@ -94,6 +96,16 @@ impl SealedSetup {
         }
         if let Some(day) = &details.joined_on {
             self.dates.insert(cx, account, day)?;
+        }
+        if let Some(dues) = details.dues {
+            let amount = i64::try_from(dues).unwrap_or(i64::MAX);
+            let part = AccountAmount {
+                account,
+                fund: Fund::Dues,
+                amount,
+            };
+            opening::check_part(part)?;
+            self.own_dues.push(part);
         }
         for (fund, amount) in [(Fund::Capital, details.share), (Fund::Dues, details.owed)] {
             let part = AccountAmount {
@@ -139,6 +151,6 @@ impl SealedSetup {
         };
         record.save_in(db, group).await?;
         self.dates.save_in(db, group).await?;
-        opening::store(cx, db, group, &self.money, &self.accounts).await
+        opening::store(cx, db, group, &self.money, &self.accounts, &self.own_dues).await
     }
 }

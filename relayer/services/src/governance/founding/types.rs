@@ -31,6 +31,9 @@ pub struct Setup {
     pub meetings: Option<MeetingRules>,
     /// Makes the group a federation with this many founding cooperatives.
     pub federation_voters: Option<u32>,
+    /// Whether the invitees owe dues and get notices even if they never sign in.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub members_already: bool,
     /// Leave out the people who have no office, date or amount.
     pub people: Vec<PersonDetails>,
     /// A draft for the treasurer.
@@ -61,6 +64,9 @@ pub struct PersonDetails {
     /// Negative if the person has paid in advance. It is a draft for the treasurer.
     #[serde(default)]
     pub owed: i64,
+    /// What the person pays for each period of the usual dues. It is a draft for the treasurer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dues: Option<u64>,
 }
 
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]

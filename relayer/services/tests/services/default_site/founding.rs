@@ -8,8 +8,7 @@ use folkmoot_embedded::BALLOT_BOX_WASM;
 use folkmoot_founding::{FOUNDING_WAIT, FoundingError, StandardBox};
 use folkmoot_presets::{Preset, Setting};
 use folkmoot_services::founding::{
-    self, DEFAULT_PRIVACY, FirstTerm, FounderChoices, Listed, NewGroup, Permission, Person,
-    PersonDetails, Setup,
+    self, FirstTerm, FounderChoices, Listed, NewGroup, Permission, Person, PersonDetails, Setup,
 };
 use folkmoot_services::invitations::routes::{LinkAction, PersonalLink};
 use folkmoot_services::invitations::{self, BatchView, Medium};
@@ -53,6 +52,7 @@ impl DefaultSite {
         let rules = default_rules(club);
         let setup = Setup {
             people: officers(club),
+            members_already: club.answer("list-kind") == "members",
             ..Setup::with_rules(&rules)
         };
         let sealed = new_group(club, rules).seal_with(cx, sponsor, "the founder's seed", setup);
@@ -101,7 +101,7 @@ impl DefaultSite {
         }
     }
 
-    /// Sends a new link to somebody whose founding invitation has expired, and has them join.
+    /// Sends a new link to somebody in the latest batch, and has them join.
     pub async fn join_late(&self, founder: &str, address: &str, name: &str) {
         let links = Box::pin(self.issue_links(founder, address)).await;
         let link = links.iter().find(|link| link.name == name).unwrap();
@@ -120,10 +120,12 @@ impl DefaultSite {
         self.site.follow(address).await;
     }
 
-    async fn issue_links(&self, founder: &str, address: &str) -> Vec<PersonalLink> {
+    /// Returns new links for the people in the latest batch who need one.
+    pub async fn issue_links(&self, founder: &str, address: &str) -> Vec<PersonalLink> {
         let visit = self.visit(founder).await;
         let (cx, group) = visit.in_group(address);
-        let batch = BatchView::load(cx, group, 1).await.unwrap();
+        let latest = group.batches().last().unwrap().batch;
+        let batch = BatchView::load(cx, group, latest).await.unwrap();
         let people = invitations::choose(&batch, LinkAction::Mail, None).await;
         let draft = invitations::issue(&batch, people.unwrap(), Some(Medium::Mail));
         let draft = draft.await.unwrap();
@@ -132,7 +134,7 @@ impl DefaultSite {
         links
     }
 
-    async fn join(&self, link: &PersonalLink) {
+    pub async fn join(&self, link: &PersonalLink) {
         let (page, key) = InvitationKey::from_link(&link.link).unwrap();
         let (_, token) = page.rsplit_once('/').unwrap();
         let wallet = Passkey::of(&link.name).wallet();
@@ -174,6 +176,7 @@ fn officers(club: &NewClub) -> Vec<PersonDetails> {
             joined_on: None,
             share: 0,
             owed: 0,
+            dues: None,
         })
         .collect()
 }
@@ -201,7 +204,7 @@ fn new_group(club: &NewClub, rules: Rulebook) -> NewGroup {
         invitees: invitees.collect(),
         bylaws: rules.bylaws,
         profile: Profile {
-            privacy: DEFAULT_PRIVACY,
+            privacy: club.answer("privacy").to_owned().into(),
             currency: club.answer("currency").to_owned(),
             ..Profile::default()
         },

@@ -1,0 +1,247 @@
+//! Reads the dates and amounts in a list of people, and asks what the cells alone don't show.
+
+use folkmoot_input::AmountFormat;
+use folkmoot_input::members::{Details, Meaning, MemberList, days_in, order_of_days};
+use folkmoot_input::statement::DateOrder;
+use folkmoot_services::founding::read_joining_date;
+use folkmoot_words::say;
+use jiff::civil::Date;
+
+use super::list_questions::{ListQuestions, Question};
+use crate::request::RequestContext;
+
+/// What a row says about a person. Amounts are in the currency's smallest unit, and `None` means an empty cell.
+#[derive(Clone, Default)]
+pub(crate) struct Figures {
+    /// Such as `2019-05-01`.
+    pub(crate) joined_on: Option<String>,
+    pub(crate) left_on: Option<Date>,
+    pub(crate) term_end: Option<Date>,
+    pub(crate) share: Option<i64>,
+    /// Negative if the person has paid in advance.
+    pub(crate) owed: Option<i64>,
+    /// For each period.
+    pub(crate) dues: Option<i64>,
+}
+
+fn add(total: &mut Option<i64>, more: Option<i64>) {
+    *total = (*total).into_iter().chain(more).reduce(i64::saturating_add);
+}
+
+impl Figures {
+    pub(super) fn has_money(&self) -> bool {
+        [self.share, self.owed]
+            .into_iter()
+            .flatten()
+            .any(|units| units != 0)
+    }
+
+    /// Adds another row of the same person.
+    pub(super) fn include(&mut self, other: Self) {
+        self.joined_on = self
+            .joined_on
+            .take()
+            .into_iter()
+            .chain(other.joined_on)
+            .min();
+        self.dues = self.dues.or(other.dues);
+        add(&mut self.share, other.share);
+        add(&mut self.owed, other.owed);
+    }
+}
+
+/// Returns a sentence for the total of the shares, and one for that of the arrears, unless it is 0.
+pub(crate) fn list_totals(
+    req: &RequestContext,
+    denom: &str,
+    amounts: impl Iterator<Item = [i64; 2]>,
+) -> Vec<String> {
+    let mut shares = 0_i64;
+    let mut arrears = 0_i64;
+    for [share, owed] in amounts {
+        shares = shares.saturating_add(share);
+        arrears = arrears.saturating_add(owed);
+    }
+    let words = &req.words;
+    let mut sentences = Vec::new();
+    for (key, units) in [("list-total-shares", shares), ("list-total-owed", arrears)] {
+        let amount = words.price(units, words.decimals(denom), &words.denomination(denom));
+        sentences.extend((units != 0).then(|| say!(words, key, amount = amount)));
+    }
+    sentences
+}
+
+/// How one list writes its dates and amounts.
+pub(super) struct Notation<'a> {
+    req: &'a RequestContext,
+    order: DateOrder,
+    /// `None` if the group keeps no books.
+    denom: Option<&'a str>,
+    /// The value of one share, if the list counts them.
+    share_value: i64,
+    /// The dues of one period, if the list counts unpaid periods.
+    period_value: i64,
+}
+
+impl<'a> Notation<'a> {
+    /// Returns `None` until its questions have been answered.
+    pub(super) fn ask(
+        req: &'a RequestContext,
+        list: &MemberList,
+        denom: Option<&'a str>,
+        questions: &mut ListQuestions,
+    ) -> Option<Self> {
+        let order = date_order(req, list, questions);
+        let mut value_of = |meaning: Meaning, field: &str| {
+            let is_used = list
+                .columns()
+                .iter()
+                .any(|column| column.meaning == Some(meaning));
+            match denom.filter(|_| is_used) {
+                Some(denom) => ask_amount(req, field, denom, questions),
+                None => Some(0),
+            }
+        };
+        let share_value = value_of(Meaning::ShareCount, "share-value");
+        let period_value = value_of(Meaning::OwedCount, "period-value");
+        Some(Self {
+            req,
+            order: order?,
+            denom,
+            share_value: share_value?,
+            period_value: period_value?,
+        })
+    }
+
+    pub(super) fn figures(&self, cells: &Details) -> Result<Figures, String> {
+        let cx = self.req.services();
+        let mut figures = Figures::default();
+        if let Some(cell) = &cells.joined {
+            figures.joined_on = Some(read_joining_date(cx, cell, self.order)?);
+        }
+        if let Some(cell) = &cells.left_on {
+            // As in a joining date, the year `98` is 1998.
+            let past = read_joining_date(cx, cell, self.order)
+                .ok()
+                .and_then(|day| day.parse().ok());
+            figures.left_on = Some(past.unwrap_or(self.last_day(cell)?));
+        }
+        if let Some(cell) = &cells.term_end {
+            figures.term_end = Some(self.last_day(cell)?);
+        }
+        for (meaning, cell) in &cells.amounts {
+            let (total, units) = match meaning {
+                Meaning::Share => (&mut figures.share, self.amount(cell)?),
+                Meaning::ShareCount => (&mut figures.share, self.times(cell, self.share_value)?),
+                Meaning::OwedCount => (&mut figures.owed, self.times(cell, self.period_value)?),
+                Meaning::Dues => (&mut figures.dues, self.amount(cell)?),
+                _ => (&mut figures.owed, self.amount(cell)?),
+            };
+            if *meaning == Meaning::Dues && units < 0 {
+                return Err(say!(
+                    cx.words,
+                    "fault-amount-negative",
+                    amount = cx.words.quoted(cell)
+                ));
+            }
+            add(total, Some(units));
+        }
+        if figures.share.is_some_and(i64::is_negative) {
+            return Err(self.req.t("problem-negative-share"));
+        }
+        Ok(figures)
+    }
+
+    pub(super) fn totals<'f>(&self, all: impl Iterator<Item = &'f Figures>) -> Vec<String> {
+        let amounts =
+            all.map(|figures| [figures.share, figures.owed].map(Option::unwrap_or_default));
+        list_totals(self.req, self.denom.unwrap_or_default(), amounts)
+    }
+
+    fn last_day(&self, cell: &str) -> Result<Date, String> {
+        let words = &self.req.words;
+        let last = days_in(cell, self.order).map(|(_, last)| last);
+        last.ok_or_else(|| say!(words, "fault-listed-day", cell = words.quoted(cell)))
+    }
+
+    fn times(&self, count: &str, value: i64) -> Result<i64, String> {
+        let total = self.amount(count)?.checked_mul(value);
+        Ok(total.ok_or_else(|| self.req.t("fault-amount-large"))? / self.amount("1")?)
+    }
+
+    fn amount(&self, cell: &str) -> Result<i64, String> {
+        let words = &self.req.words;
+        let denom = self
+            .denom
+            .ok_or_else(|| self.req.t("fault-amounts-need-books"))?;
+        let currency = words.denomination(denom);
+        let decimals = words.decimals(denom);
+        let read = AmountFormat::new(&currency, decimals, words.decimal_mark()).read_cell(cell);
+        read.map_err(|error| {
+            let fault = words.amount_error(&error, decimals);
+            say!(
+                words,
+                "fault-listed-amount",
+                cell = words.quoted(cell),
+                currency = currency,
+                fault = fault
+            )
+        })
+    }
+}
+
+fn date_order(
+    req: &RequestContext,
+    list: &MemberList,
+    questions: &mut ListQuestions,
+) -> Option<DateOrder> {
+    let details = list.people().map(|row| &row.details);
+    let cells = details.flat_map(|cells| [&cells.term_end, &cells.joined, &cells.left_on]);
+    let doubtful = match order_of_days(&Vec::from_iter(cells.flatten().map(String::as_str))) {
+        Ok(order) => return Some(order),
+        Err(cell) => req.words.quoted(cell),
+    };
+    let options = vec![
+        ("day".to_owned(), req.t("wizard-day-first")),
+        ("month".to_owned(), req.t("wizard-month-first")),
+    ];
+    let text = say!(req.words, "wizard-date-order", cell = doubtful);
+    let question = Question::choice(req, "list-dates".to_owned(), options, "");
+    match questions.ask(question.worded(text, String::new())).as_str() {
+        "day" => Some(DateOrder::DayFirst),
+        "month" => Some(DateOrder::MonthFirst),
+        _ => None,
+    }
+}
+
+fn ask_amount(
+    req: &RequestContext,
+    field: &str,
+    denom: &str,
+    questions: &mut ListQuestions,
+) -> Option<i64> {
+    let words = &req.words;
+    let typed = req.form_value(field).trim();
+    let units = match words.parse_coin(typed, denom) {
+        _ if typed.is_empty() => Err(req.t("fault-empty")),
+        Ok(coin) => coin
+            .amount
+            .to_string()
+            .parse::<i64>()
+            .map_err(|_| req.t("fault-amount-large")),
+        Err(fault) => Err(fault),
+    };
+    questions.ask(Question {
+        name: field.to_owned(),
+        text: format!(
+            "{}, {}",
+            words.term("field", field),
+            words.denomination(denom)
+        ),
+        hint: words.term("hint", field),
+        options: Vec::new(),
+        chosen: typed.to_owned(),
+        fault: units.clone().err().unwrap_or_default(),
+    });
+    units.ok()
+}

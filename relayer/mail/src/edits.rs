@@ -40,6 +40,11 @@ impl EditedGroups {
         }
     }
 
+    /// For a change by somebody who isn't signed in.
+    pub fn note_address(&self, group: &str) {
+        self.addresses().insert(group.to_owned());
+    }
+
     /// Includes the groups that the wallet has left, which may still owe it money.
     pub(crate) fn note_groups_of(&self, chain: &Model, wallet: &str) {
         let addresses = chain

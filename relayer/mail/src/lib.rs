@@ -16,6 +16,8 @@ pub mod internal;
 pub mod invitations;
 pub mod joined;
 mod letter;
+mod list_changes;
+mod listed;
 mod mailer;
 mod outbox;
 pub mod partners;

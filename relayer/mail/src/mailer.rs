@@ -12,7 +12,7 @@ use folkmoot_services::notices::changes::Snapshot;
 use folkmoot_services::notices::{mailing, money_titles, news};
 use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::mailed::{self, Mailed, RETENTION};
-use folkmoot_services::subscriptions::offers;
+use folkmoot_services::subscriptions::{devices, offers};
 use folkmoot_words::Words;
 use tokio::sync::Mutex;
 
@@ -20,7 +20,7 @@ use crate::edits::EditedGroups;
 use crate::round::Round;
 use crate::site::Site;
 use crate::up_to_date::{UpToDate, Visit};
-use crate::{absent, joined, recovery, writing};
+use crate::{absent, joined, list_changes, listed, recovery, writing};
 
 /// A long round looks for new recoveries this often.
 const RECOVERY_INTERVAL: Duration = Duration::from_secs(60);
@@ -71,6 +71,7 @@ impl Mailer {
         }
         logged(recovery::warn(&*site, &mut round).await);
         logged(joined::send_unsent(&site, &mut round).await);
+        logged(list_changes::report(&*site, &mut round).await);
         if logged(self.follow_changes(&site, &mut up_to_date).await).is_none() {
             *up_to_date = UpToDate::default();
         }
@@ -156,7 +157,11 @@ async fn mail_absent(site: &Arc<dyn Site>, up_to_date: &mut UpToDate, round: &mu
     let now = chain.now.at;
     for address in up_to_date.groups_due(now) {
         let outcome = match chain.group(&address) {
-            Some(group) => logged(absent::send_news(site, group, now, round).await),
+            Some(group) => {
+                let news = logged(absent::send_news(site, group, now, round).await);
+                let letters = logged(Box::pin(listed::send_due(site, group, round)).await);
+                news.zip(letters).map(|(news, letters)| news.and(letters))
+            }
             None => Some(Visit::Done {
                 next_deadline: None,
             }),
@@ -176,6 +181,10 @@ async fn visit(
         .members_view(&to.wallet, &to.words())
         .await?;
     let cx = view.reader().cx;
+    // This uses the same model as the notices below, which would report that the mail has stopped.
+    if devices::pass_on(cx, to).await? {
+        return Ok(Visit::Retry);
+    }
     let now = cx.now();
     let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
     notices.extend(view.notices(round.begin_visit(cx.db)).await?);

@@ -15,6 +15,25 @@ pub(crate) enum Visit {
     Retry,
 }
 
+impl Visit {
+    /// Is done if both are, until the earlier deadline.
+    pub(crate) fn and(self, other: Self) -> Self {
+        match (self, other) {
+            (
+                Self::Done {
+                    next_deadline: first,
+                },
+                Self::Done {
+                    next_deadline: second,
+                },
+            ) => Self::Done {
+                next_deadline: first.into_iter().chain(second).min(),
+            },
+            _ => Self::Retry,
+        }
+    }
+}
+
 #[derive(Default)]
 pub(crate) struct UpToDate {
     /// Each with the block time of its next deadline. A subscription that has been changed is no longer found here.

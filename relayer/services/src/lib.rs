@@ -22,17 +22,17 @@ mod sites;
 pub use base::context::{Caller, Context};
 pub use base::error::Error;
 pub use base::{
-    addresses, api_tokens, backups, caches, committees, database, file_store, group_names, health,
-    mail, member_names, membership, paging, paths, permissions, query, register, restores,
-    restrictions, secret, sessions, site_names,
+    addresses, api_tokens, backups, caches, committees, database, devices, file_store, group_names,
+    health, mail, member_names, membership, paging, paths, permissions, proposal_content, query,
+    register, restores, restrictions, secret, sessions, site_names,
 };
 pub use books::accounts::dues_cache;
 pub use books::ledger::cache as ledger_cache;
 pub use forum::{deletion, discussion, meetings, subscriptions};
 pub use governance::{
-    borrowers, delegations, federation, founding, groups, invitations, oversight, rules, updates,
-    ventures,
+    borrowers, delegations, federation, founding, groups, invitations, members, oversight, rules,
+    updates, ventures,
 };
-pub use overview::{archive, hosting, link_health, notices, personal_data, storage};
+pub use overview::{archive, hosting, letters, link_health, notices, personal_data, storage};
 pub use signing::{deciding, preflight, seal, terms, texts, turns};
 pub use sites::{link_vectors, remote, trust};

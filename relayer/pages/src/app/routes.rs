@@ -92,6 +92,7 @@ fn site_routes() -> Router<Pages> {
         .route("/found/group", page!(founding::group, await))
         .route("/found/joint", page!(founding::joint, await))
         .route("/found/partnership", page!(founding::partnership, await))
+        .merge(device_routes())
         .merge(host_routes())
         .merge(venture_routes())
         .route("/notifications", page!(notifications::settings, await))
@@ -146,8 +147,8 @@ fn group_routes() -> Router<Pages> {
         .route("/", page!(groups::overview::show, await))
         .route("/about", page!(groups::about::show, await))
         .route("/charter", page!(rules::screen::show))
-        .route("/seats", page!(members::list::show, await))
-        .route("/seats/{id}", page!(seats::show, await))
+        .route("/seats", page!(members::list::show))
+        .route("/seats/{id}", page!(seats::show))
         .route("/board", page!(board::show, await))
         .route("/roles", page!(roles::show))
         .route("/proposals", page!(proposals::list::show, await))
@@ -167,6 +168,7 @@ fn group_routes() -> Router<Pages> {
         )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
         .merge(first_steps_routes())
+        .merge(member_list_routes())
         .merge(election_routes())
         .merge(meeting_routes())
         .route("/house", page!(house::show, await))
@@ -208,7 +210,8 @@ fn books_routes() -> Router<Pages> {
     Router::new()
         .route("/books", page!(books::screen::show, await))
         .route("/books/{kind}", page!(books::decisions::show, await))
-        .route("/books/former/{id}", page!(books::former::show))
+        .route("/books/balances/{id}", page!(books::balances::show, await))
+        .route("/books/former/{id}", page!(books::former::show, await))
         .route("/statement", page!(books::statement::show, await))
         .route("/statement/{id}", page!(books::statement_row::show, await))
         .route("/report", page!(books::report::show, await))
@@ -232,6 +235,10 @@ fn dues_routes() -> Router<Pages> {
         .route("/dues/accounts", page!(lists::all, await))
         .route("/dues/accounts/{id}", page!(account::show, await))
         .route("/dues/capital", page!(lists::capital, await))
+        .route(
+            "/dues/letters",
+            page!(notifications::letters::of_dues, await),
+        )
         .route("/dues/review", page!(payments::review, await))
         .route("/dues/payments", page!(payments::list, await))
         .route("/dues/payments/{id}", page!(payments::split, await))
@@ -251,6 +258,13 @@ fn discussion_routes() -> Router<Pages> {
         .route("/polls", page!(polls::index, await))
         .route("/polls/dates", page!(polls::ask_for_date, await))
         .route("/polls/{id}", page!(polls::show, await))
+}
+
+fn device_routes() -> Router<Pages> {
+    use crate::devices::{new_device, screen};
+    Router::new()
+        .route(paths::DEVICES, page!(screen::show, await))
+        .route("/device/{secret}", page!(new_device::show, await))
 }
 
 fn host_routes() -> Router<Pages> {
@@ -294,8 +308,26 @@ fn meeting_routes() -> Router<Pages> {
             "/meetings/{id}/meeting.ics",
             page!(notifications::meeting_calendar, await),
         )
+        .route(
+            "/meetings/{id}/letters",
+            page!(notifications::letters::of_meeting, await),
+        )
         .route("/meetings/{id}/notice", page!(notice::show, await))
+        .route(
+            "/meetings/{id}/results",
+            page!(meetings::results::show, await),
+        )
         .route("/proposals/{id}/amend", page!(motions::amend, await))
+}
+
+fn member_list_routes() -> Router<Pages> {
+    Router::new()
+        .route("/member-list", page!(members::list_changes::show, await))
+        .route("/people/{id}", page!(members::entry::show, await))
+        .route(
+            "/people/{id}/wrong-person",
+            page!(members::entry::wrong_person, await),
+        )
 }
 
 fn first_steps_routes() -> Router<Pages> {
@@ -415,6 +447,8 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
                 .edited_groups
                 .note(req.services(), req.segment("group"));
         }
+        req.keep_file(&reply).await;
+        let reply = req.give_step_an_address(reply).await;
         req.respond_keeping_form(reply).await
     };
     let response = poll_on_blocking_threads(responding, permits).await;

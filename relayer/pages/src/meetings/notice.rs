@@ -72,6 +72,7 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             .map(|first| say!(words, "meeting-moved-from", at = words.full_moment(first))),
     );
     head.extend(wording::venue(req, &meeting));
+    head.extend(wording::procedure(req, &meeting));
     let mut parts = vec![head.join("\n")];
     let agenda = record.agenda(group, &meeting);
     parts.extend((!agenda.is_empty()).then(|| req.t("meeting-agenda")));
@@ -80,6 +81,9 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             "{number}. {}",
             wording::title_of(req, group, entry)
         )];
+        if let Some(item) = &entry.room {
+            lines.extend(wording::of_question(req, group, item, &item.question));
+        }
         if let Some(proposal) = entry.proposal() {
             lines.extend(status::kind(&req.words, proposal));
             lines.extend(wording::of_proposal(req, group, proposal));
@@ -133,7 +137,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let has_mail = req.site.outbox.is_enabled();
     let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
-    let unreached = unreached.map(|found| UnreachedMembers::new(&mut page, group, &found));
+    let unreached =
+        unreached.map(|found| UnreachedMembers::of_meeting(&mut page, group, meeting.id, &found));
     page.screen(&Screen {
         req,
         title: heading(req, &meeting),

@@ -3,15 +3,17 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::{Author, SHARED_MEETINGS, sharing_groups};
+use folkmoot_services::meetings::room::routes::RecordChange;
 use folkmoot_services::meetings::routes::NewMinutes;
-use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office};
+use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office, room};
 use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
 use super::agenda::{Agenda, AgendaForms};
 use super::attendance::Attendance;
+use super::items::Items;
 use super::signers::SignerFields;
-use super::{changes, minutes};
+use super::{changes, minutes, questions, wording};
 use crate::describe::authors::Names;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
@@ -21,6 +23,8 @@ use crate::{paths, signing};
 
 /// How often the agenda is refreshed until the meeting ends. A change in the group also refreshes it.
 const POLL_SECONDS: u32 = 30;
+/// The button that saves the notes and results, without preparing the minutes.
+const SAVE: &str = "save-record";
 
 #[derive(Template)]
 #[template(path = "screens/meeting.html")]
@@ -36,19 +40,54 @@ struct Screen<'a> {
     takes_minutes: bool,
     has_notice: bool,
     unreached: Option<UnreachedMembers>,
+    without_results: Option<UnreachedMembers>,
     has_open_votes: bool,
     agenda: Live,
+    is_in_room: bool,
+    /// Leads to the results, and to the next sitting.
+    links: Vec<Link>,
     motions: Option<Motions>,
     attendance: Option<Attendance<'a>>,
     /// Each section's heading and text.
     minutes: Option<Vec<(&'a str, &'a str)>>,
     /// Each signer's avatar, name, office and progress.
     signers: Vec<(Avatar, String, String, Chip)>,
-    agenda_forms: Option<AgendaForms<'a>>,
-    change_form: Option<Form<'a>>,
-    cancel_form: Option<Form<'a>>,
-    minutes_form: Option<Form<'a>>,
     sign_form: Option<Form<'a>>,
+    editing: Editing<'a>,
+}
+
+/// The parts of the screen that change the meeting.
+struct Editing<'a> {
+    items: Items<'a>,
+    agenda: Option<AgendaForms<'a>>,
+    questions: Vec<(String, Form<'a>)>,
+    repeats: Vec<(String, Form<'a>)>,
+    change: Option<Form<'a>>,
+    cancel: Option<Form<'a>>,
+    adjourn: Option<Form<'a>>,
+    minutes: Option<Form<'a>>,
+}
+
+impl<'a> Editing<'a> {
+    async fn handle(
+        page: &mut Page<'a>,
+        group: &Group,
+        meeting: &Meeting,
+        record: &MeetingRecord,
+    ) -> Result<Self, Refusal> {
+        // The items are saved first, so that the minutes have them.
+        let items = Box::pin(Items::handle(page, group, meeting, record)).await;
+        Ok(Self {
+            minutes: Box::pin(edit_minutes(page, group, meeting, record, &items)).await?,
+            items,
+            agenda: Box::pin(AgendaForms::handle(page, group, meeting, record)).await,
+            questions: Box::pin(questions::handle(page, group, meeting, record)).await,
+            repeats: Box::pin(changes::repeat_motions(page, group, meeting)).await?,
+            change: Box::pin(changes::change(page, group, meeting, record)).await,
+            cancel: Box::pin(changes::cancel(page, group, meeting, record)).await,
+            adjourn: Box::pin(changes::adjourn(page, group, meeting, record)).await,
+        })
+    }
 }
 
 /// Invites a member to propose a motion.
@@ -91,7 +130,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let signers = signers.map(|(office, member)| signer(req, &names, &record, *office, member));
     let signers = signers.collect();
     let place = Some(req.words.foreign(&meeting.place)).filter(|place| !place.is_empty());
+    let without_results = meetings::unreached_by_results(cx, group, &meeting).await?;
     let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
+    let mut editing = Editing::handle(&mut page, group, &meeting, &record).await?;
+    let next = meetings::continuation(cx, group, &meeting).await?;
+    editing.adjourn.take_if(|_| next.is_some());
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -101,24 +144,48 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         remarks: remarks(req, group, &meeting),
         takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
         has_notice: !meeting.is_entered_afterwards(),
-        unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &found)),
+        without_results: without_results
+            .map(|found| UnreachedMembers::of_meeting(&mut page, group, meeting.id, &found)),
+        unreached: unreached
+            .map(|found| UnreachedMembers::of_meeting(&mut page, group, meeting.id, &found)),
         has_open_votes,
         agenda,
-        motions: motions(req, group, &meeting),
+        is_in_room: meeting.is_in_room(),
+        links: links(req, group, &record, next),
+        motions: motions(req, group, &meeting, &record),
         attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,
         minutes: record
             .minutes
             .as_ref()
-            .map(|written| minutes::sections(&written.text)),
+            .map(|written| minutes::sections(&written.text, written.notes_start())),
         signers,
-        agenda_forms: Box::pin(AgendaForms::handle(&mut page, group, &meeting, &record)).await,
-        change_form: Box::pin(changes::change(&mut page, group, &meeting, &record)).await,
-        cancel_form: Box::pin(changes::cancel(&mut page, group, &meeting, &record)).await,
-        minutes_form: edit_minutes(&mut page, group, &meeting, &record).await?,
+        editing,
         sign_form: sign(&mut page, group, &meeting, &record, &visitor).await,
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn links(
+    req: &RequestContext,
+    group: &Group,
+    record: &MeetingRecord,
+    next: Option<Meeting>,
+) -> Vec<Link> {
+    let mut links = Vec::new();
+    if record
+        .signed_decisions(group)
+        .is_some_and(|decisions| !decisions.is_empty())
+    {
+        links.push(req.nav_link("room-results-open", format!("{}/results", req.uri.path())));
+    }
+    if let Some(next) = next {
+        links.push(req.nav_link(
+            "meeting-continuation",
+            paths::meeting(group.address(), next.id),
+        ));
+    }
+    links
 }
 
 fn state(req: &RequestContext, meeting: &Meeting) -> Option<Chip> {
@@ -147,7 +214,11 @@ fn remarks(req: &RequestContext, group: &Group, meeting: &Meeting) -> Vec<String
         meeting.is_shared.then(|| meeting_groups(req, group)),
         across_sites(req, group, meeting),
     ];
-    remarks.into_iter().flatten().collect()
+    remarks
+        .into_iter()
+        .flatten()
+        .chain(wording::procedure(req, meeting))
+        .collect()
 }
 
 /// Says which site keeps the attendance and the minutes, if members of several sites are invited.
@@ -161,14 +232,22 @@ fn across_sites(req: &RequestContext, group: &Group, meeting: &Meeting) -> Optio
     (has_remote_guests || spans_sites(&req.chain, group)).then(|| req.t("remote-meeting-here"))
 }
 
-fn motions(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<Motions> {
+fn motions(
+    req: &RequestContext,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Motions> {
     req.seat_in(group)?;
-    meeting
-        .require_open_to_motions(req.services(), group)
-        .ok()?;
+    let permission = match meeting.is_in_room() {
+        true => room::require_open(req.services(), group, meeting, record),
+        false => meeting.require_open_to_motions(req.services(), group),
+    };
+    permission.ok()?;
     let menu = paths::below(group.address(), "propose");
     let rules = group.meeting_rules();
     let about = match rules {
+        _ if meeting.is_in_room() => req.t("room-motions-about"),
         Some(rules) if rules.are_met_by(&meeting.spec(), req.now()) => {
             req.t("motions-close-with-meeting")
         }
@@ -230,6 +309,7 @@ async fn edit_minutes<'a>(
     group: &Group,
     meeting: &Meeting,
     record: &MeetingRecord,
+    items: &Items<'_>,
 ) -> Result<Option<Form<'a>>, Refusal> {
     let req = page.req;
     let mut form = Form::new(req, "minutes");
@@ -237,9 +317,7 @@ async fn edit_minutes<'a>(
     if page.permitted(&form, permission).is_none() {
         return Ok(None);
     }
-    if let Some(old) = &record.minutes {
-        form.preset("minutes-notes", &old.notes);
-    }
+    form.preset("minutes-notes", record.closing_notes());
     let fields = SignerFields::load(req, group, meeting, record).await?;
     let chair = fields.add(&mut form, Office::Chair);
     let secretary = fields.add(&mut form, Office::Secretary);
@@ -251,7 +329,25 @@ async fn edit_minutes<'a>(
         .hidden_field("revision", record.revision())
         .parse()
         .ok();
-    if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
+    let has_notes =
+        req.posted.contains_key("minutes-notes") && form.error_of("minutes-notes").is_empty();
+    let notes = has_notes.then(|| notes.unwrap_or_default());
+    if form.is_sent() && req.form_value("button") == SAVE {
+        // The signers needn't have been chosen yet.
+        for field in ["chair", "secretary"] {
+            form.replace_value(field, req.form_value(field).to_owned());
+        }
+        let change = RecordChange {
+            notes,
+            ..RecordChange::default()
+        };
+        let saved = room::record(req.services(), group, meeting.id, change).await;
+        if !form.has_errors() && !items.has_errors() {
+            page.redirect_after(saved.map(|()| req.uri.path()));
+        }
+    } else if let Some((chair, secretary)) = form.submitted(chair.zip(secretary))
+        && !items.has_errors()
+    {
         let new = NewMinutes {
             chair: chair.into(),
             secretary: secretary.into(),
@@ -286,8 +382,7 @@ async fn sign<'a>(
     }
     let request = page.permitted(&form, request).filter(|_| is_awaited)?;
     if let Some(request) = form.submitted(Some(request)) {
-        let home = request.member.home;
-        page.attempt(signing::minutes(req, home, meeting.id, request.text, request.message).await);
+        page.attempt(signing::minutes(req, meeting.id, request).await);
     }
     Some(form)
 }

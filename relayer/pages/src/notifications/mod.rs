@@ -4,6 +4,9 @@ mod calendar;
 mod feed;
 mod for_mail;
 pub(crate) mod inbox;
+pub(crate) mod letters;
+mod listed;
+mod proposal_mail;
 pub(crate) mod stream;
 mod subscriptions;
 

@@ -4,8 +4,9 @@ use askama::Template;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use folkmoot_mail::{confirmation, public_address};
+use folkmoot_services::subscriptions::listed::Addressee;
 use folkmoot_services::subscriptions::mail::{self, Subscription};
-use folkmoot_services::subscriptions::{self, links, offers};
+use folkmoot_services::subscriptions::{self, devices, links, offers};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -87,6 +88,9 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
 
 async fn later_groups<'a>(page: &mut Page<'a>) -> Result<Vec<(Text, Form<'a>)>, Refusal> {
     let req = page.req;
+    if !offers::omitted_groups(req.services()).await?.is_empty() {
+        devices::take_over(req.services()).await?;
+    }
     if let Some(address) = req.form_value("form").strip_prefix("tell-too") {
         subscriptions::cover(req.services(), req.group_at(address)?).await?;
         page.attempt(Ok(Answer::redirect(req.local_url())));
@@ -126,7 +130,7 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
     let words = &req.words;
     let mut form = Form::new(req, "subscribe");
     let mut current = None;
-    let stored = mail::current(req.services()).await?;
+    let stored = devices::current(req.services()).await?;
     let is_confirmed = stored.as_ref().is_some_and(|stored| stored.since.is_some());
     if is_confirmed {
         form.relabel(req.t("mail-save"));
@@ -164,11 +168,17 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
         typed.ok_or_else(|| say!(words, "fault-mail"))
     });
     let often = form.term("often", &["each", "digest"], |word| word);
-    let has_details = details_field(&mut form, stored.is_none_or(|stored| stored.has_details));
+    let has_details = details_field(
+        &mut form,
+        stored.as_ref().is_none_or(|stored| stored.has_details),
+    );
     if let Some((address, often)) = form.submitted(address.zip(often)) {
         let mut subscription =
             Subscription::of_caller(req.services(), &address, often == "digest")?;
         subscription.has_details = has_details;
+        if let Some(stored) = stored {
+            subscription.wallet = stored.wallet;
+        }
         if subscription.update_choices(&req.site.db).await? {
             page.success(req.t("mail-saved"));
         } else {
@@ -224,6 +234,9 @@ pub(crate) async fn confirm(req: &RequestContext) -> Reply {
 }
 
 pub(crate) async fn stop(req: &RequestContext) -> Reply {
+    if Addressee::is_named_by(req.segment("token")) {
+        return super::listed::show(req).await;
+    }
     let mut page = Page::named(req, "notifications");
     let form = Form::new(req, "stop-mail");
     if form.is_sent() {
@@ -240,7 +253,11 @@ pub(crate) async fn stop_at_one_click(
     State(Pages(site)): State<Pages>,
     Path(token): Path<String>,
 ) -> StatusCode {
-    match mail::unsubscribe(&site.db, &token).await {
+    let stopped = match Addressee::is_named_by(&token) {
+        true => super::listed::stop(&site, &token).await,
+        false => mail::unsubscribe(&site.db, &token).await,
+    };
+    match stopped {
         Ok(()) => StatusCode::OK,
         Err(error) => Refusal::from(error).status,
     }

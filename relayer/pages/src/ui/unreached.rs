@@ -3,10 +3,13 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::register::members::MemberList;
 use folkmoot_services::subscriptions::reach::Unreached;
 use folkmoot_words::say;
 
 use super::page::Page;
+use super::text::Text;
+use crate::paths;
 
 /// The most names in each list. The page's export has them all.
 const MAX_NAMED: usize = 200;
@@ -19,38 +22,67 @@ pub(crate) struct UnreachedMembers {
     note: Option<String>,
     /// Says which partners of a joint group the lists cover.
     scope: Option<String>,
+    unconfirmed: Option<String>,
+    letters: Option<Text>,
 }
 
 impl askama::filters::HtmlSafe for UnreachedMembers {}
 
 impl UnreachedMembers {
+    /// Also leads to the letters for these members.
+    pub(crate) fn of_meeting(
+        page: &mut Page<'_>,
+        group: &Group,
+        id: i64,
+        found: &Unreached,
+    ) -> Self {
+        let mut members = Self::new(page, group, found);
+        let path = format!("{}/letters", paths::meeting(group.address(), id));
+        members.letters = (!members.lists.is_empty()).then(|| page.req.link("letters-open", path));
+        members
+    }
+
     pub(crate) fn new(page: &mut Page<'_>, group: &Group, found: &Unreached) -> Self {
         let req = page.req;
-        let partners = found.partners.iter();
-        let partners = Vec::from_iter(
-            partners.filter_map(|(address, found)| Some((req.model.group(address)?, found))),
-        );
+        let groups = found.by_group(&req.model, group);
+        let partners = &groups[1..];
         let mut without_mail = Vec::new();
         let mut waiting = Vec::new();
-        for &(home, found) in [(group, found)].iter().chain(&partners) {
+        for &(home, found) in &groups {
             without_mail.extend(found.without_mail.iter().map(|seat| (home, *seat)));
             waiting.extend(found.waiting.iter().map(|seat| (home, *seat)));
         }
+        if !req.site.outbox.is_enabled() {
+            without_mail.append(&mut waiting);
+        }
+        let name = |home: &Group, number: SeatId| match home.state.seats.get(number) {
+            Some(_) => req.member_name(home, number),
+            None => MemberList::of(req.services(), home).label(&req.words, number),
+        };
         let everybody = without_mail.iter().chain(&waiting);
-        page.export("unreached", ["member"], everybody, |(home, seat)| {
-            [req.seat_link(home, *seat)]
-        });
+        page.export(
+            "unreached",
+            ["member"],
+            everybody,
+            |(home, seat)| match home.state.seats.get(*seat) {
+                Some(_) => [req.seat_link(home, *seat)],
+                None => [name(home, *seat).into()],
+            },
+        );
         let list = |heading: &str, seats: &[(&Group, SeatId)]| {
             let named = seats.iter().take(MAX_NAMED);
-            let names = req
-                .words
-                .list(named.map(|(home, seat)| req.member_name(home, *seat)));
+            let names = req.words.list(named.map(|(home, seat)| name(home, *seat)));
             (!seats.is_empty()).then(|| (say!(req.words, heading, count = seats.len()), names))
         };
         let mut lists = Vec::from_iter(list("notice-on-paper", &without_mail));
         lists.extend(list("notice-waiting", &waiting));
+        let counts = groups
+            .iter()
+            .map(|(home, _)| MemberList::of(req.services(), home).counts());
+        let count: usize = counts.map(|counts| counts.unconfirmed).sum();
+        let unconfirmed = (count > 0).then(|| say!(req.words, "notice-unconfirmed", count = count));
         let note = match lists.is_empty() {
-            true => Some(req.t("notice-reached-all")),
+            true => unconfirmed.is_none().then(|| req.t("notice-reached-all")),
             false => (!waiting.is_empty()).then(|| req.t("notice-waiting-advice")),
         };
         let names = req.words.list(
@@ -60,6 +92,12 @@ impl UnreachedMembers {
         );
         let scope =
             (!partners.is_empty()).then(|| say!(req.words, "notice-own-partner", groups = names));
-        Self { lists, note, scope }
+        Self {
+            lists,
+            note,
+            scope,
+            unconfirmed,
+            letters: None,
+        }
     }
 }

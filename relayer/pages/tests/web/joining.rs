@@ -42,10 +42,12 @@ impl Club {
     ) -> Vec<Browser> {
         self.while_polling(mail_invitations(founder, group, batch))
             .await;
-        let mut invitations = Vec::new();
+        let mut invitations: Vec<String> = Vec::new();
         while invitations.len() < people.len() {
             invitations.extend(self.mails(1).await);
-            invitations.retain(|mail| mail.contains("/join/"));
+            invitations.retain(|mail| {
+                mail.contains("/join/") && people.iter().any(|name| is_for(mail, name))
+            });
         }
         // A member is subscribed only if the site has recorded that the link was mailed.
         let batch = format!("/api/v1/groups/{group}/invitations/{batch}");

@@ -2,6 +2,7 @@
 
 pub mod archive;
 pub mod hosting;
+pub mod letters;
 pub mod link_health;
 pub mod notices;
 pub mod personal_data;

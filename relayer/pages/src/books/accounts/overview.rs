@@ -7,6 +7,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::{DuesAccounts, Fund, WaitingCorrection};
 use folkmoot_services::books::{self, DuesRate, DuesTerms, NewDues};
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
 
 use super::card::AccountCard;
@@ -76,6 +77,7 @@ impl<'a> StandingDues<'a> {
             let accounts = DuesAccounts::of_all(cx, group).await?;
             arrears = Some(Arrears::new(page, group, &accounts, denom));
         }
+        let counts = MemberList::of(cx, group).counts();
         let mut links = Vec::new();
         for (key, path, is_offered) in [
             (
@@ -84,6 +86,11 @@ impl<'a> StandingDues<'a> {
                 is_officer || may_set,
             ),
             ("page-member-payments", "dues/payments", is_officer),
+            (
+                "letters-open",
+                "dues/letters",
+                is_officer && counts.members > counts.signed_in,
+            ),
             ("page-capital", "dues/capital", is_officer || may_set),
         ] {
             links.extend(is_offered.then(|| req.link(key, paths::below(group.address(), path))));
@@ -135,7 +142,8 @@ impl Arrears {
 fn voting_rights(req: &RequestContext, group: &Group, accounts: &DuesAccounts<'_>) -> Buttons {
     let (behind, _) = accounts.behind();
     let seats = &group.state.seats;
-    let owing = behind.iter().filter_map(|number| seats.get(*number));
+    // The accounts without seats come last.
+    let owing = behind.iter().map_while(|number| seats.get(*number));
     let owing = owing.filter(|seat| seat.standing.is_core());
     // A member who joined without a vote is still at the first revision.
     let settled = seats.held().filter(|seat| {
@@ -155,6 +163,12 @@ fn form<'a>(
     terms: Option<&DuesTerms>,
 ) -> (Form<'a>, Option<NewDues>) {
     let mut form = Form::new(req, "set-dues");
+    // A meeting's decision fills these in. No link may fill in the bank details.
+    for name in ["dues-amount", "dues-every", "dues-from"] {
+        if let Some(value) = req.query.get(name) {
+            form.preset(name, value);
+        }
+    }
     let earlier = terms.and_then(|terms| terms.rates.last());
     if let Some((terms, rate)) = terms.zip(earlier) {
         form.preset("dues-bank", &terms.bank_details);

@@ -21,7 +21,7 @@ use super::types::{
     AccountChange, Corrected, DuesAccount, DuesRate, DuesTerms, Fund, NewCorrection, NewDues,
     OwnDues,
 };
-use super::{dues_reference, store, unconfirmed, wording};
+use super::{store, unconfirmed, wording};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -30,16 +30,16 @@ use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::base::people::invited;
 use crate::base::permissions::Operation;
 use crate::base::query::Query;
+use crate::base::register::members;
 use crate::books::bank_account;
 use crate::books::common::access::{require_books, require_statement};
-use crate::books::obligations::transfers;
 
 /// The most periods that a form offers.
 const MAX_PERIODS: usize = 120;
 
 /// Whether the group has dues or share capital, so that its records show who is behind.
 pub async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
-    let revision = transfers::revision_of(cx.db.readers(), &store::payer(group.address())).await?;
+    let revision = store::revision(cx.db.readers(), group.address()).await?;
     Ok(revision > 0 || store::has_released_plan(cx.db, group.address()).await?)
 }
 
@@ -109,7 +109,9 @@ pub async fn correction_choices(
     let ledger = load(cx, group, Purpose::Balances).await?;
     let periods = match account.filter(|_| cx.may(group, Operation::ReadArrears)) {
         Some(account) => {
-            let charges = ledger.charges(invited::resolve(group, account)).into_iter();
+            let charges = ledger
+                .charges(members::account(cx, group, account))
+                .into_iter();
             BTreeMap::from_iter(charges.map(|charge| (charge.period.first, charge.period)))
         }
         None => BTreeMap::from_iter(ledger.lines.iter().filter_map(|line| match line.event {
@@ -185,16 +187,25 @@ impl<'a> DuesAccounts<'a> {
     pub fn count(&self) -> usize {
         let (behind, _) = self.behind();
         let seats = &self.group.state.seats;
+        let list = &self.directory.list;
         if self.group.is_federation() {
             let coops = seats
                 .held()
                 .filter(|seat| stands_for_coop(self.group, seat));
-            return behind.len() + coops.filter(|seat| !behind.contains(&seat.seat)).count();
+            let listed = list.without_seats().filter(|entry| entry.is_voter());
+            let accounts = coops
+                .map(|seat| seat.seat)
+                .chain(listed.map(|entry| entry.account));
+            return behind.len() + accounts.filter(|account| !behind.contains(account)).count();
         }
         let others = seats.ended_since(0).chain(seats.held_by_groups());
         let others = others.filter(|seat| behind.contains(&seat.seat));
-        let invited = behind.range(invited::FIRST..).count();
-        seats.held_count() - seats.held_by_groups().count() + others.count() + invited
+        let outsiders = list
+            .index
+            .outsiders
+            .iter()
+            .filter(|number| behind.contains(number));
+        list.counts().members - seats.held_by_groups().count() + others.count() + outsiders.count()
     }
 
     pub fn payments_to_review(&self) -> usize {
@@ -208,7 +219,7 @@ impl<'a> DuesAccounts<'a> {
         all.retain(|(_, name)| query.is_empty() || query.matches(&[*name]));
         let mut found = Vec::from_iter(all.into_iter().map(|(number, _)| number));
         if query.is_empty() {
-            // An invited person's name is deleted after a time, but their money stays.
+            // An account stays when its name is lost or erased.
             found.extend(
                 self.ledger
                     .accounts
@@ -227,7 +238,8 @@ impl<'a> DuesAccounts<'a> {
         self.ledger.rates.current(number, today).cloned()
     }
 
-    pub(crate) fn owed(&self, number: SeatId) -> i64 {
+    /// Negative if the member has paid in advance.
+    pub fn owed(&self, number: SeatId) -> i64 {
         self.ledger.balance(number).owed()
     }
 
@@ -238,10 +250,7 @@ impl<'a> DuesAccounts<'a> {
         DuesAccount {
             member: number,
             name: self.directory.plain_name(number).to_owned(),
-            reference: dues_reference::of(
-                self.group.address(),
-                self.ledger.succession.first(number),
-            ),
+            reference: self.ledger.reference(self.group, number),
             due: unsigned(balance.due),
             paid: unsigned(balance.paid),
             owed: unsigned(balance.owed()),

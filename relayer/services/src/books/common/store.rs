@@ -5,6 +5,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use sqlx::{AnyConnection, AnyExecutor};
 
+use super::unreadable;
 use crate::base::database::Database;
 use crate::base::file_store::receipts::Body;
 use crate::base::register::Reference;
@@ -146,9 +147,15 @@ pub(crate) enum Setting {
     ReceivedDues,
     /// When the members were first notified that an upgrade had changed their refund, by joint group.
     ChangedRefunds,
+    /// When the site was upgraded from a release without partners' balances.
+    BalancesSince,
     /// The founder's drafts of the books.
     Opening,
+    /// The treasurer's choice of the opening entry.
+    OpeningEntry,
     Founding,
+    /// The secret behind the links in mail to members who haven't signed in. It stays on this site.
+    LinkKey,
     JoiningDates,
 }
 
@@ -162,8 +169,11 @@ impl Setting {
             Self::Layouts => "layouts",
             Self::ReceivedDues => "received-dues",
             Self::ChangedRefunds => "changed-refunds",
+            Self::BalancesSince => "balances-since",
             Self::Opening => "opening",
+            Self::OpeningEntry => "opening-entry",
             Self::Founding => "founding",
+            Self::LinkKey => "link-key",
             Self::JoiningDates => "joining-dates",
         }
     }
@@ -173,8 +183,11 @@ impl Setting {
         db: &Database,
         group: &str,
     ) -> sqlx::Result<Option<T>> {
-        let json = setting(db, group, self.name()).await?;
-        Ok(json.and_then(|json| serde_json::from_str(&json).ok()))
+        let Some(json) = setting(db, group, self.name()).await? else {
+            return Ok(None);
+        };
+        let place = format!("books_settings/{}", self.name());
+        Ok(unreadable::parse(db, group, &place, &json).await)
     }
 
     pub(crate) async fn save(self, db: &Database, group: &str, value: Value) -> sqlx::Result<()> {

@@ -3,6 +3,7 @@
 //! The rules say who calls a meeting. Its organiser, chair and secretary can edit it
 //! until both officers have signed the minutes.
 
+mod adjourning;
 mod agenda;
 mod alternatives;
 mod attendance;
@@ -13,31 +14,37 @@ mod meeting;
 mod motions;
 mod notice;
 mod record;
+mod roll;
+pub mod room;
 pub mod routes;
 mod scheduling;
 mod sharing;
+mod sheet;
 mod signers;
 mod signing;
 mod views;
 
+pub use adjourning::{adjourn, continuation, motions_to_repeat};
 pub use agenda::{AgendaEntry, MAX_AGENDA, Subject};
 pub use alternatives::{awaits_wording, describe_motion, original_wording, title_with_amount};
 pub use attendance::{
     arriving, check_in, has_quorum, known_guests, require_roll_keeper, take_attendance,
 };
-pub use calling::{earliest_start, may_call, supporters_needed};
+pub use calling::{earliest_start, may_call, own_boards, supporters_needed};
 pub(crate) use editing::erase;
 pub use editing::{
     ItemEdit, MAX_NOTES, MinutesContent, add_topic, draw_up_minutes, edit_item, replace_agenda,
     require_editor, require_minutes_editor, set_agenda,
 };
-pub use meeting::{Meeting, USUAL_MINUTES, list};
+pub use meeting::{Meeting, USUAL_MINUTES, all, list};
 pub use motions::{
     amendment, amendments_to, can_rescind, hold_for_meeting, lowerable_amount, meeting_of,
     open_to_motions, parts_of, require_amendable,
 };
-pub use notice::unreached_members;
+pub use notice::{unreached_by_results, unreached_members};
 pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};
+pub use roll::{Roll, listed_name};
+pub use room::{Results, results};
 pub use scheduling::{
     MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, send_notice_again,
 };

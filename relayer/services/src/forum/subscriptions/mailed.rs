@@ -17,6 +17,8 @@ use crate::base::notices::notice::Notice;
 /// How long a record is kept. A subscriber's record also stays for as long as its notice does.
 pub const RETENTION: Seconds = Seconds::days(28);
 const OPT_OUT: &str = "opt-out/";
+/// Starts the recipient that stands for a group's members who haven't signed in.
+pub(super) const LISTED: &str = "listed/";
 const REJECTED: &str = "rejected/";
 
 struct Entry {
@@ -62,6 +64,10 @@ impl Mailed {
         self.pending_id_of(key).is_some() || self.is_new(key, happened_at)
     }
 
+    pub(super) fn was_rejected(&self, key: &str) -> bool {
+        self.0.contains_key(&rejection_key(key))
+    }
+
     pub(crate) fn time_of(&self, key: &str) -> Option<u64> {
         self.0.get(key).map(|entry| entry.at)
     }
@@ -92,12 +98,23 @@ impl Mailed {
         current: &[Notice],
         now: u64,
     ) -> Result<(), Error> {
+        let is_current = |key: &str| current.iter().any(|notice| notice.key == key);
+        self.prune_except(db, recipient, is_current, now).await
+    }
+
+    pub(super) async fn prune_except(
+        &self,
+        db: &Database,
+        recipient: &str,
+        is_current: impl Fn(&str) -> bool,
+        now: u64,
+    ) -> Result<(), Error> {
         let mut expired = Vec::new();
         for (key, entry) in &self.0 {
             let notice_key = key.strip_prefix(REJECTED).unwrap_or(key);
             if RETENTION.after(entry.at) < now
                 && !key.starts_with(OPT_OUT)
-                && !current.iter().any(|notice| notice.key == notice_key)
+                && !is_current(notice_key)
             {
                 expired.push(key.clone());
             }
@@ -196,12 +213,12 @@ fn rejection_key(key: &str) -> String {
     format!("{REJECTED}{key}")
 }
 
-/// Deletes the records from before a time, except subscribers' ([`Mailed::prune`]). An unconfirmed address expires with
+/// Deletes the records from before a time, except subscribers' and lists' ([`Mailed::prune`]). An unconfirmed address expires with
 /// the record of its confirmation mail.
 pub async fn prune(db: &Database, before: u64) -> Result<(), Error> {
     address_change::expire(db, before).await?;
     sqlx::query(
-        "DELETE FROM mailed WHERE at < $1 AND what NOT LIKE 'opt-out/%' \
+        "DELETE FROM mailed WHERE at < $1 AND what NOT LIKE 'opt-out/%' AND wallet NOT LIKE 'listed/%' \
          AND wallet NOT IN (SELECT wallet FROM subscriptions WHERE since IS NOT NULL)",
     )
     .bind(before.cast_signed())

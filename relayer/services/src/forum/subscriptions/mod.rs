@@ -4,7 +4,9 @@
 
 mod address_change;
 mod coverage;
+pub mod devices;
 pub mod links;
+pub mod listed;
 pub mod mail;
 pub mod mailed;
 pub mod offers;

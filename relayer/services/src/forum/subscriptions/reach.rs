@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use schemars::JsonSchema;
@@ -11,6 +11,7 @@ use serde_json::json;
 use sqlx::AssertSqlSafe;
 
 use super::coverage::Coverage;
+use super::listed::{ListMail, Progress};
 use super::mail::Subscription;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -18,6 +19,7 @@ use crate::base::member_names::member_name;
 use crate::base::membership::memberships;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
+use crate::base::register::members::MemberList;
 use crate::base::secret::id_of;
 use crate::forum::discussion::is_own;
 use crate::forum::discussion::threads::Thread;
@@ -33,6 +35,46 @@ pub struct Unreached {
     /// For a joint group's notice, the members of the caller's own groups, by each group's address.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub partners: BTreeMap<String, Unreached>,
+}
+
+impl Unreached {
+    /// Returns the report on the group's own members, and then each partner's.
+    pub fn by_group<'a>(
+        &'a self,
+        model: &'a Model,
+        group: &'a Group,
+    ) -> Vec<(&'a Group, &'a Self)> {
+        let mut all = vec![(group, self)];
+        for (address, found) in &self.partners {
+            all.extend(model.group(address).map(|partner| (partner, found)));
+        }
+        all
+    }
+
+    /// Adds the members who haven't signed in. Without a `key`, the message isn't mailed to them.
+    async fn add_listed(
+        &mut self,
+        cx: Context<'_>,
+        group: &Group,
+        key: Option<&str>,
+    ) -> Result<(), Error> {
+        let mail = ListMail::load(cx.db, group).await?;
+        for entry in MemberList::of(cx, group).without_seats() {
+            match key.map_or(Progress::NeedsPaper, |key| mail.progress(key, &entry)) {
+                Progress::Accepted => {}
+                Progress::Waiting => self.waiting.push(entry.number),
+                Progress::NeedsPaper => self.without_mail.push(entry.number),
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Who is mailed a message.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Audience {
+    Subscribers,
+    WholeList,
 }
 
 /// Returns the keys of a group's members as a JSON array, for a query.
@@ -104,6 +146,7 @@ pub(crate) async fn for_caller(
     key: &str,
     subscribed_by: u64,
     is_responsible: bool,
+    audience: Audience,
 ) -> Result<Option<Unreached>, Error> {
     let Some(wallet) = cx.caller.wallet() else {
         return Ok(None);
@@ -115,7 +158,10 @@ pub(crate) async fn for_caller(
         if !may_ask || !cx.caller.covers(home.address()) {
             continue;
         }
-        let found = unreached(cx, home, key, subscribed_by).await?;
+        let mut found = unreached(cx, home, key, subscribed_by).await?;
+        found
+            .add_listed(cx, home, (audience == Audience::WholeList).then_some(key))
+            .await?;
         let report = report.get_or_insert_default();
         if membership.is_direct() {
             report.without_mail = found.without_mail;
@@ -151,7 +197,16 @@ pub async fn of_announcement(
         return Ok(None);
     }
     let key = format!("update{}", paths::thread(group.address(), post.id));
-    let Some(mut found) = for_caller(cx, group, &key, post.at, is_own(cx, post)).await? else {
+    let Some(mut found) = for_caller(
+        cx,
+        group,
+        &key,
+        post.at,
+        is_own(cx, post),
+        Audience::Subscribers,
+    )
+    .await?
+    else {
         return Ok(None);
     };
     // Nobody is mailed their own announcement.

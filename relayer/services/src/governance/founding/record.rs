@@ -3,6 +3,7 @@
 use folkmoot_api::founding::{Officer, Person, RESERVATION};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_words::Language;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::AnyConnection;
@@ -58,6 +59,14 @@ impl Record {
         });
         serving.collect()
     }
+}
+
+pub(crate) async fn founders_language(
+    db: &Database,
+    group: &Group,
+) -> sqlx::Result<Option<Language>> {
+    let record: Option<Record> = Setting::Founding.load(db, group.address()).await?;
+    Ok(record.and_then(|record| Language::among(&record.language)))
 }
 
 fn seat_of(group: &Group, person: Person) -> Option<SeatId> {

@@ -15,6 +15,7 @@ use crate::base::context::Context;
 use crate::base::database::{Database, insert_rows};
 use crate::base::error::Error;
 use crate::base::file_store::{Owner, staging};
+use crate::base::register::members::{ChangeRow, WishRow};
 use crate::base::register::{Profile, TextKind};
 use crate::base::secret::random_token;
 use crate::books::obligations::transfers::{self, Transfer, TransferKind};
@@ -40,6 +41,11 @@ pub struct Archive {
     #[serde(skip_serializing)]
     pub(super) texts: Vec<TextRow>,
     pub(super) invitees: Vec<InviteeRow>,
+    /// The log of the list of members. A change that still waits must be asked for again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    member_changes: Vec<ChangeRow>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    member_wishes: Vec<WishRow>,
     /// The payments that are cancelled or fully paid. An archive of release 0.1.1 has only these.
     payments_made: Vec<PaymentRow>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -183,9 +189,11 @@ impl Archive {
             // Invitees are read before the texts, which then include the list of each.
             invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
             texts: without_members_details(rows(cx.db, group, SELECT_TEXTS).await?),
+            member_changes: rows(cx.db, group, "SELECT * FROM member_changes WHERE grp = $1 AND sequence > 0").await?,
+            member_wishes: rows(cx.db, group, "SELECT * FROM member_wishes WHERE grp = $1").await?,
             payments_made: marks.into_iter().map(PaymentRow::from).collect(),
             transfers,
-            books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1 AND name != 'account'").await?,
+            books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1 AND name NOT IN ('account', 'link-key')").await?,
             bank_account: bank_account::export(cx, group).await?,
             endorsements: EndorsementRow::read(cx.db, group.address()).await?,
             discussion: ArchivedDiscussion::read(cx, group, includes).await?,
@@ -216,6 +224,10 @@ impl Archive {
         }
         self.store_texts(db, files).await?;
         self.store_register(db).await?;
+        ChangeRow::insert_all(db, &self.group, &self.member_changes).await?;
+        for row in &self.member_wishes {
+            row.insert(db, &self.group).await?;
+        }
         accounts::import_rows(db, &self.group, &self.transfers).await?;
         bank_account::import(db, &self.group, self.bank_account.clone(), cx.now()).await?;
         for row in &self.endorsements {

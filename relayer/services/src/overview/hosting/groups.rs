@@ -37,6 +37,9 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM invitation_keys WHERE grp = $1",
     "DELETE FROM invitation_lists WHERE grp = $1",
     "DELETE FROM join_requests WHERE grp = $1",
+    "DELETE FROM member_changes WHERE grp = $1",
+    "DELETE FROM member_wishes WHERE grp = $1",
+    "DELETE FROM member_change_mail WHERE grp = $1",
     "DELETE FROM bank_details WHERE grp = $1",
     "DELETE FROM endorsements WHERE grp = $1",
     "DELETE FROM bank_statements WHERE grp = $1",
@@ -44,12 +47,15 @@ const DELETIONS: &[&str] = &[
     "UPDATE payments_made SET reference = '', \
      revision = (SELECT max(revision) + 1 FROM payments_made) \
      WHERE (grp = $1 AND receiver = '') OR (payee = $1 AND receiver != '')",
-    "UPDATE payments_made SET kind = 'void', reference = '', source = '', amount = 0, \
-     revision = (SELECT max(revision) + 1 FROM payments_made) WHERE grp = $1 || '/members'",
+    "UPDATE account_lines SET kind = 'void', accounts = '', amount = 0, reason = '', item = NULL, rate_amount = NULL, \
+     correction = NULL, concerns = NULL, packed_accounts = NULL, packed_event = NULL, \
+     revision = (SELECT max(revision) + 1 FROM account_lines WHERE grp = $1) WHERE grp = $1",
+    "DELETE FROM unreadable_rows WHERE grp = $1",
     "DELETE FROM api_tokens WHERE grp = $1",
+    "DELETE FROM added_devices WHERE grp = $1",
     // Those that also cover another group stay.
     "DELETE FROM mailed WHERE wallet IN (SELECT wallet FROM subscriptions WHERE groups = $1)",
-    "DELETE FROM mailed WHERE what = 'opt-out/' || $1",
+    "DELETE FROM mailed WHERE what = 'opt-out/' || $1 OR wallet = 'listed/' || $1",
     "DELETE FROM subscriptions WHERE groups = $1",
     "DELETE FROM calendars WHERE groups = $1",
     "UPDATE registers SET purpose = '', request_token = '' WHERE grp = $1",

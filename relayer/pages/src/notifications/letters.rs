@@ -1,0 +1,128 @@
+//! One printable file, with a letter for each member whom a notice, a meeting's results or a bill can't reach by mail.
+
+use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_services::Error;
+use folkmoot_services::letters::{self, Written};
+use folkmoot_services::meetings::{self, MeetingRecord};
+use folkmoot_services::register::members::MemberList;
+use folkmoot_services::subscriptions::listed::Progress;
+use folkmoot_words::say;
+
+use crate::meetings::notice;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Page, Text};
+
+/// The most letters in one file.
+const MAX_LETTERS: usize = 1_000;
+
+#[derive(Template)]
+#[template(path = "screens/letters.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    summary: String,
+    links: Vec<Text>,
+    today: String,
+    letters: Vec<Letter<'a>>,
+}
+
+struct Letter<'a> {
+    group: String,
+    greeting: String,
+    written: &'a Written,
+}
+
+struct Addressed<'a> {
+    home: &'a Group,
+    member: SeatId,
+    progress: Progress,
+    written: &'a Written,
+}
+
+/// Has the notice until the meeting begins, and the results once its minutes are signed.
+pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
+    let cx = req.services();
+    let group = req.group()?;
+    let (meeting, record) = MeetingRecord::read(cx, group, req.id()?).await?;
+    let unreached = match meeting.has_begun(cx) {
+        true => meetings::unreached_by_results(cx, group, &meeting).await?,
+        false => meetings::unreached_members(cx, group, &meeting, &record).await?,
+    };
+    let unreached = unreached.ok_or_else(|| Error::forbidden("no-letters"))?;
+    let written = match meetings::results(cx, group, &meeting).await? {
+        Some(results) => letters::about_results(cx, &meeting, &results.lines),
+        None => Written {
+            heading: notice::heading(req, &meeting),
+            text: notice::text(req, group, meeting.id).await?,
+        },
+    };
+    let mut all = Vec::new();
+    for (home, found) in unreached.by_group(&req.model, group) {
+        for (members, progress) in [
+            (&found.without_mail, Progress::NeedsPaper),
+            (&found.waiting, Progress::Waiting),
+        ] {
+            all.extend(members.iter().map(|&member| Addressed {
+                home,
+                member,
+                progress,
+                written: &written,
+            }));
+        }
+    }
+    show(req, all)
+}
+
+pub(crate) async fn of_dues(req: &RequestContext) -> Reply {
+    let home = req.group()?;
+    let debtors = letters::for_debtors(req.services(), home).await?;
+    let all = debtors.iter().map(|(member, progress, written)| Addressed {
+        home,
+        member: *member,
+        progress: *progress,
+        written,
+    });
+    show(req, all.collect())
+}
+
+fn show(req: &RequestContext, mut all: Vec<Addressed<'_>>) -> Reply {
+    let words = &req.words;
+    let path = req.uri.path();
+    let mut page = Page::named(req, "letters");
+    page.shows_section = false;
+    let has_everybody = req.query_param("all") == "true" || !req.site.outbox.is_enabled();
+    let total = all.len();
+    all.retain(|letter| has_everybody || letter.progress == Progress::NeedsPaper);
+    let mut links = Vec::new();
+    if all.len() < total {
+        let label = say!(words, "letters-add-mailed", count = total - all.len());
+        links.push(Text::link(label, format!("{path}?all=true")));
+    }
+    let first: usize = req.query_param("from").parse().unwrap_or_default();
+    let end = first.saturating_add(MAX_LETTERS);
+    if end < all.len() {
+        let label = say!(words, "letters-next", count = all.len() - end);
+        links.push(Text::link(
+            label,
+            format!("{path}?all={has_everybody}&from={end}"),
+        ));
+    }
+    let mut letters = Vec::from_iter(all.iter().take(end).skip(first).map(|letter| {
+        let name = MemberList::of(req.services(), letter.home).label(words, letter.member);
+        Letter {
+            group: words.foreign(letter.home.name()),
+            greeting: say!(words, "letter-greeting", name = name),
+            written: letter.written,
+        }
+    }));
+    letters.sort_by(|first, second| first.greeting.cmp(&second.greeting));
+    page.screen(&Screen {
+        req,
+        summary: say!(words, "letters-count", count = letters.len()),
+        links,
+        today: words.full_date(req.now()),
+        letters,
+    });
+    page.finish()
+}

@@ -1,0 +1,115 @@
+//! Tells the members who haven't signed in what they owe, and how to pay.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
+
+use super::directory::has_accounts;
+use super::ledger::Ledger;
+use super::load::{Purpose, load};
+use super::{unconfirmed, wording};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::people::invited;
+use crate::base::secret::id_of;
+use crate::books::bank_account;
+
+pub(crate) struct Bill {
+    pub(crate) account: SeatId,
+    /// Changes with each charge, correction or returned payment, and once the group has a bank account.
+    pub(crate) key: String,
+    pub(crate) text: String,
+}
+
+/// Leaves out a debt that a recorded payment will settle once it is confirmed. It checks no permission.
+pub(crate) async fn bills(cx: Context<'_>, group: &Group) -> Result<Vec<Bill>, Error> {
+    let mut all = Vec::new();
+    if !has_accounts(cx, group) || group.remote().is_some() {
+        return Ok(all);
+    }
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    if !ledger.has_dues() {
+        return Ok(all);
+    }
+    // Members can have their own rates, so any day may bring a charge.
+    let tomorrow = ledger.offset.day_of(cx.now()).tomorrow().ok();
+    cx.note_deadline(tomorrow.map(|day| ledger.offset.start_of(day)));
+    let (bank_details, warning) = bank_account::for_dues(cx, group).await?;
+    let mut how_to_pay = match bank_details.as_str() {
+        "" => vec![say!(cx.words, "letter-ask-treasurer")],
+        details => vec![say!(cx.words, "letter-pay-to"), details.to_owned()],
+    };
+    how_to_pay.extend(warning);
+    let recorded = unconfirmed::by_account(cx, group);
+    for &account in ledger.behind.range(invited::FIRST..) {
+        let balance = ledger.balance(account);
+        let recorded = recorded.get(&account).copied().unwrap_or_default();
+        if balance.owed() <= recorded {
+            continue;
+        }
+        let mut returned = 0_usize;
+        for item in ledger.items_of(account) {
+            returned += usize::from(item.returns.is_some());
+        }
+        let state = id_of(&format!(
+            "{} {returned} {}",
+            balance.due,
+            bank_details.is_empty()
+        ));
+        let paragraphs = [
+            describe_debt(cx, group, &ledger, account, recorded),
+            how_to_pay.join("\n"),
+            say!(
+                cx.words,
+                "letter-reference",
+                reference = ledger.reference(group, account)
+            ),
+            say!(cx.words, "letter-paid-already"),
+        ];
+        all.push(Bill {
+            account,
+            key: format!("dues/{}", &state[..12]),
+            text: paragraphs.join("\n\n"),
+        });
+    }
+    Ok(all)
+}
+
+fn describe_debt(
+    cx: Context<'_>,
+    group: &Group,
+    ledger: &Ledger,
+    account: SeatId,
+    recorded: i64,
+) -> String {
+    let words = cx.words;
+    let amount = wording::money(cx, group, ledger.balance(account).owed());
+    let today = ledger.offset.day_of(cx.now());
+    let mut sentences = vec![say!(
+        words,
+        "letter-owed",
+        amount = amount,
+        day = wording::day(cx, today)
+    )];
+    if let Some(rate) = ledger
+        .rates
+        .current(account, today)
+        .filter(|rate| rate.amount > 0)
+    {
+        let every = say!(words, "dues-per", every = rate.every.as_str());
+        sentences.push(say!(
+            words,
+            "letter-rate",
+            amount = wording::money(cx, group, rate.units()),
+            every = every
+        ));
+    }
+    if recorded > 0 {
+        sentences.push(say!(
+            words,
+            "dues-unconfirmed",
+            amount = wording::money(cx, group, recorded)
+        ));
+    }
+    sentences.join(" ")
+}

@@ -1,0 +1,187 @@
+//! The messages for members who haven't signed in: meetings' notices and results, and what they owe.
+//!
+//! The same message is mailed, or printed for those whom mail can't reach. Only the keys of mailed ones are stored.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_words::{Language, Words, say};
+
+use crate::base::context::Context;
+use crate::base::database::Database;
+use crate::base::error::Error;
+use crate::base::membership::all_memberships;
+use crate::base::notices::notice::RECENT;
+use crate::base::permissions::{Office, Operation};
+use crate::base::register::members::MemberList;
+use crate::books::accounts::bills;
+use crate::forum::discussion::read_post;
+use crate::forum::meetings::{self, Meeting};
+use crate::forum::subscriptions::listed::{ListMail, Progress};
+use crate::forum::subscriptions::mail;
+use crate::governance::founding::founders_language;
+
+/// Some groups sign a meeting's minutes only at the next year's.
+const SIGNED_WITHIN: Seconds = Seconds::days(400);
+/// How many members are searched for a language and a time zone.
+const MAX_CONSULTED: usize = 20;
+
+pub struct Message<'a> {
+    pub key: String,
+    /// `None` if it is for the whole list.
+    pub account: Option<SeatId>,
+    pub content: Content<'a>,
+}
+
+pub enum Content<'a> {
+    /// The pages word a meeting's notice.
+    Notice {
+        group: &'a Group,
+        id: i64,
+    },
+    Written(Written),
+}
+
+#[derive(Clone)]
+pub struct Written {
+    pub heading: String,
+    pub text: String,
+}
+
+/// Returns the wallet of a member as whom the group's texts are read, and the language and time zone to write in. They
+/// are an officer's, if one gets mail.
+pub async fn writer(
+    db: &Database,
+    group: &Group,
+    now: u64,
+) -> Result<Option<(String, Words)>, Error> {
+    let seats = &group.state.seats;
+    let officers = Office::Any.holders(group, now);
+    let people = officers
+        .iter()
+        .filter_map(|seat| seats.get(*seat))
+        .chain(seats.held());
+    let people = people.filter(|seat| !seat.holder.is_group());
+    let wallets = Vec::from_iter(
+        people
+            .flat_map(|seat| seat.holder.keys())
+            .take(MAX_CONSULTED),
+    );
+    for wallet in &wallets {
+        if let Some(subscription) = mail::of_wallet(db, wallet).await? {
+            return Ok(Some(((*wallet).to_owned(), subscription.words())));
+        }
+    }
+    let language = founders_language(db, group)
+        .await?
+        .unwrap_or(Language::English);
+    let words = Words {
+        language,
+        ..Words::default()
+    };
+    Ok(wallets.first().map(|wallet| ((*wallet).to_owned(), words)))
+}
+
+/// Returns what the list of `home` should have been sent by now, including the meetings of its joint groups. The caller
+/// is its [`writer`], who must not be shown the result, because it has members' debts.
+pub async fn current<'a>(cx: Context<'a>, home: &Group) -> Result<Vec<Message<'a>>, Error> {
+    let mut memberships = all_memberships(cx.model, cx.wallet()?);
+    memberships.retain(|membership| membership.home.address() == home.address());
+    let mut all: Vec<Message<'a>> = Vec::new();
+    for membership in memberships {
+        let group = membership.group();
+        for meeting in meetings::list(cx, group).await? {
+            let Some(message) = of_meeting(cx, group, &meeting).await? else {
+                continue;
+            };
+            // The writer may also have a seat in the joint group, and read more there than its partners.
+            let is_shared =
+                membership.is_direct() || read_post(cx, group, meeting.id).await?.joint_since != 0;
+            if is_shared && all.iter().all(|other| other.key != message.key) {
+                all.push(message);
+            }
+        }
+    }
+    for bill in bills(cx, home).await? {
+        let content = Content::Written(about_dues(cx, bill.text));
+        all.push(Message {
+            key: bill.key,
+            account: Some(bill.account),
+            content,
+        });
+    }
+    Ok(all)
+}
+
+async fn of_meeting<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    meeting: &Meeting,
+) -> Result<Option<Message<'a>>, Error> {
+    if meeting.office().is_some() || SIGNED_WITHIN.after(meeting.at) < cx.now() {
+        return Ok(None);
+    }
+    if !meeting.has_begun(cx) {
+        let content = Content::Notice {
+            group,
+            id: meeting.id,
+        };
+        return Ok(Some(Message {
+            key: meeting.notice_key(),
+            account: None,
+            content,
+        }));
+    }
+    let results = meetings::results(cx, group, meeting).await?;
+    let recent = results.filter(|results| cx.now() < RECENT.after(results.signed_at));
+    Ok(recent.map(|results| Message {
+        content: Content::Written(about_results(cx, meeting, &results.lines)),
+        key: results.key,
+        account: None,
+    }))
+}
+
+pub fn about_results(cx: Context<'_>, meeting: &Meeting, lines: &[String]) -> Written {
+    let words = cx.words;
+    let mut paragraphs = vec![say!(
+        words,
+        "letter-results",
+        day = words.full_date(meeting.at)
+    )];
+    paragraphs.extend_from_slice(lines);
+    Written {
+        heading: say!(
+            words,
+            "letter-results-heading",
+            title = words.foreign(&meeting.title)
+        ),
+        text: paragraphs.join("\n\n"),
+    }
+}
+
+fn about_dues(cx: Context<'_>, text: String) -> Written {
+    Written {
+        heading: say!(cx.words, "letter-dues-heading"),
+        text,
+    }
+}
+
+/// Returns a letter for each account without a seat that owes dues, with the progress of its mail.
+pub async fn for_debtors(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Vec<(SeatId, Progress, Written)>, Error> {
+    cx.require(group, Operation::ReadArrears)?;
+    let list = MemberList::of(cx, group);
+    let mail = ListMail::load(cx.db, group).await?;
+    let letters = bills(cx, group).await?.into_iter().filter_map(|bill| {
+        let entry = list
+            .get(bill.account)
+            .filter(|entry| !entry.name.is_empty())?;
+        Some((
+            bill.account,
+            mail.progress(&bill.key, &entry),
+            about_dues(cx, bill.text),
+        ))
+    });
+    Ok(letters.collect())
+}

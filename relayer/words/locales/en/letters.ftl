@@ -1,0 +1,34 @@
+## Letters and mail for members who haven't signed in
+
+page-letters = Letters to print
+letters-open = Print letters
+letters-count = { $count ->
+        [0] Nobody needs a letter.
+        [one] One letter. Print it, or save it as a PDF file.
+       *[other] { $count } letters, each on its own sheet. Print them, or save them as one PDF file.
+    }
+letters-add-mailed = Also print for those who should get it by email ({ $count })
+letters-next = Continue with the remaining letters ({ $count })
+letters-results-reach = Sending the results
+problem-no-letters = A meeting's organiser and secretary can print its notice until it begins, and its results for two weeks after the minutes are signed.
+notice-unconfirmed = People on an earlier list who got nothing, because the officers have yet to confirm them under People: { $count }.
+letter-greeting = Dear { $name },
+letter-results-heading = Results of the meeting: { $title }
+letter-results = The minutes of the meeting on { $day } have been signed. These are its results.
+letter-dues-heading = Your dues
+letter-owed = You owe { $amount }, as of { $day }.
+letter-rate = Your dues are { $amount } { $every }.
+letter-pay-to = Please pay to:
+letter-ask-treasurer = Please ask the treasurer how to pay.
+letter-reference = Give this reference with every payment: { $reference }
+letter-paid-already = If you have paid recently, the treasurer may not have recorded it yet.
+letter-mail-footer = You get this because you are on the member list of { $group }. To stop these emails, or to ask to sign in:
+letter-paper-footer = To get these letters by email, or to take part online, ask the secretary.
+letter-settings = Emails from { $group }
+letter-mail-on = Members get the notices and results of meetings, and what they owe. Stopping these emails changes nothing about your membership.
+letter-mail-off = These emails have stopped. The secretary and the treasurer can print letters for you instead.
+submit-letter-resume = Send me these emails again
+letter-sign-in-about = If you sign in, you can also vote online and see your account. You keep your payment reference.
+submit-letter-sign-in = Ask to sign in
+letter-sign-in-asked = The group has your request. You'll get an invitation once it has been approved.
+problem-letter-link = This link is incomplete, or your address has changed. Use the link in the latest email, or ask the group's secretary.

@@ -41,6 +41,15 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
             ),
             released!("folkmoot-proxy", "0.1.1", "0.4.1/folkmoot_proxy.wasm"),
         ],
+        vec![
+            released!("folkmoot-group", "0.4.2", "0.4.2/folkmoot_group.wasm"),
+            released!(
+                "folkmoot-ballot-box",
+                "0.1.2",
+                "0.4.2/folkmoot_ballot_box.wasm"
+            ),
+            released!("folkmoot-proxy", "0.1.2", "0.4.2/folkmoot_proxy.wasm"),
+        ],
     ]
 }
 

@@ -1,11 +1,11 @@
-//! An election that the released wasm of 0.1.1 began keeps its rules when a site upgrades, and the next one gets today's.
+//! An election that an earlier release's wasm began keeps its rules when a site upgrades, and the next one gets today's.
 
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{Addr, Api, Order, Storage};
 use cw_multi_test::{App, ContractWrapper, Executor, next_block};
 use folkmoot_ballot_box::contract as ballot_box;
 use folkmoot_embedded::earlier_releases;
-use folkmoot_group::charter::CharterSpec;
+use folkmoot_group::charter::{CharterSpec, Round};
 use folkmoot_group::contract as group;
 use folkmoot_rules::{Rule, Seconds};
 use serde_json::{Value, json};
@@ -24,12 +24,13 @@ fn account(seat: u32) -> Addr {
 }
 
 impl Club {
-    fn released() -> Self {
+    /// Founds a group on the contracts of release 0.1.`patch`.
+    fn released(patch: usize, rule: Rule) -> Self {
         let mut app = App::default();
-        for code in &earlier_releases()[1][..2] {
+        for code in &earlier_releases()[patch][..2] {
             app.store_code((code.contract)());
         }
-        let mut charter = json!(CharterSpec::simple(Rule::majority(), PERIOD));
+        let mut charter = json!(CharterSpec::simple(rule, PERIOD));
         let role =
             |name| json!({"name": name, "duties": "Meet", "commitment": "Monthly", "places": 3});
         charter["roles"] = json!(["board", "auditors"].map(role));
@@ -97,6 +98,25 @@ impl Club {
             .update_block(|block| block.time = block.time.plus_seconds(PERIOD.0));
     }
 
+    /// Lets the board make general decisions, by the first proposal.
+    fn give_powers(&mut self) {
+        let round = Round::new(Rule::majority(), PERIOD);
+        let rules = json!([
+            {"name": "board", "office": "board", "topics": ["statement"], "round": round},
+            {"name": "recall", "topics": ["recall"], "round": round},
+        ]);
+        let change = json!({"special_rules": {"from": {}, "to": {"rules": rules}}});
+        let actions = json!([{"change_rules": {"version": 1, "changes": [change]}}]);
+        self.send(
+            1,
+            &json!({"propose": {"proposal": {"title": "Powers", "actions": actions}}}),
+        );
+        for seat in 1..=5 {
+            self.send(seat, &json!({"vote": {"proposal": 1, "choice": "yes"}}));
+        }
+        self.send(1, &json!({"execute": {"proposal": 1}}));
+    }
+
     fn call(&mut self, proposal: u64, role: &str, method: &str) {
         let actions = json!([{"elect": {"role": role, "places": 3, "method": method}}]);
         self.send(
@@ -133,7 +153,7 @@ impl Club {
 #[test]
 fn an_election_keeps_the_rules_that_it_began_under() {
     for (method, has_closed) in [("approval", false), ("scottish_stv", true)] {
-        let mut club = Club::released();
+        let mut club = Club::released(1, Rule::majority());
         club.call(1, "board", method);
         if has_closed {
             club.vote(1);
@@ -148,4 +168,28 @@ fn an_election_keeps_the_rules_that_it_began_under() {
         club.vote(2);
         assert_eq!(club.seat_winners(2), json!([1]), "{method}");
     }
+}
+
+#[test]
+fn a_boards_open_election_keeps_its_minimum_support_and_the_next_needs_only_a_majority() {
+    let mut club = Club::released(2, Rule::two_thirds());
+    club.give_powers();
+    club.call(2, "board", "approval");
+    club.request(
+        1,
+        2,
+        &json!({"vote": {"seat": 1, "revision": 1, "candidates": [2]}}),
+    );
+    club.upgrade();
+    for (seat, candidates) in (2..).zip([[1, 2], [1, 2], [1, 2], [4, 5]]) {
+        let ballot = json!({"vote": {"seat": seat, "revision": 1, "candidates": candidates}});
+        club.request(seat, 2, &ballot);
+    }
+    club.wait();
+    assert_eq!(club.seat_winners(2), json!([2]));
+
+    club.send(2, &json!({"resign": {"role": "board"}}));
+    club.call(3, "board", "approval");
+    club.vote(3);
+    assert_eq!(club.seat_winners(3), json!([1]));
 }

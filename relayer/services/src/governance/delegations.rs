@@ -3,7 +3,7 @@
 use folkmoot_api::charter::{OWN_PROCEDURES, UPSTREAM};
 use folkmoot_api::msg::{Cast, SeatView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::reader::is_earlier_contract;
+use folkmoot_protocol::reader::is_contract_before;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
@@ -16,7 +16,7 @@ use crate::base::paths;
 pub fn all_votes(group: &Group) -> Vec<String> {
     let about = &group.state.about;
     let procedures = about.charter.charter.procedures.iter();
-    let mut names = match is_earlier_contract(&about.group.contract) {
+    let mut names = match is_contract_before(&about.group.contract, [0, 4, 2]) {
         true => procedures.map(|procedure| procedure.name.clone()).collect(),
         false => vec![OWN_PROCEDURES.to_owned()],
     };

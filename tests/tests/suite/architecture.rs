@@ -67,9 +67,13 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     ("model", &["folkmoot-group", "folkmoot-rules"]),
     ("folkmoot-plan", &["folkmoot-rules"]),
+    ("folkmoot-balance", &["folkmoot-api"]),
     ("folkmoot-private-files", &[]),
     ("folkmoot-database", &["folkmoot-private-files"]),
-    ("folkmoot-store", &["folkmoot-private-files", "folkmoot-database"]),
+    (
+        "folkmoot-store",
+        &["folkmoot-private-files", "folkmoot-database"],
+    ),
     ("folkmoot-ecdsa", &[]),
     ("folkmoot-localnet", &["folkmoot-chain", "folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),
@@ -144,6 +148,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         &[
             "folkmoot-api",
             "folkmoot-audit",
+            "folkmoot-balance",
             "folkmoot-booth",
             "folkmoot-chain",
             "folkmoot-database",
@@ -395,6 +400,10 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
         &["tokio", "sqlx", "axum", "rand", "reqwest"],
     ),
     ("folkmoot-input", &["tokio", "sqlx", "axum", "reqwest"]),
+    (
+        "folkmoot-balance",
+        &["tokio", "sqlx", "axum", "rand", "reqwest"],
+    ),
     ("folkmoot-words", &["tokio", "sqlx", "axum", "reqwest"]),
     (
         "folkmoot-commons",
@@ -540,6 +549,7 @@ fn pure_crates_have_no_storage_clock_or_network() {
         "contracts/counting/src",
         "contracts/group/src",
         "relayer/plan/src",
+        "relayer/balance/src",
         "relayer/commons/src",
         "relayer/presets/src",
     ] {

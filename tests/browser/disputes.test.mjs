@@ -55,6 +55,7 @@ async function setsQuorum(percent) {
 async function limitsProxies(count) {
   await nia.open(`${group}/propose/bylaws`);
   await nia.fill({ 'max-proxies': count });
+  await nia.press('Keep this change');
 }
 
 step('a second change to the same rule or bylaw is pointed out before signing', async () => {

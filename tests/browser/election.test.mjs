@@ -78,7 +78,7 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
   await maya.fill({ 'public-url': site, 'mail-server': mail.url, 'mail-from': 'vote@example.coop' });
   await maya.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
   const members = ['Name\tEmail', ...NAMES.map((name) => `${name}\t${emailOf(name)}`)].join('\n');
-  for (const answers of [{ name: 'Riverside Food Co-op', preset: 'Consumer cooperative', 'election-ballots': 'By secret ballot' }, { 'own-name': 'Maya Okafor', members }, {}]) {
+  for (const answers of [{ name: 'Riverside Food Co-op', preset: 'Consumer cooperative', currency: 'EUR', 'election-ballots': 'By secret ballot' }, { 'own-name': 'Maya Okafor', members }, {}]) {
     await maya.fill(answers);
     await maya.press('Continue');
   }
@@ -105,6 +105,7 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
   await maya.open(`${group}/propose/bylaws`);
   await maya.clicks(maya.page.locator('[name=secret-for-statement]'));
   await maya.clicks(maya.page.locator('[name=notice-for-statement]'));
+  await maya.press('Keep this change');
   const bylaws = await maya.proposes();
   await maya.sees('Voting opens');
   for (const [path, days] of [[appointment, 8], [bylaws, 16]]) {
@@ -281,6 +282,7 @@ step('the chair and the secretary sign the minutes with their passkeys', async (
 step('under bylaws with open elections, members rank the candidates and see the rounds', async () => {
   await maya.open(`${group}/propose/bylaws`);
   await tick(maya, 'Elections are secret');
+  await maya.press('Keep this change');
   const bylaws = await maya.proposes();
   await host.skip(8);
   for (const voter of [maya, priya]) {

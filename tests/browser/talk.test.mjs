@@ -24,7 +24,9 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.founds('Choir', 'worker-cooperative', [ann.wallet, ben]);
   const { group } = ann;
   await ann.open(`${group}/propose/role`);
-  const path = await ann.proposes({ name: 'librarian', filling: 'decision', term: '90', allowance: '40' });
+  await ann.fill({ 'rule-role-name': 'librarian', filling: 'decision', term: '90', allowance: '40' });
+  await ann.press('Keep this change');
+  const path = await ann.proposes();
   // A change to the rules needs a week's notice.
   await ann.forward(7);
   await ann.finds(path, 'form-vote');

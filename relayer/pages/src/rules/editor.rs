@@ -15,6 +15,7 @@ use super::part::{OPEN, Part};
 use super::part_form::PartForm;
 use super::table::{Controls, RulesTable};
 use crate::describe::diff::Changes;
+use crate::describe::titles;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext, Values, value};
 use crate::ui::{Form, Page};
@@ -73,6 +74,11 @@ pub(crate) fn is_open(req: &RequestContext) -> bool {
     !req.form_value(OPEN).is_empty()
 }
 
+/// Whether the editor answers at the address of one part's form. Programs still post that form without the editor's field.
+pub(crate) fn replaces_form(req: &RequestContext) -> bool {
+    Part::at_address(req).is_some() && (req.posted.is_empty() || req.posted.contains_key(FIELD))
+}
+
 /// Returns a new group's rules with the founder's edits, unchecked.
 pub(crate) fn edited(req: &RequestContext, base: &Rulebook) -> Rulebook {
     base.edited(&sent_edits(req)).0
@@ -119,6 +125,19 @@ pub(super) fn title(req: &RequestContext, group: &Group) -> String {
             [Edit::Vote { .. } | Edit::Procedure(_) | Edit::JointVote(_) | Edit::SpecialRule(_)],
             [row],
         ) => Some(say!(words, "rule-title", topic = row.matter)),
+        ([Edit::Role { role, .. }], _) if base.charter.role(&role.name).is_some() => Some(say!(
+            words,
+            "titled-role",
+            role = words.preset_text(&role.name)
+        )),
+        ([Edit::Role { role, .. }], _) => Some(titles::write(
+            req,
+            "role",
+            &words.preset_text(&role.name),
+            &[],
+        )),
+        ([Edit::Bylaws(_)], _) if base.bylaws.is_some() => Some(say!(words, "bylaws-change")),
+        ([Edit::Bylaws(_)], _) => Some(say!(words, "bylaws-adopt")),
         _ => None,
     };
     specific
@@ -171,7 +190,7 @@ fn requested_part(req: &RequestContext) -> Option<Part> {
         return Part::parse(value(sent(req), OPEN));
     }
     match req.query_param("procedure") {
-        "" => Part::parse(req.query_param(OPEN)),
+        "" => Part::parse(req.query_param(OPEN)).or_else(|| Part::at_address(req)),
         UPSTREAM => Some(Part::Rule(RuleId::JointVote)),
         name => Some(Part::Rule(RuleId::Procedure(name.to_owned()))),
     }
@@ -219,6 +238,9 @@ impl<'a> Editor<'a> {
             form = form.nested();
         } else if self.req.posted.is_empty() {
             form = form.prefilled();
+            if self.req.segment("kind") == "meeting-rules" {
+                form.preset("rule-closing", "meeting");
+            }
         }
         for (name, value) in self.hidden_fields() {
             form.hidden_field(&name, value);

@@ -4,6 +4,8 @@ use std::fmt;
 
 use folkmoot_services::rules::RuleId;
 
+use crate::request::RequestContext;
+
 /// The query parameter or button that opens a part. Any other value shows the editor's table.
 pub(super) const OPEN: &str = "edit-rules";
 
@@ -19,6 +21,17 @@ pub(super) enum Part {
 }
 
 impl Part {
+    /// Returns the part that has an address of its own under `propose/`, if the request is for one.
+    pub(super) fn at_address(req: &RequestContext) -> Option<Self> {
+        Some(match (req.segment("kind"), req.query_param("role")) {
+            ("role", "") => Self::NewRole,
+            ("role", name) => Self::Role(name.to_owned()),
+            ("bylaws", _) => Self::Elections,
+            ("meeting-rules", _) => Self::Meetings,
+            _ => return None,
+        })
+    }
+
     pub(super) fn parse(text: &str) -> Option<Self> {
         let (kind, name) = text.split_once(':').unwrap_or((text, ""));
         Some(match kind {

@@ -8,6 +8,7 @@ use serde_json::json;
 
 use crate::every_proposal::form::fill_in;
 use crate::remote_steps::save_page;
+use crate::rules_editor::review;
 use crate::venture::{Venture, at};
 
 async fn roles(site: &Venture, group: &str) -> Vec<Role> {
@@ -37,17 +38,19 @@ async fn a_roles_form_is_filled_in_and_changes_only_the_edited_field() {
     );
 
     let edit = [("allowance".to_owned(), "1250.50".to_owned())];
-    let values = fill_in(&cal.open(&form).await.html, "review", &edit).unwrap();
+    let values = fill_in(&cal.open(&form).await.html, "save-rule", &edit).unwrap();
     // A director who may spend can't stay after her term.
-    cal.send("review", &borrowed(&values))
+    cal.send("save-rule", &borrowed(&values))
         .await
         .shows(422, "must end with its term");
     let edits = [
         edit[0].clone(),
         ("after-term".to_owned(), "ends".to_owned()),
     ];
-    let values = fill_in(&cal.open(&form).await.html, "review", &edits).unwrap();
-    site.act(cal, &form, "review", &borrowed(&values)).await;
+    let values = fill_in(&cal.open(&form).await.html, "save-rule", &edits).unwrap();
+    cal.send("save-rule", &borrowed(&values)).await;
+    review(cal).await;
+    site.club.while_polling(cal.sign()).await;
     let decision = site.decide_on_rules(&shop, &mut members, "yes").await;
     let board = expected.iter_mut().find(|role| role.name == "board");
     board.unwrap().allowance = Some(Allowance {
@@ -61,7 +64,12 @@ async fn a_roles_form_is_filled_in_and_changes_only_the_edited_field() {
         .await
         .shows(200, "Change the role of board");
     save_page(cal.open(&form).await, "change-role");
-    let unedited = fill_in(&cal.html, "review", &[]).unwrap();
+    let mut unedited = fill_in(&cal.html, "save-rule", &[]).unwrap();
+    cal.send("save-rule", &borrowed(&unedited))
+        .await
+        .lacks("form-review");
+    // Earlier releases had a form of its own, without the editor's fields.
+    unedited.retain(|(name, _)| !["form", "rules"].contains(&name.as_str()));
     cal.send("review", &borrowed(&unedited))
         .await
         .shows(422, "already like this");

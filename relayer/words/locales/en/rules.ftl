@@ -56,6 +56,7 @@ rules-holdover = Members with the role { $role } stay after their term, until th
 rules-quorum-heading = Quorum
 rules-terms-heading = Terms of office
 special-rule-name = The rule { $name }
+special-rule-name-for = The rule { $name } for { $matters }
 special-rule-covers = This rule is for { $matters }.
 special-rule-ends = This no longer applies: { $text }
 rule-is-optional = A proposer can choose this rule, which then applies on top of the usual one.

@@ -56,6 +56,7 @@ rules-holdover = Los titulares de { $role } siguen tras su mandato, hasta que se
 rules-quorum-heading = Cuórum
 rules-terms-heading = Mandatos
 special-rule-name = La regla { $name }
+special-rule-name-for = La regla { $name } para { $matters }
 special-rule-covers = Esta regla es para { $matters }.
 special-rule-ends = Esto deja de aplicarse: { $text }
 rule-is-optional = Quien propone puede elegir esta regla, que entonces se suma a la habitual.

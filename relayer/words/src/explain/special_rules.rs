@@ -209,11 +209,30 @@ impl Words {
             }
         }
         lines.extend(self.round(&rule.round, None));
-        let title = say!(
-            self,
-            "special-rule-name",
-            name = self.quoted_name(&rule.name)
-        );
-        Section { title, lines }
+        Section {
+            title: self.special_rule_name(rule),
+            lines,
+        }
+    }
+
+    /// An office's further rules are stored with a number, which tells a member nothing.
+    fn special_rule_name(&self, rule: &SpecialRule) -> String {
+        match rule.name.rsplit_once(' ') {
+            Some((office, number))
+                if rule.office.as_deref() == Some(office) && number.parse::<u32>().is_ok() =>
+            {
+                say!(
+                    self,
+                    "special-rule-name-for",
+                    name = self.quoted_name(office),
+                    matters = self.matters(rule)
+                )
+            }
+            _ => say!(
+                self,
+                "special-rule-name",
+                name = self.quoted_name(&rule.name)
+            ),
+        }
     }
 }

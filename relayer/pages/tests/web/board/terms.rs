@@ -2,11 +2,15 @@
 
 use folkmoot_rules::Seconds;
 
-use super::{LIST, LUIS, MAYA, PRIYA, Shop, WES, recipients};
-use crate::DAY;
+use super::{LIST, LUIS, MAYA, PRIYA, Shop, WES, recipients, send_filled_in};
 use crate::first_officers::{role, site};
 use crate::meetings::call;
 use crate::venture::at;
+use crate::{Browser, DAY};
+
+async fn add_role<'s>(shop: &'s mut Shop, answers: &[(&str, &str)]) -> &'s mut Browser {
+    send_filled_in(shop.page(MAYA, "propose/role").await, "save-rule", answers).await
+}
 
 #[tokio::test]
 async fn members_are_reminded_until_they_elect_to_the_place_whose_term_has_ended() {
@@ -61,23 +65,27 @@ async fn an_older_group_adds_a_treasurer_who_keeps_the_books_after_her_term() {
         group,
         members: members.into(),
     };
-    let form = "propose/role";
+
     let chosen = ("built-in-role", "Treasurer");
     let stays = ("after-term", "stays");
-    shop.review(MAYA, form, &[])
+    add_role(&mut shop, &[])
         .await
         .shows(422, "Choose a role from the list");
-    shop.review(MAYA, form, &[chosen, ("term", "2197")])
+    add_role(&mut shop, &[chosen, ("term", "2197")])
         .await
         .shows(422, "196");
-    shop.review(MAYA, form, &[chosen, stays, ("filling", "rotation")])
+    add_role(&mut shop, &[chosen, stays, ("filling", "rotation")])
         .await
         .shows(422, "must end with its term");
-    shop.review(MAYA, form, &[chosen, ("term", "2190")])
-        .await
-        .shows(200, "a role: treasurer");
-    shop.review(MAYA, form, &[("name", "Treasurer"), ("term", "730"), stays])
-        .await;
+    send_filled_in(
+        add_role(&mut shop, &[chosen, ("term", "2190")]).await,
+        "review",
+        &[],
+    )
+    .await
+    .shows(200, "a role: treasurer");
+    let typed = [("rule-role-name", "Treasurer"), ("term", "730"), stays];
+    send_filled_in(add_role(&mut shop, &typed).await, "review", &[]).await;
     shop.sign(MAYA).await;
     shop.site
         .decide_on_rules(&shop.group, &mut shop.members, "yes")

@@ -23,6 +23,10 @@ pub(crate) async fn handle(req: &RequestContext, group: &Group, status: &Status)
     match form {
         "" => Ok(None),
         forms::RECORD_INCOME => record_income(req, group).await,
+        forms::FIGURES_CHECKED => {
+            books::unreadable::dismiss(req.services(), group).await?;
+            Ok(Some(Answer::redirect(req.uri.path())))
+        }
         forms::REVERSE => reverse(req, group).await,
         forms::IMPORT_STATEMENT => import_statement(req, group).await,
         forms::RECORD_CHARGE => record_charge(req, group).await,
@@ -120,7 +124,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
     for entry in &status.to_confirm {
         let confirms = forms::confirm(req, entry).is_sent();
         let reason = forms::confirm(req, entry).text(forms::DISCARD_REASON);
-        // The Enter key in the reason's field presses the first button, which would confirm.
+        forms::check_discard_reason(req, &reason)?;
         let discards = !reason.is_empty() || req.form_value("button") == forms::DISCARD_ENTRY;
         let (order, name) = if confirms && !discards {
             (

@@ -6,12 +6,14 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewCharge, NewIncome};
 use folkmoot_words::say;
 
+use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::site::token::id_of;
 use crate::ui::{Control, Form};
 use folkmoot_services::discussion::files::MAX_FILE;
 
 pub(super) const RECORD_INCOME: &str = "record-income";
+pub(super) const FIGURES_CHECKED: &str = "figures-checked";
 pub(super) const REVERSE: &str = "reverse";
 pub(super) const RECORD_MISSING: &str = "record-missing";
 pub(super) const RECORD_CHARGE: &str = "record-charge";
@@ -29,17 +31,32 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
     let description = form.line("income-for", MAX_TITLE);
     let payer = match group.joint_books() {
         Some(_) => None,
-        None => form.optional(|form| form.seat_in("payer", group, |_| true)),
+        None => form.optional(|form| form.listed_member("payer", group, |_| true)),
     };
     let date = past_day(&mut form);
+    let opening = opening(&mut form, group);
     let submitted = form.submitted(amount.zip(description));
     let income = submitted.map(|(amount, description)| NewIncome {
         amount,
         description,
         payer,
         date,
+        opening,
     });
     (form, income)
+}
+
+/// Asks whether the first entry is the opening balance. Earlier commands post this form without the answer.
+fn opening(form: &mut Form<'_>, group: &Group) -> Option<bool> {
+    if group.joint_books().is_some() {
+        return None;
+    }
+    if !group.history.movements.is_empty() {
+        return Some(false);
+    }
+    let label = form.req.t("opening-entry-tick");
+    form.checkboxes("first-entry", [(true, "opening".to_owned(), label, false)])
+        .pop()
 }
 
 pub(super) fn past_day(form: &mut Form<'_>) -> Option<String> {
@@ -107,6 +124,15 @@ pub(super) fn mark_paid<'a>(req: &'a RequestContext, payment: &str) -> (Form<'a>
 
 fn entry_id(entry: &EntryToConfirm) -> String {
     format!("{}-{}", entry.height, id_of(&entry.id))
+}
+
+/// Refuses a reason that comes with the Confirm button, which the Enter key in its field also presses. The member could
+/// have meant either. A post that names no button still discards.
+pub(super) fn check_discard_reason(req: &RequestContext, reason: &str) -> Result<(), Refusal> {
+    if !reason.is_empty() && req.form_value("button").starts_with("confirm-") {
+        return Err(Refusal::conflict("confirm-with-reason"));
+    }
+    Ok(())
 }
 
 /// Has a second button that discards the entry.

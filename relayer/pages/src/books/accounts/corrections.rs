@@ -11,7 +11,7 @@ use folkmoot_services::books::accounts::{
 };
 
 use super::fields;
-use crate::books::forms::DISCARD_REASON;
+use crate::books::forms::{DISCARD_REASON, check_discard_reason};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Page};
@@ -150,9 +150,10 @@ pub(super) async fn waiting<'a>(
 ) -> Result<Vec<(WaitingCorrection, Form<'a>)>, Refusal> {
     let req = page.req;
     let cx = req.services();
-    if let Ok(id) = req.form_value("correction").parse::<u32>() {
+    if let Err(refusal) = check_discard_reason(req, req.form_value(DISCARD_REASON).trim()) {
+        page.refusal(&refusal);
+    } else if let Ok(id) = req.form_value("correction").parse::<u32>() {
         let reason = Form::about(req, "confirm-correction", id).text(DISCARD_REASON);
-        // The Enter key in the reason's field presses the first button, which would confirm.
         let confirm = req.form_value("form").starts_with("confirm-correction")
             && reason.is_empty()
             && req.form_value("button") != "discard-correction";

@@ -44,7 +44,7 @@ pub trait View: Send + Sync {
     fn reader(&self) -> Reader<'_>;
     /// Returns the notices of the home page. The groups' data is read through `db`, and shares its cache.
     async fn notices(&self, db: &Database) -> Result<Vec<Notice>, Problem>;
-    /// Describes a proposal's effects, in lines of plain text.
+    /// Returns a proposal's proposer, the start of its text and its effects, in lines of plain text.
     fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String>;
     async fn meeting(&self, group: &Group, id: i64) -> Result<MeetingNotice, Problem>;
 }

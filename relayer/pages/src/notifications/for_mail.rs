@@ -15,8 +15,7 @@ use folkmoot_services::notices::{Notice, Reader, host};
 use folkmoot_words::Words;
 use tokio::sync::watch;
 
-use super::{inbox, meeting_file};
-use crate::describe::effects::Effects;
+use super::{inbox, meeting_file, proposal_mail};
 use crate::meetings::notice;
 use crate::recovery::short_code;
 use crate::request::RequestContext;
@@ -111,7 +110,7 @@ impl View for RequestContext {
     }
 
     fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String> {
-        Effects::of(self, group, proposal).into_summaries()
+        proposal_mail::lines(self, group, proposal)
     }
 
     async fn meeting(&self, group: &Group, id: i64) -> Result<MeetingNotice, Problem> {

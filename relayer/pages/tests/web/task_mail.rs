@@ -248,3 +248,38 @@ async fn correcting_a_name_does_not_mail_a_recovery_again() {
         .shows(200, "Evelyn");
     assert_eq!(club.mail().await, [""; 0]);
 }
+
+#[tokio::test]
+async fn a_claimant_hears_once_that_she_has_been_paid() {
+    let (mut coop, mut members) = in_the_morning().await;
+    let form = |html: &str, kind: &str| {
+        format!(
+            "{kind}{}",
+            super::between(html, &format!("id=\"form-{kind}"), "\"")
+        )
+    };
+    coop.record_income(&[("amount", "40"), ("income-for", "Raffle")])
+        .await;
+    let books = coop.at("books");
+    let confirm = form(&members[1].open(&books).await.html, "confirm-entry");
+    coop.act(&mut members[1], "books", &confirm, &[]).await;
+    coop.act(
+        &mut members[0],
+        "payments/new",
+        "review",
+        &[("title", "Rope"), ("amount", "12")],
+    )
+    .await;
+    coop.passes(&mut members, "").await;
+    assert!(!coop.club.mail_for("ada").await.contains("been paid to you"));
+
+    let mark = form(&coop.eve.open(&books).await.html, "mark-paid");
+    coop.eve.send(&mark, &[("bank-reference", "TX-17")]).await;
+    let mails = coop.club.mail().await.concat();
+    assert_eq!(mails.matches("has been paid to you").count(), 1, "{mails}");
+    members[0]
+        .open("/")
+        .await
+        .shows(200, "€12 has been paid to you");
+    assert_eq!(coop.club.mail_for("ada").await, "");
+}

@@ -8,6 +8,9 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::{group_names, paths};
+use crate::books::balances::load::balances_of;
+use crate::books::balances::notes;
+use crate::books::balances::obligations::adjust;
 use crate::books::common::access::denom;
 use crate::books::common::custody::joint_groups;
 use crate::books::joint::settlement_notes;
@@ -33,11 +36,12 @@ pub async fn updates(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error
         all.extend(discards::notices(cx, home, books).await?);
         all.extend(owed_to_caller(cx, home, books).await?);
         all.extend(settlement_notes::after_upgrade(cx, home, books).await?);
+        all.extend(notes::after_upgrade(cx, home, books).await?);
     }
     Ok(all)
 }
 
-/// A short or bounced transfer gives a new notice.
+/// Reports what the caller is owed, and then that it was paid. A short or bounced transfer gives a new notice.
 async fn owed_to_caller(
     cx: Context<'_>,
     home: &Group,
@@ -49,7 +53,15 @@ async fn owed_to_caller(
     }
     let own = cx.member_of(home)?.seat;
     let transfers = transfers_of(cx, payer).await?;
-    for position in &transfers.unfinished {
+    let finished = transfers.finished.iter();
+    let lately_paid = finished.filter(|(_, times, _)| cx.now() < RECENT.after(*times.end()));
+    let positions = Vec::from_iter(
+        transfers
+            .unfinished
+            .iter()
+            .chain(lately_paid.map(|(position, ..)| position)),
+    );
+    for position in positions {
         let payment = movements::at(payer, position.index);
         let key = key(payment, *position);
         let rows = transfers.rows(&key);
@@ -67,11 +79,19 @@ async fn owed_to_caller(
         }
         let mut obligation = Obligation::of_payment(cx, payer, *position, &transfers);
         obligations::end_sides(cx, &mut obligation).await?;
+        let paid: i64 = rows.iter().map(|row| row.moved()).sum();
         if obligation.to_pay() > 0 {
             let amount = cx.words.money(&obligation.coin(obligation.to_pay()));
             let title = say!(cx.words, "update-owed-to-you", amount = amount);
             let key = format!("owed/{}/{key}/{}", payer.address(), rows.len());
             let path = paths::below(home.address(), "bank-details");
+            let notice = Notice::update(cx, payer, key, title, path, at);
+            all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
+        } else if paid > 0 && !obligation.is_cancelled {
+            let amount = cx.words.money(&obligation.coin(paid));
+            let title = say!(cx.words, "update-paid-to-you", amount = amount);
+            let key = format!("paid/{}/{key}/{}", payer.address(), rows.len());
+            let path = paths::below(home.address(), "treasury");
             let notice = Notice::update(cx, payer, key, title, path, at);
             all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
         }
@@ -101,6 +121,8 @@ pub(crate) async fn new_debts(
             }
             let transfers = transfers_of(cx, payer).await?;
             let mut debt = Obligation::of_payment(cx, payer, position, &transfers);
+            let balances = balances_of(cx, payer).await?;
+            adjust(cx, &balances, &mut debt);
             obligations::end_sides(cx, &mut debt).await?;
             if let Some(creditor) = debt.side(Role::Payee).filter(|side| side.owed() > 0) {
                 let title = say!(

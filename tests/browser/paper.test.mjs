@@ -14,7 +14,7 @@ const ann = await Person.new(passkey('Ann'), site);
 await ann.open(setupLink);
 await ann.fill({ 'public-url': site });
 await ann.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
-await ann.fill({ name: 'Bike Kitchen', preset: 'Worker cooperative' });
+await ann.fill({ name: 'Bike Kitchen', preset: 'Worker cooperative', currency: 'EUR' });
 await ann.press('Continue');
 await ann.fill({ 'own-name': 'Ann Vale' });
 await ann.page.setInputFiles('[type=file]', csv('Name,Email', 'Ben Roy,ben@example.org', 'Cy Núñez,cy@example.org', 'Di Park,di@example.org'));

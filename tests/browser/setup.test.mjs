@@ -45,7 +45,7 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await audit(ann, { 'setup-founder': ann.path });
   await ann.press('Sign in', 'Create a passkey', 'Finish setup');
 
-  for (const step of [{ name: 'Corner Food Co-op', preset: 'Worker cooperative' }, { 'own-name': 'Ann' }, {}]) {
+  for (const step of [{ name: 'Corner Food Co-op', preset: 'Worker cooperative', currency: 'EUR' }, { 'own-name': 'Ann' }, {}]) {
     await ann.fill(step);
     await ann.press('Continue');
   }

@@ -35,6 +35,7 @@ export async function invite(secretary, rows) {
   await follow('A group of people');
   await paste('name', GROUP);
   await secretary.clicks(page.getByText('Consumer cooperative'));
+  await secretary.fill({ currency: 'EUR' });
   await follow('Continue');
   await paste('own-name', SECRETARY);
   await paste('members', ['Name\tEmail', ...rows.map(({ name, email }) => `${name}\t${email}`), ''].join('\r\n'));

@@ -22,6 +22,15 @@ impl RequestContext {
 
     /// Adds a renewed session's cookies to those of a response, except any that the response changes.
     pub(crate) fn add_renewed_cookies(&self, cookies: &mut Vec<(&'static str, String)>) {
+        // Some browsers soon delete a cookie that a script has set, so the server sets the zone with each session.
+        let signs_in = cookies
+            .iter()
+            .any(|(changed, value)| *changed == "session" && !value.is_empty());
+        let is_due = self.is_renewed || signs_in;
+        let is_changed = cookies.iter().any(|(changed, _)| *changed == "zone");
+        if is_due && !is_changed && self.words.zone.iana_name() == Some(self.cookie("zone")) {
+            cookies.push(("zone", self.cookie("zone").to_owned()));
+        }
         for name in COOKIES {
             if self.is_renewed && cookies.iter().all(|(changed, _)| *changed != name) {
                 cookies.push((name, self.cookie(name).to_owned()));

@@ -173,7 +173,7 @@ step('after five weeks away she is asked to sign in, and a reminder brings her b
   await vote('yes');
 });
 
-step('she is signed out while she types, and her vote and reason are kept', async () => {
+step('she is signed out while she types, and her reason is kept but not her choice', async () => {
   await waitUntil(90);
   proposals.push(await propose(garden, 'Keep bees'));
   await openMail('Hill Garden: vote on .*Keep bees');
@@ -182,7 +182,8 @@ step('she is signed out while she types, and her vote and reason are kept', asyn
   await rosa.presses(VOTE, 'We have kept what you typed');
   await signIn();
   await rosa.sees('We have filled in');
-  await rosa.presses(VOTE, 'You voted no');
+  assert.equal(await rosa.page.locator('[name=choice]:checked').count(), 0);
+  await vote('no');
   await rosa.sees('My son is allergic');
 });
 

@@ -1,25 +1,151 @@
-// Keeps unsent text for as long as the tab is open. Voting, choosing a time or reloading would otherwise lose it.
+// Keeps what was entered in a form until the site has saved it, for as long as the tab is open.
 
-const FIELDS = ['title', 'text', 'words', 'reason', 'what-for'].map((name) => `[name="${name}"]:not([type=hidden])`).join();
+/** @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field */
+/**
+ * A value is restored only over one of the `defaults` that it was typed over. Any other is newer saved data.
+ * @typedef {Record<string, { value: string, defaults: string[] }>} Draft
+ */
+
+const { visitor = '', outcome, secretFields = '' } = /** @type {HTMLElement} */ (document.querySelector('[data-visitor]')).dataset;
+const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+const isNewVisit = visit?.type === 'navigate';
+
+/** @param {string} key */
+const read = (key) => JSON.parse(sessionStorage.getItem(key) ?? 'null');
+
+/** @type {(key: string, value: unknown) => void} */
+const write = (key, value) => sessionStorage.setItem(key, JSON.stringify(value));
+
+/** @type {() => string[]} The keys of the forms that were sent, and may still need a review or a signature. */
+const sent = () => read('sent') ?? [];
 
 /** @param {HTMLFormElement} form */
-function watch(form) {
-  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll(FIELDS));
-  for (const field of fields) {
-    const key = `${location.pathname} ${form.id} ${field.name}`;
-    field.value ||= sessionStorage.getItem(key) ?? '';
-    // A restored reason is sent with the vote, so it must be in view.
-    if (field.value) field.closest('details')?.setAttribute('open', '');
-    field.addEventListener('input', () => sessionStorage.setItem(key, field.value));
-    form.addEventListener('submit', () => sessionStorage.removeItem(key));
+function keyOf(form) {
+  // On these pages, the query says what the form is about.
+  const query = new URLSearchParams(/\/(propose|do|books|funding)\//.test(location.pathname) ? location.search : '');
+  query.delete('unsent');
+  query.delete('entered');
+  const hidden = /** @type {NodeListOf<Field>} */ (form.querySelectorAll(form.id ? '[type=hidden][name=edit-rules]' : '[type=hidden]:not([name=csrf], [name=key])'));
+  return [location.pathname, query, form.id, ...Array.from(hidden, ({ value }) => value)].join(' ');
+}
+
+/** @param {HTMLFormElement} form */
+function fieldsOf(form) {
+  const fields = /** @type {Field[]} */ ([...form.elements].filter((field) => field.matches('input[name], textarea[name], select[name]')));
+  return fields.filter((field) => {
+    const isSecret = field.closest('[data-secret]') || secretFields.split(' ').some((end) => field.name.endsWith(end));
+    // A meeting's items save themselves.
+    return !isSecret && !field.closest('[data-item]') && !/^(hidden|password|file|submit)$/.test(field.type) && field.name !== 'kept-file';
+  });
+}
+
+/** @type {(field: Field) => field is HTMLInputElement & { type: 'radio' | 'checkbox' }} */
+const isTickable = (field) => field.type === 'radio' || field.type === 'checkbox';
+
+/** @param {Field} field */
+const nameOf = (field) => (isTickable(field) ? `${field.name}=${field.value}` : field.name);
+
+/** @param {Field} field */
+function defaultOf(field) {
+  if (field instanceof HTMLSelectElement) return [...field.options].find((option) => option.defaultSelected)?.value ?? field.options[0]?.value;
+  if (!isTickable(field)) return field.defaultValue;
+  const ticked = field.form?.querySelector(`[name="${CSS.escape(field.name)}"][checked]`);
+  return ticked ? (ticked.getAttribute('value') ?? 'on') : '';
+}
+
+/** @param {HTMLFormElement} form */
+function keep(form) {
+  /** @type {Draft} */
+  const draft = read(keyOf(form)) ?? {};
+  for (const field of fieldsOf(form)) {
+    // A form that comes back unsaved has the member's own values as its defaults.
+    const earlier = outcome === 'done' ? [] : (draft[nameOf(field)]?.defaults ?? []);
+    const value = isTickable(field) ? String(field.checked) : field.value;
+    draft[nameOf(field)] = { value, defaults: [...new Set([...earlier, defaultOf(field)])] };
   }
+  write(keyOf(form), draft);
 }
 
-// The next person at this browser must not find the last one's text.
-const visitor = document.querySelector('[data-visitor]')?.getAttribute('data-visitor') ?? '';
-if (sessionStorage.getItem('visitor') !== visitor) sessionStorage.clear();
-sessionStorage.setItem('visitor', visitor);
-
-for (const form of document.forms) {
-  if (form.method === 'post' && form.hasAttribute('id')) watch(form);
+/** @param {HTMLFormElement} form */
+function restore(form) {
+  // The site's answer to a field is newer than what was typed there.
+  const answered = isAnswer && outcome === 'unsaved' && sent().at(-1) === keyOf(form) ? read('sent fields') : [];
+  /** @type {Draft} */
+  const draft = read(keyOf(form)) ?? {};
+  for (const field of fieldsOf(form)) {
+    const kept = draft[nameOf(field)];
+    if (!kept?.defaults.includes(defaultOf(field)) || answered.includes(field.name)) continue;
+    if (field instanceof HTMLSelectElement && [...field.options].every(({ value }) => value !== kept.value)) continue;
+    if (kept.value === (isTickable(field) ? String(field.checked) : field.value)) continue;
+    if (isTickable(field)) field.checked = kept.value === 'true';
+    else field.value = kept.value;
+    // A restored value is sent with the form, so it must be in view.
+    field.closest('details')?.setAttribute('open', '');
+  }
+  const box = /** @type {HTMLInputElement | null} */ (form.querySelector('[hidden] > [name=kept-file]'));
+  const file = read(`${keyOf(form)} file`);
+  if (!box?.parentElement || !file) return;
+  Object.assign(box, { value: file.reference, checked: true });
+  box.parentElement.querySelector('bdi')?.replaceChildren(file.name);
+  box.parentElement.hidden = false;
 }
+
+/** Notes the file that the site has accepted with the last form, or that it has none. */
+function noteFile() {
+  const field = /** @type {HTMLInputElement | null} */ (document.querySelector('[name=kept-file]'));
+  const name = field?.parentElement?.querySelector('bdi')?.textContent ?? field?.form?.file.value;
+  if (field || isSigning) write(`${sent().at(-1)} file`, field?.value ? { reference: field.value, name } : null);
+}
+
+// The next person at this browser must not find the last one's text, in any tab.
+const tabs = new BroadcastChannel('visitor');
+/** @param {string} current */
+function setVisitor(current) {
+  if (sessionStorage.getItem('visitor') !== current) sessionStorage.clear();
+  sessionStorage.setItem('visitor', current);
+}
+setVisitor(visitor);
+tabs.postMessage(visitor);
+tabs.addEventListener('message', ({ data }) => setVisitor(data));
+
+/** @type {(form: HTMLFormElement | null | undefined) => form is HTMLFormElement} */
+const isKept = (form) => form?.getAttribute('method') === 'post' && fieldsOf(form).length > 0;
+const forms = [...document.forms].filter(isKept);
+const isSigning = location.pathname.startsWith('/sign/');
+const isAnswer = isNewVisit && document.referrer !== '' && sent().length > 0;
+
+if (isAnswer) noteFile();
+if (isAnswer && outcome === 'done' && !isSigning && !document.querySelector('[data-state=refused]')) {
+  for (const key of sent()) {
+    sessionStorage.removeItem(key);
+    sessionStorage.removeItem(`${key} file`);
+  }
+  write('sent', []);
+}
+const returned = forms.filter((form) => sent().includes(keyOf(form)));
+if (!isSigning && outcome !== 'unsaved' && returned.length === 0) write('sent', []);
+forms.forEach(restore);
+// The site may have changed a value, such as by reading an uploaded list into its field.
+if (isAnswer) returned.forEach(keep);
+
+document.addEventListener('input', ({ target }) => {
+  const { form } = /** @type {Field} */ (target);
+  if (isKept(form)) keep(form);
+});
+
+document.addEventListener('submit', ({ target }) => {
+  const form = /** @type {HTMLFormElement} */ (target);
+  const keys = sent().filter((key) => forms.every((shown) => keyOf(shown) !== key));
+  if (isKept(form)) {
+    keep(form);
+    keys.push(keyOf(form));
+  }
+  write('sent', keys);
+  write('sent fields', fieldsOf(form).map(({ name }) => name));
+  // Back can't return to the answer to a POST. This makes it open the form instead.
+  history.replaceState(null, '', location.href);
+}, true);
+
+document.addEventListener('click', ({ target }) => {
+  if (/** @type {Element} */ (target).closest('a:not([href^="#"], [target])')) write('sent', []);
+});

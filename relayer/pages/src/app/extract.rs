@@ -45,6 +45,8 @@ impl FromRequest<Pages> for RequestContext {
         req.site.logos.refresh_if_old(&req.site.db, req.clock());
         req.load_session().await;
         req.load_unsent().await;
+        req.repeat_step().await;
+        req.load_kept_file().await;
         Ok(req)
     }
 }

@@ -58,6 +58,8 @@ pub(crate) struct RequestContext {
     pub(crate) csrf: String,
     pub(crate) query: Values,
     pub(crate) posted: Values,
+    /// Whether `posted` is from an earlier request. See [`Self::repeat_step`].
+    pub(super) is_repeated: bool,
     /// A form that this browser posted before it signed in, to be filled in again.
     pub(crate) unsent: Values,
     /// The content of the uploaded file. Its name is in `posted`.
@@ -125,6 +127,7 @@ impl RequestContext {
             known_member: head.extensions.get().copied(),
             headers: head.headers.clone(),
             posted: Values::new(),
+            is_repeated: false,
             unsent: Values::new(),
             file: Bytes::new(),
             archive: head.extensions.get().cloned(),

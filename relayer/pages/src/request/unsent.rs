@@ -1,4 +1,4 @@
-//! Keeps a form that was posted without a session, so that it can be filled in again after the visitor signs in.
+//! Keeps a form that hasn't been saved yet: while its sender signs in, or so that Back and reload can show it again.
 
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
@@ -7,22 +7,77 @@ use super::context::{FILE, RequestContext};
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::paths;
-use crate::site::token::Expiring;
+use crate::site::token::{Expiring, id_of};
 
-/// The query parameter with the token of an unsent form.
+/// The query parameter with the token of a form that was posted without a session.
 const PARAMETER: &str = "unsent";
 
-/// The page's URL isn't stored, because it may contain a secret.
-#[derive(Serialize, Deserialize)]
-struct Unsent {
-    /// The [`RequestContext::browser_id`] of the only browser that may see the values.
+/// The fields that neither the site nor the browser keeps, by the ends of their names.
+pub(crate) const SECRET_FIELDS: &str = "password mail-server code signature choice poll-answer marks booth-output bank-details -bank partner-link";
+
+pub(super) fn is_secret(field: &str) -> bool {
+    field.starts_with("candidate-") && field != "candidate-statement"
+        || SECRET_FIELDS.split(' ').any(|end| field.ends_with(end))
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Unsent {
+    /// The [`RequestContext::browser_id`] of the only browser that may see the values. Signing out relies on this
+    /// being the first field.
     browser: String,
-    values: Values,
+    /// The key that was signed in, if any.
+    wallet: String,
+    /// Lets the deletion of a group find the form.
+    group: String,
+    /// A hash of the page's path, which may contain a secret.
+    page: String,
+    pub(super) values: Values,
+    /// An uploaded file, in base64.
+    pub(super) file: String,
 }
 
 impl Expiring for Unsent {
     const KIND: &'static str = "unsent";
     const LIFETIME: Seconds = Seconds::hours(1);
+
+    /// A file lasts as long as the signing request that refers to it.
+    fn lifetime(&self) -> Seconds {
+        if self.file.is_empty() {
+            Self::LIFETIME
+        } else {
+            Seconds::days(1)
+        }
+    }
+
+    fn quota(&self) -> &'static str {
+        if self.file.is_empty() {
+            Self::KIND
+        } else {
+            "unsent-file"
+        }
+    }
+}
+
+impl Unsent {
+    pub(super) fn new(req: &RequestContext, values: Values) -> Self {
+        Self {
+            browser: req.browser_id(),
+            wallet: req.signed_in().unwrap_or_default().to_owned(),
+            group: req.segment("group").to_owned(),
+            page: id_of(req.uri.path()),
+            values,
+            file: String::new(),
+        }
+    }
+
+    /// Returns what the signed-in visitor stored from this same browser and page.
+    pub(super) async fn find_own(req: &RequestContext, token: &str) -> Option<Self> {
+        let found: Self = req.site.tokens.get(token, req.clock()).await.ok()??;
+        let is_own =
+            found.browser == req.browser_id() && req.signed_in() == Some(found.wallet.as_str());
+        (is_own && found.page == id_of(req.uri.path())).then_some(found)
+    }
 }
 
 impl RequestContext {
@@ -33,12 +88,16 @@ impl RequestContext {
             && !self.wants_problem_details()
     }
 
-    /// Stores the posted form without its file and passwords, and returns the URL at which this page shows it again.
+    /// Stores the posted form without its file and secrets, and returns the URL at which this page shows it again.
     pub(crate) async fn keep_unsent(&self) -> Result<String, Refusal> {
-        let (browser, mut values) = (self.browser_id(), self.posted.clone());
-        values.retain(|name, _| name != FILE && !name.ends_with("password"));
-        let (tokens, unsent) = (&self.site.tokens, Unsent { browser, values });
-        let token = tokens.put(&unsent, self.from, self.clock()).await?;
+        let mut values = self.posted.clone();
+        values.retain(|name, _| name != FILE && !is_secret(name));
+        let unsent = Unsent::new(self, values);
+        let token = self
+            .site
+            .tokens
+            .put(&unsent, self.from, self.clock())
+            .await?;
         Ok(paths::with(self.local_url(), &[(PARAMETER, &token)]))
     }
 
@@ -46,7 +105,9 @@ impl RequestContext {
     pub(crate) async fn load_unsent(&mut self) {
         let (tokens, token, now) = (&self.site.tokens, self.query_param(PARAMETER), self.clock());
         let found: Option<Unsent> = tokens.get(token, now).await.unwrap_or_default();
-        let is_own = |one: &Unsent| self.session.is_some() && one.browser == self.browser_id();
+        let is_own = |one: &Unsent| {
+            self.session.is_some() && one.browser == self.browser_id() && one.wallet.is_empty()
+        };
         let Some(Unsent { values, .. }) = found.filter(is_own) else {
             return;
         };
@@ -56,5 +117,14 @@ impl RequestContext {
         } else {
             self.unsent = values;
         }
+    }
+
+    /// Deletes every form and file that is kept for this browser.
+    pub(crate) async fn forget_unsent(&self) -> Result<(), Refusal> {
+        let start = format!(r#"{{"browser":"{}""#, self.browser_id());
+        self.site
+            .tokens
+            .remove_starting_with::<Unsent>(&start)
+            .await
     }
 }

@@ -54,8 +54,9 @@ pub(super) async fn name_wallet(req: &RequestContext, wallet: &Wallet) -> Reply 
     Ok(back(req, cookies))
 }
 
-/// Ends this browser's session, and forgets its wallet.
+/// Ends this browser's session, and forgets its wallet and unsent forms.
 pub(crate) async fn sign_out(req: &RequestContext) -> Reply {
+    req.forget_unsent().await?;
     Ok(back(req, switch(req, None, String::new()).await?))
 }
 

@@ -92,6 +92,13 @@ impl Tokens {
         Ok(self.0.remove(id).await?)
     }
 
+    pub(crate) async fn remove_starting_with<T: Expiring>(
+        &self,
+        start: &str,
+    ) -> Result<(), Refusal> {
+        Ok(self.0.remove_starting_with::<T>(start).await?)
+    }
+
     pub(crate) async fn prune(&self, now: u64) -> Result<(), Refusal> {
         Ok(self.0.prune(now).await?)
     }

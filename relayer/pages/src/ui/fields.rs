@@ -12,7 +12,7 @@ use folkmoot_rules::{Seconds, visible};
 use folkmoot_words::{Words, say};
 
 use super::{Control, Form, Layout};
-use crate::request::{FILE, RequestContext};
+use crate::request::{FILE, KEPT_FILE, RequestContext};
 
 /// The most addresses that a field suggests.
 pub(super) const MAX_SUGGESTED: usize = 200;
@@ -58,7 +58,19 @@ impl Form<'_> {
 
     /// A file upload. Returns the file's name; the request context has its content.
     pub(crate) fn file(&mut self, limit: usize) -> Option<String> {
-        self.written(FILE, Control::File, limit)
+        let name = self.written(FILE, Control::File, limit);
+        if self.req.file.is_empty() && !self.req.form_value(KEPT_FILE).is_empty() {
+            self.replace_error(FILE, self.req.t("fault-file-expired"));
+        }
+        name
+    }
+
+    /// Returns the reference to the file that this form has accepted, or an empty text.
+    pub(super) fn kept_file(&self) -> &str {
+        match self.is_sent() && self.error_of(FILE).is_empty() {
+            true => self.req.form_value(KEPT_FILE),
+            false => "",
+        }
     }
 
     /// A text area with one item per line. `read` also receives the earlier items. Errors are reported per line.

@@ -9,6 +9,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::components::{Avatar, Icon, Link};
+use super::notice::Notice;
 use super::page::Page;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
@@ -93,6 +94,22 @@ impl<'a> Layout<'a> {
         let back = self.page.return_to.as_ref().or(self.req.query.get("back"));
         let back = back.map_or(self.req.local_url(), String::as_str);
         paths::with(path, &[("back", back)])
+    }
+
+    /// Tells `assets/typed-text.js` what became of the form that led to this page, if any.
+    fn outcome(&self) -> &'static str {
+        let has_success = self
+            .page
+            .notices
+            .iter()
+            .any(|notice| matches!(notice, Notice::Success(_)));
+        if !self.page.status.is_success() {
+            "refused"
+        } else if !self.req.unsent.is_empty() || (!self.req.posted.is_empty() && !has_success) {
+            "unsaved"
+        } else {
+            "done"
+        }
     }
 
     fn is_within(&self, link: &Link) -> bool {

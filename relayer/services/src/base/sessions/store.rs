@@ -207,6 +207,14 @@ impl TokenStore {
         Ok(delete.execute(self.db.writer()).await?.rows_affected() > 0)
     }
 
+    /// Deletes the values of a type whose JSON begins with a text, which must have no `%` or `_`.
+    pub async fn remove_starting_with<T: Expiring>(&self, start: &str) -> Result<(), Error> {
+        let delete = sqlx::query("DELETE FROM tokens WHERE kind = $1 AND body LIKE $2");
+        let delete = delete.bind(T::KIND).bind(format!("{start}%"));
+        delete.execute(self.db.writer()).await?;
+        Ok(())
+    }
+
     /// Deletes the values that have expired.
     pub async fn prune(&self, now: u64) -> Result<(), Error> {
         sqlx::query("DELETE FROM tokens WHERE abs($1 - started_at) >= expires_at - started_at")

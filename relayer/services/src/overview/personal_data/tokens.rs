@@ -32,6 +32,9 @@ struct Form {
     /// Identifies the browser that posted an unsent form.
     #[serde(default)]
     browser: String,
+    /// The key that was signed in there, if any.
+    #[serde(default)]
+    wallet: String,
     values: Fields,
 }
 
@@ -127,7 +130,9 @@ pub(super) async fn to_erase(
     // These may be for any group, so a name alone could be somebody else's.
     for (id, body) in values(db, "unsent", "").await? {
         if let Ok(form) = serde_json::from_str::<Form>(&body)
-            && (Some(form.browser.as_str()) == browser || form.mentions(email))
+            && (Some(form.browser.as_str()) == browser
+                || subject.keys().contains(&form.wallet.as_str())
+                || form.mentions(email))
         {
             ids.push(id);
         }

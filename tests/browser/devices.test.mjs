@@ -61,17 +61,18 @@ test("a passkey has its member's name, and a second one must be on another devic
   const bo = await member(ROWS[1]);
   await bo.press('Join with a passkey');
   await bo.sees(`You have joined ${GROUP}`);
-  await bo.press('Add a second passkey');
+  await bo.press('Add a device');
+  await bo.open(await bo.page.locator('#device-link').innerText());
   await bo.push('Create a passkey');
-  await bo.sees(/already has your passkey|was created/);
+  await bo.sees(/already has your passkey|Type this code/);
   const credentials = await bo.wallet.credentials();
   assert.equal(credentials.length, 1, await bo.text());
   assert.match(credentials[0].userName, /^Bo Marsh/);
   await check(bo.page, 'second-passkey-same-device', 'en');
 
   await bo.wallet.switchToSecurityKey();
-  await bo.push('Create a passkey');
-  await bo.sees('Your passkey was created');
+  await bo.press('Create a passkey');
+  await bo.sees('Type this code');
 });
 
 /** Before 17.4, Safari shows only one prompt for each page unless the prompt is asked for while a tap is being handled. */

@@ -63,14 +63,18 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
 
   // a passkey as a second wallet of her seat
   await passkey().install(eve.context, eve.page);
-  await eve.open(`${group}/do/add-wallet`);
-  await eve.push('Create a passkey');
-  await eve.sees('passkey was created');
-  await eve.sends();
-  await eve.press('Eve (3)');
-  assert.equal(await eve.page.locator('main .warning', { hasText: 'added to this account' }).count(), 1);
-  await eve.press('Confirm with the new sign-in method', 'Review and sign');
-  await eve.signs('Sign with my passkey');
+  await eve.open('/account/devices');
+  await eve.press('Add a device');
+  const linkPage = eve.path;
+  await eve.open(await eve.page.locator('#device-link').innerText());
+  await eve.press('Create a passkey');
+  const code = await eve.page.locator('#short-code').innerText();
+  await eve.open(linkPage);
+  await eve.fill({ 'short-code': code });
+  await eve.press('Approve the new device');
+  await eve.signs();
+  await eve.press('Continue', 'Finish adding this device');
+  assert.equal(await eve.page.locator('#own-keys a', { hasText: 'Remove' }).count(), 2);
   await eve.open(`${group}/propose/statement`);
   await eve.proposes({ title: 'I can still vote with my wallet' });
   await eve.votes('yes');

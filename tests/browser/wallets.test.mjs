@@ -184,8 +184,8 @@ test('a passkey without a backup leads to adding a second one', async () => {
   await pat.press('Sign in with a passkey');
   await audit(pat, { 'unsynced-member': '/account', 'unsynced-invitations': invitations });
   await pat.open('/');
-  await pat.press('Add a second passkey for');
-  assert.match(pat.path, /\/do\/add-wallet$/);
+  await pat.press('Add a device');
+  assert.match(pat.path, /\/account\/devices$/);
 });
 
 test('a smart account is not connected', async () => {

@@ -5,11 +5,12 @@ const TROUBLES = { 4001: 'refused', 4100: 'locked', 4200: 'unsupported', 4900: '
 
 const hex = (text) => `0x${Array.from(new TextEncoder().encode(text), (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
 
-export default function ({ task, wallets, text, typed_data: typed }, offer) {
+export default function ({ task, wallets, text, typed_data: typed, say }, offer) {
   const seen = new Set();
   addEventListener('eip6963:announceProvider', ({ detail: { info, provider } }) => {
     if (seen.has(info.uuid)) return;
     seen.add(info.uuid);
+    const name = info.name === 'Keplr' ? say['ethereum-account'].replace('%', info.name) : info.name;
 
     const ask = (method, params) =>
       provider.request({ method, params }).catch((error) => {
@@ -33,10 +34,10 @@ export default function ({ task, wallets, text, typed_data: typed }, offer) {
       return { form: 'connect', challenge, signature: await ask('personal_sign', [hex(text), wallet]) };
     }
 
-    if (task === 'connect') return offer('connect', info.name, connect);
-    if (typed) offer('sign', info.name, signs('eth_signTypedData_v4', (wallet) => [wallet, JSON.stringify(typed)]));
+    if (task === 'connect') return offer('connect', name, connect);
+    if (typed) offer('sign', name, signs('eth_signTypedData_v4', (wallet) => [wallet, JSON.stringify(typed)]));
     // as hexadecimal, or a text that looks like it would be signed as those bytes
-    offer(typed ? 'sign-text' : 'sign', info.name, signs('personal_sign', (wallet) => [hex(text), wallet]));
+    offer(typed ? 'sign-text' : 'sign', name, signs('personal_sign', (wallet) => [hex(text), wallet]));
   });
   dispatchEvent(new Event('eip6963:requestProvider'));
 }

@@ -92,8 +92,12 @@ async function sign(page) {
 /** @param {Page} page */
 const stateOf = (page) => (page.url.pathname.startsWith('/receipts/') ? page.html.getElementById('live')?.dataset.state : undefined);
 
-/** @param {HTMLFormElement} form */
-export async function signInPlace(form) {
+/**
+ * Returns the receipt's ID once the message has counted. In any other case, the browser leaves for the page that explains.
+ * @param {HTMLFormElement} form
+ * @returns {Promise<string | void>}
+ */
+export async function signAndWait(form) {
   let page = await load(form.action, fieldsOf(form));
   // Nothing was stored, so the browser can send the form again and show the errors.
   if (!page.ok) return form.submit();
@@ -103,11 +107,17 @@ export async function signInPlace(form) {
     page = await loadWithRetries(page.url);
   }
   if (stateOf(page) !== 'counted') return location.assign(page.url);
-  location.replace(`${location.pathname}?receipt=${page.url.pathname.split('/').at(-1)}#vote`);
+  return page.url.pathname.split('/').at(-1);
+}
+
+/** @param {HTMLFormElement} form */
+export async function signInPlace(form) {
+  const receipt = await signAndWait(form);
+  if (receipt) location.replace(`${location.pathname}?receipt=${receipt}#vote`);
 }
 
 /**
- * @param {HTMLFormElement} form
+ * @param {HTMLElement} form
  * @param {string} className
  */
 export function showStatus(form, className, textContent = '') {

@@ -9,10 +9,11 @@ const trouble = (error) => {
   throw new Error(TROUBLES[error.name] ?? error.message);
 };
 
-const prompt = (challenge) => navigator.credentials.get({ publicKey: { challenge, userVerification: 'required' } }).catch(trouble);
+const prompt = (challenge, allowCredentials) => navigator.credentials.get({ publicKey: { challenge, allowCredentials, userVerification: 'required' } }).catch(trouble);
 
-async function sign(challenge) {
-  return fieldsOf((await prompt(challenge)).response);
+async function sign(challenge, expected) {
+  const allowed = expected ? [{ type: 'public-key', id: new Uint8Array(expected) }] : [];
+  return fieldsOf((await prompt(challenge, allowed)).response);
 }
 
 // a passkey reveals its key only when it is created; later the server finds it from a signature
@@ -23,10 +24,10 @@ async function signIn() {
   return { form: 'connect', challenge: token, 'passkey-id': hex(answer.rawId), ...fieldsOf(answer.response) };
 }
 
-export default function ({ task, challenge, noPasskeys, isNewcomer, owner, existingPasskey }, offer) {
+export default function ({ task, challenge, noPasskeys, isNewcomer, owner, existingPasskey, expectedPasskey }, offer) {
   if (!window.PublicKeyCredential || noPasskeys) return;
-  if (task === 'sign') return offer('passkey-sign', '', () => sign(new Uint8Array(challenge)));
+  if (task === 'sign') return offer('passkey-sign', '', () => sign(new Uint8Array(challenge), expectedPasskey));
   if (task === 'create') return offer('passkey-create', '', () => createPasskey(false, { owner, existingPasskey }));
-  const buttons = [['passkey-use', signIn], ['passkey-create', () => createPasskey(true, { owner })]];
+  const buttons = [['passkey-use', signIn], ['passkey-create', () => createPasskey(true, { owner, existingPasskey })]];
   for (const [key, act] of isNewcomer ? buttons.reverse() : buttons) offer(key, '', act);
 }

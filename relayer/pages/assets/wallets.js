@@ -21,12 +21,16 @@ const elsewhere = island.appendChild(otherBrowser(setup.say));
 // a voting card comes last, after any advice on passkeys, unless the member signed in with one
 const cards = setup.card && !setup.card.isOnly && island.appendChild(Object.assign(document.createElement('p'), { className: 'buttons cards' }));
 
+// where a new passkey would be an empty account, its button follows the explanation
+const newAccount = document.getElementById('new-account');
+
 const sentence = (key, name = '') => (setup.say[key] ?? setup.say.failed).replace('%', () => name);
 
 function tell(key, name) {
   status.textContent = key ? sentence(key, name) : '';
   status.className = key ? 'warning' : '';
   elsewhere.hidden = !['no-passkeys', 'not-created', 'not-signed-in'].includes(key);
+  if (key === 'not-signed-in') newAccount?.closest('details').setAttribute('open', '');
 }
 
 function fill(values) {
@@ -36,8 +40,11 @@ function fill(values) {
   }
 }
 
-function send() {
-  if (navigator.onLine) return form.submit();
+// a computer without a network still reaches its own site
+const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
+
+async function send() {
+  if (navigator.onLine || (isLocal && (await fetch(import.meta.url, { cache: 'no-store' }).catch(() => false)))) return form.submit();
   tell('offline');
   addEventListener('online', send, { once: true });
 }
@@ -57,9 +64,12 @@ function offer(key, name, act) {
     else send();
   });
   if (cards && key.startsWith('card-')) return cards.append(button);
+  if (newAccount && key === 'passkey-create') return newAccount.append(button);
   // the sign-in screen keeps crypto wallets in a fold, which opens if the browser has one
   const list = (key === 'connect' && document.getElementById('crypto-wallets')) || buttons;
-  list.append(button);
+  // Keplr's own account comes before the Ethereum account that it also offers
+  if (key === 'connect' && name === 'Keplr') list.prepend(button);
+  else list.append(button);
   list.closest('details')?.setAttribute('open', '');
   tell();
 }

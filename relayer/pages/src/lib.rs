@@ -16,6 +16,7 @@ mod compat;
 mod confirm;
 mod demo;
 mod describe;
+mod devices;
 mod discussion;
 mod elections;
 mod error;

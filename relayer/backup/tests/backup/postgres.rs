@@ -46,10 +46,14 @@ const ROWS: &str = r#"
     INSERT INTO site_host VALUES (1, 'w', '', 0);
     INSERT INTO suspended_groups VALUES ('g', 'g');
     INSERT INTO moved_keys VALUES ('w', 'https://a.example');
+    INSERT INTO added_devices VALUES ('g', 1, 'new', 'w', 1, 0, 1);
     INSERT INTO revoked_founders VALUES ('w');
     INSERT INTO group_founders VALUES ('g', 'w');
     INSERT INTO link_evidence VALUES ('p', 'cursor', '', 0, '{}', 1);
     INSERT INTO invitees VALUES ('g', 'list', 0, 'token', 'Ann', 'core', 'a@example.org', '', '', 0);
+    INSERT INTO member_changes VALUES ('g', 'request', 4000010000, '"end"', 1, 2, 1, 1);
+    INSERT INTO member_wishes VALUES ('g', 4000010000, 'no-mail', 1);
+    INSERT INTO member_change_mail VALUES ('id', 'g', 4000010000, 'Ann', 'a@example.org', 'end', 1);
     INSERT INTO invitation_keys VALUES ('g', 'root', 'list', '{}', 1);
     INSERT INTO invitation_lists VALUES ('g', 'list', 1, 0, 1);
     INSERT INTO join_requests VALUES ('g', 'id', 'Ben', 'b@example.org', 1);

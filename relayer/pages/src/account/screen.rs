@@ -59,7 +59,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return signing::sign_out(req).await;
     }
     let mut page = Page::named(req, "account");
-    signing::warn_if_unsynced(&mut page, signing::BackupButton::Shown).await;
+    crate::devices::remind(&mut page).await;
+    signing::warn_if_unsynced(&mut page, signing::BackupButton::Hidden).await;
     let signed_in = signing::require_sign_in(&mut page).await;
     let devices = match signed_in {
         Some(wallet) => devices(req, wallet).await?,
@@ -148,14 +149,7 @@ async fn devices(req: &RequestContext, wallet: &str) -> Result<Vec<SignedInDevic
         SignedInDevice {
             is_current: id == current,
             id,
-            name: match (agent.browser, agent.system) {
-                (Some(browser), Some(system)) => {
-                    say!(words, "device-name", browser = browser, system = system)
-                }
-                (browser, system) => browser
-                    .or(system)
-                    .unwrap_or_else(|| req.t("device-unknown")),
-            },
+            name: agent.name(words),
             since: signed_in_at.map(|at| say!(words, "device-since", at = words.moment(at, now))),
         }
     });

@@ -51,6 +51,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let token = req.query_param("paper");
     let request = signing_request(req, token).await;
     let state = state_of(&receipt);
+    if let Some(request) = request.as_ref().filter(|_| state == State::Counted) {
+        req.forget_file(&request.submission.values).await;
+    }
     // A poll needs the live region, which the page for recovery doesn't have.
     let is_poll = !req.query_param("shown").is_empty();
     if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
@@ -201,11 +204,17 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
 
 /// Leads on from an order that is one step of a longer task.
 fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Option<Link> {
+    let origin = &request.submission.action;
+    if origin.starts_with(&paths::below(&request.group, "meetings/"))
+        && origin.ends_with("/results")
+    {
+        return Some(req.nav_link("room-results-back", origin));
+    }
     let SigningKind::Order { name, order, .. } = &request.kind else {
         return None;
     };
     let form = &request.submission.action;
-    if form.starts_with(paths::NEW_ADDRESS) {
+    if form.starts_with(paths::NEW_ADDRESS) || form.starts_with(paths::DEVICES) {
         return Some(req.nav_link("wizard-continue", form));
     }
     let page = match order.act.base()? {

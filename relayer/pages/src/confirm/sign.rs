@@ -17,10 +17,10 @@ use crate::signing::advice::wallet_apps;
 use crate::signing::buttons::wallet_buttons;
 use crate::signing::challenge::check_origin;
 use crate::signing::prepare::{SIGN_IN_LIFETIME, sign_in_service};
-use crate::signing::request::{SigningKind, SigningRequest, parse_answer};
+use crate::signing::request::{SigningKind, SigningRequest, parse_answer, wrong_signer};
 use crate::signing::screens::{Manual, SignScreen};
 use crate::signing::session::{back, start_session};
-use crate::signing::{card, deciders};
+use crate::signing::{card, deciders, passkeys};
 use crate::site::token::id_of;
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
 use crate::{books, paths};
@@ -131,7 +131,7 @@ fn verify(
     let wallet = request.wallets.first().ok_or_else(invalid)?;
     let signature = sign_in_service(req)
         .verify(Some(wallet), nonce, *issued, &parse_answer(answer))
-        .map_err(|error| invalid().because(format!("wallet {wallet}: {error}")))?
+        .map_err(|error| wrong_signer(&parse_answer(answer), wallet, error))?
         .pop()
         .ok_or_else(invalid)?;
     check_origin(req, &signature)?;
@@ -185,6 +185,7 @@ fn show<'v>(
             "text": text,
             "typed_data": request.message.typed_data,
             "challenge": Sha256::digest(text).to_vec(),
+            "expectedPasskey": passkeys::expected(req, &request.wallets),
             "card": card::for_signing(req, &request.wallets),
         });
         screen.buttons = Some(wallet_buttons(req, "sign", "sign", setup));

@@ -4,6 +4,7 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_founding::FOUNDING_WAIT;
 use folkmoot_mail::confirmation::subscribe_founder;
 use folkmoot_services::founding::{Permission, Sealed, Sponsor, authorize, links};
+use folkmoot_services::subscriptions::devices;
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -60,6 +61,7 @@ pub(crate) async fn create(
     req.site.model_with(address).await;
     if let Some((wallet, email)) = req.signed_in().zip(sealed.founder_email.as_ref()) {
         // The group exists either way, and the founder can subscribe later.
+        drop(devices::take_over(req.services()).await);
         let sent = subscribe_founder(&*req.site, wallet, email, address, &req.words).await;
         created.confirmation_sent = match sent {
             Ok(is_sent) => is_sent.then_some(true),

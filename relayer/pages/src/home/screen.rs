@@ -64,6 +64,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         export(&mut page, wallet.key(), &items);
         return page.finish();
     }
+    crate::devices::remind(&mut page).await;
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown).await;
     if req.signed_in().is_none() && !has_hidden_groups {
         crate::signing::prompt(&mut page, "home-sign-in", "/");

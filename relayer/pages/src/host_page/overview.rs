@@ -100,7 +100,7 @@ async fn mail_setup(req: &RequestContext) -> Result<Option<&'static str>, Error>
     if !req.site.outbox.is_enabled() {
         return Ok(Some(super::mail::PATH));
     }
-    let subscription = mail::current(req.services()).await?;
+    let subscription = mail::of_wallet(&req.site.db, req.services().wallet()?).await?;
     let is_confirmed = subscription.is_some_and(|own| own.since.is_some());
     Ok((!is_confirmed).then_some("/notifications"))
 }

@@ -8,7 +8,7 @@ use folkmoot_services::books::opening::dues_for_invitee;
 use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::invitations::{self, Opened, Usability};
 use folkmoot_services::rules::Rulebook;
-use folkmoot_services::subscriptions::mail;
+use folkmoot_services::subscriptions::{devices, mail};
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -257,6 +257,7 @@ pub(crate) async fn claim(
     joined::notify(site.clone(), req.services(), opened).await;
     if opened.was_mailed() {
         // The member has joined either way, and can subscribe later.
+        drop(devices::take_over(req.services()).await);
         drop(mail::subscribe_invitee(req.services(), &opened.invitee.email, group).await);
     }
     Ok(opened.finish().await?)

@@ -8,9 +8,10 @@ use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryPlan, Recover
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::founding::JoiningDates;
+use folkmoot_services::members::require_reader;
 use folkmoot_words::say;
 
+use super::entry_card::seat_joined;
 use super::holdings::holdings;
 use crate::describe::cards::title_link;
 use crate::error::Refusal;
@@ -79,11 +80,11 @@ pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> 
         .noted(represents.unwrap_or_default())
 }
 
-pub(crate) async fn show(req: &RequestContext) -> Reply {
+pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let seat = group.state.seats.get(req.id()?);
     let seat = seat.ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let dates = JoiningDates::visible(req.services(), group).await?;
+    let list = require_reader(req.services(), group).ok();
     let (name, keys) = (
         req.member_name(group, seat.seat),
         group.state.seats.keys(seat.seat),
@@ -103,14 +104,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         Holder::Group { address, .. } => (Avatar::group(&seat.name), Some(address)),
         _ => (Avatar::person(&seat.name), None),
     };
-    let summary = [
-        membership(req, seat),
-        say!(
-            words,
-            "member-joined",
-            day = dates.shown(req.services(), seat)
-        ),
-    ];
+    let summary = [membership(req, seat), seat_joined(req, list.as_ref(), seat)];
     let mut pending = wallet_changes(req, group, seat, is_own);
     pending.extend((keys.into_iter()).flat_map(|keys| key_changes(req, group, keys, is_own)));
     page.screen(&Screen {
@@ -218,10 +212,9 @@ fn wallet_changes(
     seat: &SeatView,
     is_own: bool,
 ) -> Vec<Pending> {
-    let (words, number) = (&req.words, seat.seat.to_string());
+    let words = &req.words;
     let offered = seat.offered.iter().map(|wallet| {
-        let fields = [("seat", number.as_str()), ("wallet", wallet.key())];
-        let confirm = req.action_link(group, "confirm-wallet", &fields);
+        let finish = is_own.then(|| req.link("device-finish", paths::DEVICES));
         let cancel =
             is_own.then(|| req.action_link(group, "drop-wallet", &[("wallet", wallet.key())]));
         let mut changes = group
@@ -234,7 +227,7 @@ fn wallet_changes(
             .find(|one| matches!(one, PendingChange::Offer { wallet: new, .. } if new == wallet));
         Pending {
             warnings: vec![req.t("wallet-is-offered")],
-            actions: Buttons::new([confirm].into_iter().chain(cancel)),
+            actions: Buttons::new(finish.into_iter().chain(cancel)),
             help: offer.map(|one| {
                 say!(
                     words,

@@ -28,7 +28,12 @@ impl Expiring for NewKey {
 
 /// Returns a key's code, such as `7KQ2-M9XD-04TB`.
 pub fn short_code(wallet: &Wallet) -> String {
-    let hash = Sha256::digest(wallet.key().to_ascii_lowercase());
+    code_of(&wallet.key().to_ascii_lowercase())
+}
+
+/// Returns the start of a text's hash, in characters that are easy to type.
+pub(crate) fn code_of(text: &str) -> String {
+    let hash = Sha256::digest(text);
     let characters = hash
         .iter()
         .take(LENGTH)

@@ -55,23 +55,18 @@ pub(crate) async fn warn_if_unsynced(page: &mut Page<'_>, button: BackupButton) 
     if seats.is_empty() {
         return page.warning(say!(req.words, "unsynced-before-joining"));
     }
-    let mut links = Vec::new();
-    for (group, seat) in seats {
+    let mut lacks_spare = false;
+    for (_, seat) in seats {
         let Holder::Keys { wallets, .. } = &seat.holder else {
             continue;
         };
         let has_spare = Box::pin(has_spare_key(req.services(), wallets, wallet.key())).await;
         // If the database fails, a needless warning is safer than none.
-        if !has_spare.unwrap_or(false) {
-            let name = req.words.quoted(group.name());
-            let label = say!(req.words, "unsynced-add", group = name);
-            let path = paths::below(group.address(), "do/add-wallet");
-            links.push(Text::link(label, path));
-        }
+        lacks_spare |= !has_spare.unwrap_or(false);
     }
-    if !links.is_empty() {
+    if lacks_spare {
         let buttons = match button {
-            BackupButton::Shown => Buttons::new(links),
+            BackupButton::Shown => Buttons::new([req.link("submit-add-device", paths::DEVICES)]),
             BackupButton::Hidden => Buttons::default(),
         };
         page.notice(Notice::Warning(req.t("unsynced"), buttons));

@@ -8,8 +8,9 @@ use crate::request::RequestContext;
 use crate::ui::WalletButtons;
 
 /// The messages `wallet-{key}` that the scripts can show.
-const SENTENCES: [&str; 27] = [
+const SENTENCES: [&str; 28] = [
     "connect",
+    "ethereum-account",
     "sign",
     "sign-text",
     "passkey-create",

@@ -41,7 +41,7 @@ pub(crate) enum Signer {
 }
 
 /// Issues a challenge for the posted wallet, or for any passkey, and responds with its token and its text as JSON.
-pub(super) async fn issue(req: &RequestContext) -> Reply {
+pub(crate) async fn issue(req: &RequestContext) -> Reply {
     let wallet = match req.form_value("wallet") {
         "" => None,
         text => Some(req.read_wallet(text).map_err(|fault| {

@@ -11,6 +11,7 @@ pub(crate) mod crossing;
 pub(crate) mod deciders;
 pub(crate) mod demo_key;
 pub(crate) mod member_list;
+pub(crate) mod passkeys;
 pub(crate) mod prepare;
 pub(crate) mod proposing;
 pub(crate) mod request;

@@ -77,6 +77,9 @@ pub(crate) enum SigningKind {
         meeting: i64,
         seat: SeatId,
         text: String,
+        /// Where the closing notes begin in the text.
+        #[serde(default)]
+        notes_start: Option<usize>,
     },
 }
 
@@ -218,7 +221,7 @@ impl SigningRequest {
             };
             match verified {
                 Ok(signature) => return Ok(signature),
-                Err(error) => refusal = refusal.because(format!("wallet {wallet}: {error}")),
+                Err(error) => refusal = wrong_signer(&answer, wallet, error),
             }
         }
         Err(refusal)
@@ -228,6 +231,20 @@ impl SigningRequest {
         if self.missing() > 0 && self.wallets.contains(&signature.wallet) {
             self.wallets.retain(|wallet| *wallet != signature.wallet);
             self.signatures.push(signature);
+        }
+    }
+}
+
+/// Explains why a response isn't a wallet's signature. Keys and formats mean nothing to the owner of a passkey.
+pub(crate) fn wrong_signer(
+    answer: &Value,
+    wallet: &Wallet,
+    error: impl std::fmt::Display,
+) -> Refusal {
+    match answer.get("authenticatorData") {
+        Some(_) => Refusal::forbidden("wrong-passkey"),
+        None => {
+            Refusal::forbidden("signature-foreign").because(format!("wallet {wallet}: {error}"))
         }
     }
 }

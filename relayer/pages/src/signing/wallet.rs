@@ -15,6 +15,16 @@ use crate::paths;
 use crate::request::{Reply, RequestContext, Submission, Values};
 use crate::ui::{Avatar, Buttons, Form, Icon, Page, WalletButtons, announce_move};
 
+/// The starts of the paths at which somebody without a group can do something.
+const FOR_NEWCOMERS: [&str; 6] = [
+    "/setup/",
+    "/start/",
+    "/host/link/",
+    "/join/",
+    "/playground",
+    paths::RECOVER,
+];
+
 #[derive(Template)]
 #[template(path = "screens/sign_in.html")]
 struct SignInScreen<'v> {
@@ -26,6 +36,8 @@ struct SignInScreen<'v> {
     current: Option<String>,
     /// Asks for a second signature from a passkey that the site doesn't know.
     needs_confirmation: bool,
+    /// Whether the next page has a use for an account without groups.
+    welcomes_newcomers: bool,
     buttons: WalletButtons,
     /// The form in which the script posts a signature.
     connect: Form<'v>,
@@ -63,6 +75,28 @@ impl<'v> NewPasskey<'v> {
     pub(crate) fn for_returning_member(req: &'v RequestContext, back: &str, owner: &str) -> Self {
         let say = json!({ "passkey-use": req.t("join-with-own-passkey"), "passkey-create": req.t("join-separately") });
         Self::with_setup(req, json!({ "wallets": [], "say": say }), back, Some(owner))
+    }
+
+    /// Proves a key to the current page, which must answer the forms `challenge` and `connect` itself.
+    pub(crate) fn for_new_device(
+        req: &'v RequestContext,
+        existing_passkey: Option<Vec<u8>>,
+        candidates: &[Wallet],
+    ) -> Self {
+        let setup = json!({
+            "wallets": [],
+            "isNewcomer": candidates.is_empty(),
+            "existingPasskey": existing_passkey,
+            "say": {
+                "passkey-use": req.t("use-existing-passkey"),
+                "same-device": req.t("new-device-has-passkey"),
+            },
+        });
+        Self {
+            req,
+            buttons: wallet_buttons(req, "connect", "connect", setup),
+            connect: connect_form(req, req.uri.path(), candidates),
+        }
     }
 
     fn with_setup(
@@ -123,6 +157,8 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
             None => req.t("signed-in"),
         }),
         needs_confirmation: !candidates.is_empty(),
+        welcomes_newcomers: invited_by.is_some()
+            || FOR_NEWCOMERS.iter().any(|path| back.starts_with(path)),
         buttons: wallet_buttons(req, "connect", "connect", setup),
         connect: connect_form(req, req.local_url(), &candidates),
         apps: wallet_apps(req, &[], &paths::wallet(back)),

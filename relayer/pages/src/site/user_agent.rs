@@ -1,5 +1,6 @@
 //! Recognises browsers and operating systems, so that members can tell their devices apart.
 
+use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
 
 /// A marker in the header, and the name that it stands for. The order matters, because browsers name their ancestors too.
@@ -34,6 +35,16 @@ pub struct UserAgent {
 }
 
 impl UserAgent {
+    pub(crate) fn name(&self, words: &Words) -> String {
+        match (self.browser.as_deref(), self.system.as_deref()) {
+            (Some(browser), Some(system)) => {
+                say!(words, "device-name", browser = browser, system = system)
+            }
+            (Some(only), None) | (None, Some(only)) => only.to_owned(),
+            (None, None) => say!(words, "device-unknown"),
+        }
+    }
+
     pub fn parse(header: &str) -> Self {
         let find = |known: &[(&str, &str)]| {
             let found = known.iter().find(|(marker, _)| header.contains(marker));

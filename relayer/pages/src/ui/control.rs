@@ -8,8 +8,6 @@ pub(crate) enum Layout {
     Plain,
     /// The field is sent but not shown, because there is nothing to choose.
     Hidden,
-    /// A text input that a script fills in, inside a fold with this label.
-    Folded(String),
     /// A choice among members.
     People,
     /// The control appears inside a sentence, between these two parts.

@@ -4,7 +4,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::{Control, Form, Layout};
+use super::{Control, Form};
 use crate::request::RequestContext;
 
 const FIELD: &str = "wallet";
@@ -19,18 +19,6 @@ impl Form<'_> {
                 self.hide(&[name]);
             }
         }
-    }
-
-    /// Reads the key of a passkey that the page's script creates.
-    pub(crate) fn new_key(&mut self) -> Option<Wallet> {
-        let req = self.req;
-        self.never_prefill(FIELD);
-        let wallet = self.wallet();
-        self.lay_out(Layout::Folded(req.t("verify-new-key")));
-        if self.raw(FIELD).is_empty() {
-            self.replace_error(FIELD, req.t("fault-no-new-passkey"));
-        }
-        wallet
     }
 
     /// Reads the key that a link names. The member sees it on the signing page.
@@ -61,9 +49,13 @@ impl Form<'_> {
     }
 }
 
-fn key_label(req: &RequestContext, key: &str) -> String {
+pub(crate) fn key_name(req: &RequestContext, key: &str) -> String {
     let ending = key.get(key.len().saturating_sub(ENDING)..).unwrap_or(key);
-    let label = say!(req.words, "passkey-ending", ending = ending);
+    say!(req.words, "passkey-ending", ending = ending)
+}
+
+fn key_label(req: &RequestContext, key: &str) -> String {
+    let label = key_name(req, key);
     match req.wallet.as_ref().is_some_and(|own| own.key() == key) {
         true => say!(req.words, "key-in-use", key = label),
         false => label,

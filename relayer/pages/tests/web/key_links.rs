@@ -89,7 +89,6 @@ async fn a_link_fills_in_no_key_that_would_act_or_be_paid_for_a_member() {
     let mut filled = Vec::new();
     for (page, field) in [
         ("/new-address".to_owned(), "wallet"),
-        (coop.at("do/add-wallet"), "wallet"),
         (coop.at("do/pay-out"), "to"),
         (coop.at("propose/signing-keys"), "spare-key"),
     ] {
@@ -100,4 +99,7 @@ async fn a_link_fills_in_no_key_that_would_act_or_be_paid_for_a_member() {
         }
     }
     assert!(filled.is_empty(), "{filled:?}");
+    ada.open(&coop.at(&format!("do/add-wallet?wallet={key}")))
+        .await
+        .lacks("name=\"wallet\"");
 }

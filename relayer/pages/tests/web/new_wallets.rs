@@ -15,7 +15,7 @@ async fn a_key_without_a_backup_is_pointed_out_until_its_seat_has_another() {
         let fields = [("wallet", &*address), ("unsynced", "yes")];
         member.open("/wallet").await.send("wallet", &fields).await;
         assert_eq!(member.html.contains("isn&#39;t backed up"), is_warned);
-        assert_eq!(member.html.contains("/do/add-wallet"), is_warned);
+        assert_eq!(member.html.contains("/account/devices"), is_warned);
     }
 }
 

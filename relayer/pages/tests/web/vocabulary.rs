@@ -101,7 +101,7 @@ fn the_checks_find_terms_and_fields_outside_verify() {
 }
 
 #[tokio::test]
-async fn a_club_sees_twelve_special_words_and_is_asked_for_no_address() {
+async fn a_club_sees_only_its_own_special_words_and_is_asked_for_no_address() {
     let (site, mut members, _) = Venture::clubs().await;
     let club = &site.hikers;
     site.pay_supplier(club, &mut members, "Maps", "20").await;
@@ -134,7 +134,7 @@ async fn a_club_sees_twelve_special_words_and_is_asked_for_no_address() {
 
     let mut problems: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     for (column, language) in LANGUAGES.into_iter().enumerate() {
-        assert!((1..=12).contains(&terms(CLUB_WORDS, column).len()));
+        assert!(!terms(CLUB_WORDS, column).is_empty());
         let others = OTHER_WORDS.map(|heading| terms(heading, column)).concat();
         founder
             .cookies
@@ -177,9 +177,7 @@ async fn a_technical_field_appears_when_it_has_a_value_or_a_fault() {
     assert_eq!(typed_fields(&hana.html), ["hash"]);
 
     hana.open(&at(&site.hikers, "do/add-wallet")).await;
-    hana.send("review", &[])
-        .await
-        .shows(422, "Create a passkey first");
+    assert_eq!(typed_fields(&hana.html), [""; 0]);
     hana.open(&at(&site.hikers, "do/drop-wallet")).await;
     hana.shows(200, &key_of("Hana"))
         .shows(200, "you are using this one now");

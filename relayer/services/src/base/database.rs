@@ -40,7 +40,11 @@ pub fn schema() -> Schema {
                 "0025_bank_transfers.sql",
                 "0026_mail_details.sql",
                 "0027_file_store.sql",
-                "0028_moved_keys.sql"
+                "0028_moved_keys.sql",
+                "0029_added_devices.sql",
+                "0030_account_lines.sql",
+                "0031_member_list.sql",
+                "0032_partner_balances.sql"
             ]
         ),
         postgres: migrations!(
@@ -66,7 +70,11 @@ pub fn schema() -> Schema {
                 "0018_bank_transfers.sql",
                 "0019_mail_details.sql",
                 "0020_file_store.sql",
-                "0021_moved_keys.sql"
+                "0021_moved_keys.sql",
+                "0022_added_devices.sql",
+                "0023_account_lines.sql",
+                "0024_member_list.sql",
+                "0025_partner_balances.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

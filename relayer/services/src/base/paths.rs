@@ -6,6 +6,8 @@ use folkmoot_rules::{ProposalId, SeatId};
 pub const MEETING: &str = "meeting";
 /// The page on which a member gets a passkey for another host name.
 pub const NEW_ADDRESS: &str = "/new-address";
+/// The page on which a member adds and removes her devices.
+pub const DEVICES: &str = "/account/devices";
 
 /// The query parameter that selects the page of a discussion by one of its comments.
 pub const COMMENT: &str = "comment";

@@ -20,7 +20,7 @@ wallet-no-challenge = We couldn't start signing you in. Check your connection, a
 problem-challenge-expired = That sign-in has expired or was already used. Try again.
 problem-other-origin = Your passkey was used at a different address from this site's. Sign in at this address:
 problem-unsent = You are not signed in, so nothing was sent. We have kept what you typed for an hour. Sign in to continue.
-unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet. If you chose a file, choose it again.
+unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet. Enter any vote, code, bank details or file again.
 unsent-not-restored = The form that you used before you signed in wasn't sent, and this page no longer has it. You can copy anything that you typed from here.
 session-ended = You've been signed out. Sign in to see your groups, and any votes that are waiting for you.
 sign-in-forget = Forget me on this device
@@ -66,7 +66,6 @@ account-keys = { $count ->
         [one] 1 key
        *[other] { $count } keys
     }
-account-add-backup = Add a second passkey
 account-settings = Settings
 account-technical = Verify your key
 account-key-about = This is your public key or wallet address. It isn't secret. A group needs it to add you, or to restore your access.

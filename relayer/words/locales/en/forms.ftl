@@ -23,7 +23,6 @@ in-an-app-how = A wallet app works only in its own browser. Open this page there
 open-in-app = Open in { $name }
 unsynced = Your passkey isn't backed up. If you lose the device that holds it, you can't vote. Add a second passkey on another device.
 unsynced-before-joining = Your passkey isn't backed up. If you lose the device that holds it, you can't vote. Once you have joined a group, add a second passkey on another device.
-unsynced-add = Add a second passkey for { $group }
 wallet-waiting = Waiting for you to confirm. If you don't see a prompt, open your wallet or press the button again.
 wallet-refused = The request was cancelled, and nothing was sent. Press the button to try again.
 wallet-locked = Your wallet is locked. Unlock it, and press the button again.
@@ -134,6 +133,8 @@ fault-candidate = { $count ->
     }
 fault-file-too-large = This file is { $size }, and the limit is { $limit }. Choose a smaller file.
 fault-file-size = This file is { $bytes } bytes. It must be between 1 and { $limit } bytes.
+file-kept = Keep
+fault-file-expired = The file that you attached is no longer here. Choose it again.
 
 ## Threads, announcements, polls for a date and shared documents
 
@@ -298,7 +299,6 @@ hint-to = An address on this site's network. Members with a Cosmos wallet are su
 field-until = Until
 field-uri = Link to the document
 field-wallet = Passkey or wallet address
-verify-new-key = Verify the new key, or enter one from another device
 field-own-key = Which one?
 hint-own-key = Each device shows its key at the bottom of your account page.
 key-in-use = { $key } (you are using this one now)
@@ -431,8 +431,7 @@ act-settle = Settle a part of a finished funding round
 act-pay-claim = Pay out money owed
 act-pay-out = Payment details
 act-keep-pay-out = Cancel the change of payment details
-act-add-wallet = Add a passkey
-about-add-wallet = Create the new passkey, and approve it in the way that you sign in now. Then go to your member page and confirm with the new one.
+act-add-wallet = Add a device
 act-confirm-wallet = Confirm with the new sign-in method
 act-drop-wallet = Remove a sign-in method
 act-keep-wallet = Keep this sign-in method

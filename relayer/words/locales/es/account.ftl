@@ -20,7 +20,7 @@ wallet-no-challenge = No hemos podido empezar el inicio de sesión. Comprueba tu
 problem-challenge-expired = Ese inicio de sesión ha caducado o ya se ha usado. Vuelve a intentarlo.
 problem-other-origin = Tu llave de acceso se ha usado en una dirección distinta de la de este sitio. Inicia sesión en esta dirección:
 problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guardamos lo que escribiste durante una hora. Inicia sesión para continuar.
-unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado. Si elegiste un archivo, vuelve a elegirlo.
+unsent-restored = Hemos rellenado lo que escribiste antes de iniciar sesión. Todavía no se ha enviado. Vuelve a indicar cualquier voto, código, dato bancario o archivo.
 unsent-not-restored = El formulario que usaste antes de iniciar sesión no se envió y ya no está en esta página. Puedes copiar de aquí lo que escribiste.
 session-ended = Tu sesión ha terminado. Inicia sesión para ver tus grupos y las votaciones que tengas pendientes.
 sign-in-forget = Olvidarme en este dispositivo
@@ -66,7 +66,6 @@ account-keys = { $count ->
         [one] 1 clave
        *[other] { $count } claves
     }
-account-add-backup = Añadir una segunda llave
 account-settings = Ajustes
 account-technical = Verificar tu llave
 account-key-about = Esta es tu clave pública o la dirección de tu cartera. No es secreta. Un grupo la necesita para añadirte o para restablecer tu acceso.

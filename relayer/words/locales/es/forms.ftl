@@ -23,7 +23,6 @@ in-an-app-how = Una aplicación de cartera solo funciona en su propio navegador.
 open-in-app = Abrir en { $name }
 unsynced = Tu llave de acceso no tiene copia de seguridad. Si pierdes el dispositivo que la guarda, no podrás votar. Añade una segunda llave en otro dispositivo.
 unsynced-before-joining = Tu llave de acceso no tiene copia de seguridad. Si pierdes el dispositivo que la guarda, no podrás votar. Cuando te unas a un grupo, añade una segunda llave en otro dispositivo.
-unsynced-add = Añadir una segunda llave para { $group }
 wallet-waiting = Esperando tu confirmación. Si no ves ningún aviso, abre tu cartera o vuelve a pulsar el botón.
 wallet-refused = Se canceló la solicitud y no se ha enviado nada. Pulsa el botón para intentarlo de nuevo.
 wallet-locked = Tu cartera está bloqueada. Desbloquéala y vuelve a pulsar el botón.
@@ -134,6 +133,8 @@ fault-candidate = { $count ->
     }
 fault-file-too-large = Este archivo ocupa { $size } y el límite es de { $limit }. Elige un archivo más pequeño.
 fault-file-size = Este archivo ocupa { $bytes } bytes. Debe ocupar entre 1 y { $limit } bytes.
+file-kept = Conservar
+fault-file-expired = El archivo que adjuntaste ya no está aquí. Vuelve a elegirlo.
 
 ## Threads, announcements, polls for a date and shared documents
 
@@ -299,7 +300,6 @@ hint-to = Una dirección de la red de este sitio. Al escribir se sugieren los mi
 field-until = Hasta
 field-uri = Enlace al documento
 field-wallet = Dirección de la llave de acceso o cartera
-verify-new-key = Verificar la nueva llave, o escribir la de otro dispositivo
 field-own-key = ¿Cuál?
 hint-own-key = Cada dispositivo muestra su llave al final de la página de tu cuenta.
 key-in-use = { $key } (la que usas ahora)
@@ -432,8 +432,7 @@ act-settle = Liquidar una parte de una ronda de financiación terminada
 act-pay-claim = Abonar un pago pendiente
 act-pay-out = Datos de cobro
 act-keep-pay-out = Cancelar el cambio de datos de cobro
-act-add-wallet = Añadir una llave de acceso
-about-add-wallet = Crea la nueva llave de acceso y apruébala con tu forma de acceso actual. Después ve a tu página de miembro y confirma con la nueva.
+act-add-wallet = Añadir un dispositivo
 act-confirm-wallet = Confirmar con la nueva forma de acceso
 act-drop-wallet = Quitar una forma de acceso
 act-keep-wallet = Conservar esta forma de acceso

@@ -41,6 +41,7 @@ const PARTS: &[&str] = &[
     "elections",
     "invitations",
     "recovery",
+    "devices",
     "register",
     "meetings",
     "discussion",

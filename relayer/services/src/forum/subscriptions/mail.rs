@@ -205,12 +205,7 @@ impl Subscription {
     }
 }
 
-/// Returns the caller's subscription, whether or not it is confirmed.
-pub async fn current(cx: Context<'_>) -> Result<Option<Subscription>, Error> {
-    of_wallet(cx.db, subscriber(cx)?).await
-}
-
-/// Like [`current`], for a wallet that may not have a seat yet.
+/// Returns the subscription with this wallet as its key, whether or not it is confirmed.
 pub async fn of_wallet(db: &Database, wallet: &str) -> Result<Option<Subscription>, Error> {
     let select = sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1").bind(wallet);
     Ok(select.fetch_optional(db.readers()).await?)

@@ -6,6 +6,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::coverage::held_seats;
+use super::devices;
 use super::mail::{Subscription, of_wallet};
 use super::mailed::{self, Mailed};
 use crate::base::context::Context;
@@ -19,7 +20,7 @@ const JOINING_TIME: Seconds = Seconds::minutes(10);
 /// Returns the caller's groups that send them no mail, except those whose mail they have stopped or declined. Without
 /// a subscription, these are only the groups that have invited them at an email address.
 pub async fn omitted_groups(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
-    let subscription = of_wallet(cx.db, cx.wallet()?).await?;
+    let subscription = devices::subscription(cx).await?;
     let mut groups = Vec::new();
     for (group, seat) in unanswered(cx, subscription.as_ref()).await? {
         if subscription.is_some() || has_invited_address(cx, group, seat).await? {
@@ -40,7 +41,7 @@ pub async fn decline(cx: Context<'_>) -> Result<(), Error> {
 /// Returns the offers to mail. A group that the caller joined before subscribing gets none, because they may have
 /// stopped its mail. Nor does a group that added them without an invitation.
 pub async fn notices(cx: Context<'_>, to: &Subscription) -> Result<Vec<Notice>, Error> {
-    let mut all = Vec::new();
+    let mut all = devices::warnings(cx, to).await?;
     for (group, seat) in unanswered(cx, Some(to)).await? {
         if to.since <= Some(seat.since.cast_signed())
             && cx.has_reached(JOINING_TIME.after(seat.since))
@@ -55,7 +56,7 @@ pub async fn notices(cx: Context<'_>, to: &Subscription) -> Result<Vec<Notice>, 
             all.push(offer(key, title));
         }
     }
-    // A subscription belongs to one key. It doesn't follow a recovery, because a thief may have entered its address.
+    // Mail follows only a device that the member has added. It doesn't follow a recovery, because a thief may have entered its address.
     for address in to.groups.addresses() {
         if let Some(group) = cx.chain.group(address)
             && group.state.seats.last_of(&to.wallet).is_none()
@@ -83,7 +84,7 @@ async fn unanswered<'a>(
 ) -> Result<Vec<(&'a Group, &'a SeatView)>, Error> {
     let wallet = cx.wallet()?;
     let mut seats = Vec::from_iter(held_seats(cx.model, wallet));
-    if let Some(subscription) = subscription {
+    if let Some(subscription) = subscription.filter(|found| found.since.is_some()) {
         seats.retain(|(group, _)| !subscription.groups.covers(cx.model, group.address()));
     }
     let mut open = Vec::new();
@@ -99,7 +100,8 @@ async fn unanswered<'a>(
 async fn has_answered(cx: Context<'_>, group: &str, seat: &SeatView) -> Result<bool, Error> {
     for key in seat.holder.keys() {
         let subscription = of_wallet(cx.db, key).await?;
-        if subscription.is_some_and(|found| found.groups.covers(cx.model, group))
+        if subscription
+            .is_some_and(|found| found.since.is_some() && found.groups.covers(cx.model, group))
             || Mailed::load(cx.db, key).await?.has_opted_out_of(group)
         {
             return Ok(true);

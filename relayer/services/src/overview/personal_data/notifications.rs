@@ -83,6 +83,13 @@ pub(super) async fn erase(db: &mut AnyConnection, subject: Subject<'_>) -> sqlx:
             .bind(opt_out_key(subject.address()))
             .execute(&mut *db)
             .await?;
+        sqlx::query(
+            "DELETE FROM added_devices WHERE grp = $1 AND (wallet = $2 OR approved_by = $2)",
+        )
+        .bind(subject.address())
+        .bind(key)
+        .execute(&mut *db)
+        .await?;
         remove_group(db, "calendars", subject, key).await?;
         if !remove_group(db, "subscriptions", subject, key).await? {
             // The records of confirmation mails limit how many a key can request.

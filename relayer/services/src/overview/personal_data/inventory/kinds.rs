@@ -80,9 +80,9 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
     (
         &["unsent"],
         Treatment {
-            export: No("it was posted while signed out, so nothing proves whose it is"),
+            export: No("only its browser may read it, and signing out deletes it"),
             erasure: Partly(
-                "one from another browser stays for an hour, unless it has the member's address",
+                "one from another browser stays for an hour, unless it has the member's key or address",
             ),
             ..SHORT_LIVED
         },
@@ -97,6 +97,7 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
     (
         &[
             "challenge",
+            "device-link",
             "join-request",
             "recovery-request",
             "recovery-code",

@@ -35,7 +35,14 @@ pub const WEB_APP: &[Class<&str>] = &[
             ..STAYS_ON_THIS_SITE
         },
     ),
-    (&["invitees"], EVERYWHERE),
+    (&["invitees", "member_changes", "member_wishes"], EVERYWHERE),
+    (
+        &["member_change_mail"],
+        Treatment {
+            export: No("it is deleted as soon as it has been sent"),
+            ..STAYS_ON_THIS_SITE
+        },
+    ),
     (
         &["file_usage"],
         Treatment {
@@ -81,6 +88,13 @@ pub const WEB_APP: &[Class<&str>] = &[
         },
     ),
     (
+        &["added_devices"],
+        Treatment {
+            export: No("it has only the member's keys, and which of them approved which"),
+            ..STAYS_ON_THIS_SITE
+        },
+    ),
+    (
         &["bank_statements"],
         Treatment {
             erasure: No("the group must keep its books, and later statements replace it"),
@@ -118,7 +132,11 @@ pub const WEB_APP: &[Class<&str>] = &[
         },
     ),
     (
-        &["payments_made"],
+        &["unreadable_rows"],
+        only_in_backups("it has copies of settings and statements that can't be parsed"),
+    ),
+    (
+        &["payments_made", "account_lines"],
         Treatment {
             erasure: Partly("an account loses its reasons, and keeps the amounts that are owed"),
             ..EVERYWHERE

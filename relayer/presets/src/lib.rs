@@ -18,6 +18,8 @@ mod joint_venture_double_majority;
 #[doc(hidden)]
 pub mod officers;
 mod proportional_joint_venture;
+#[doc(hidden)]
+pub mod room_elections;
 mod setting;
 mod sociocratic_circle;
 mod stakeholder_group;

@@ -28,9 +28,9 @@ async function unfold(member, label) {
  * Calls a meeting from 7 to 9 pm, and opens its page.
  * @param {Visitor} organiser
  * @param {string} club
- * @param {{ title: string, days: number, place: string, topics: string[] }} meeting `days` counts from the real today.
+ * @param {{ title: string, days: number, place: string, topics: string[], inRoom?: boolean }} meeting `days` counts from the real today.
  */
-export async function callMeeting(organiser, club, { title, days, place, topics }) {
+export async function callMeeting(organiser, club, { title, days, place, topics, inRoom = false }) {
   await organiser.follows(club, /^Meetings$/);
   await unfold(organiser, 'Schedule a meeting');
   const form = organiser.page.locator('#form-meeting');
@@ -39,6 +39,7 @@ export async function callMeeting(organiser, club, { title, days, place, topics 
   await form.getByLabel('When').fill(`${inDays(days)}T19:00`);
   await form.getByLabel(/^Place/).fill(place);
   await form.getByLabel(/^Agenda/).fill(topics.join('\n'));
+  if (inRoom) await form.getByLabel('In the room', { exact: true }).check();
   await organiser.follows('Schedule meeting');
   await organiser.followsInContent(title);
 }
@@ -109,7 +110,7 @@ export async function moveMeeting(organiser, days) {
 /**
  * On a meeting's page, marks members as present.
  * @param {Visitor} secretary
- * @param {Visitor[]} members
+ * @param {{ name: string }[]} members
  */
 export async function takeAttendance(secretary, members) {
   await unfold(secretary, 'Take attendance');

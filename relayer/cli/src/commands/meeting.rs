@@ -271,7 +271,7 @@ async fn call(args: CallArgs, output: &mut Output) -> Result<(), CliError> {
         voting_after_minutes: args.voting_after,
         topics: args.topic,
         already_held: args.already_held,
-        demand: None,
+        ..NewMeeting::default()
     };
     let work = async |app: &WebApp| app.call(&CALL, &[&site.group], &meeting).await;
     site.report(output, work).await

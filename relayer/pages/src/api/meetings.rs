@@ -4,10 +4,14 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_services::deletion::delete_post_in;
 use folkmoot_services::discussion::Kind;
+use folkmoot_services::meetings::room::routes::{
+    ItemKey, RecordChange, RoomNomination, RoomRecord,
+};
+use folkmoot_services::meetings::room::{self, Question};
 use folkmoot_services::meetings::routes::{
-    self, AttendanceChange, Demand, MeetingCancellation, MeetingChange, MeetingDetails,
-    MeetingNotice, MeetingSummary, MinutesSignatures, MotionDetails, NewAgenda, NewAmendment,
-    NewDemand, NewMeeting, NewMinutes,
+    self, Adjournment, AttendanceChange, Demand, MeetingCancellation, MeetingChange,
+    MeetingDetails, MeetingNotice, MeetingSummary, MinutesSignatures, MotionDetails, NewAgenda,
+    NewAmendment, NewDemand, NewMeeting, NewMinutes,
 };
 use folkmoot_services::meetings::{self, MeetingRecord, demands};
 use folkmoot_services::paging::{PageQuery, PageRequest, Paged};
@@ -38,6 +42,13 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::MINUTES_FILE, minutes_file),
         operation!(routes::SIGN_MINUTES, sign_minutes),
         operation!(routes::DELETE, delete),
+        operation!(routes::ADJOURN, adjourn),
+        operation!(room::routes::SHOW, show_record),
+        operation!(room::routes::RECORD, record),
+        operation!(room::routes::ADD_QUESTION, add_question),
+        operation!(room::routes::WITHDRAW_QUESTION, withdraw_question),
+        operation!(room::routes::NOMINATE, nominate),
+        operation!(room::routes::SET_ASIDE, set_aside),
         operation!(routes::DEMANDS, list_demands),
         operation!(routes::DEMAND, demand),
         operation!(routes::SUPPORT_DEMAND, support_demand),
@@ -168,4 +179,39 @@ async fn support_demand(req: &RequestContext, _: Done) -> Result<Demand, Refusal
 async fn withdraw_support(req: &RequestContext, _: Done) -> Result<Demand, Refusal> {
     demands::withdraw_support(req.services(), req.group()?, req.id()?).await?;
     Ok(demands::show(req.services(), req.group()?, req.id()?).await?)
+}
+
+async fn adjourn(req: &RequestContext, next: Adjournment) -> Details {
+    let group = req.group()?;
+    let id = meetings::adjourn(req.services(), group, req.id()?, next).await?;
+    Ok(meetings::show(req.services(), group, id).await?)
+}
+
+async fn show_record(req: &RequestContext, (): ()) -> Result<RoomRecord, Refusal> {
+    Ok(room::show(req.services(), req.group()?, req.id()?).await?)
+}
+
+async fn record(req: &RequestContext, change: RecordChange) -> Result<RoomRecord, Refusal> {
+    room::record(req.services(), req.group()?, req.id()?, change).await?;
+    show_record(req, ()).await
+}
+
+async fn add_question(req: &RequestContext, question: Question) -> Result<RoomRecord, Refusal> {
+    room::add_question(req.services(), req.group()?, req.id()?, question).await?;
+    show_record(req, ()).await
+}
+
+async fn withdraw_question(req: &RequestContext, item: ItemKey) -> Result<RoomRecord, Refusal> {
+    room::withdraw(req.services(), req.group()?, req.id()?, &item.key).await?;
+    show_record(req, ()).await
+}
+
+async fn nominate(req: &RequestContext, nomination: RoomNomination) -> Result<RoomRecord, Refusal> {
+    room::nominate(req.services(), req.group()?, req.id()?, nomination).await?;
+    show_record(req, ()).await
+}
+
+async fn set_aside(req: &RequestContext, item: ItemKey) -> Result<RoomRecord, Refusal> {
+    room::set_aside(req.services(), req.group()?, req.id()?, &item.key).await?;
+    show_record(req, ()).await
 }

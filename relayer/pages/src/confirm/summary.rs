@@ -63,9 +63,11 @@ pub(super) fn summarise<'v>(
             note: req.t("group-account-signing"),
             ..bank_details(req, request, details)
         },
-        SigningKind::Minutes { text, .. } => Summary {
+        SigningKind::Minutes {
+            text, notes_start, ..
+        } => Summary {
             subject: Some(req.t("submit-sign-minutes")),
-            facts: minutes_facts(text),
+            facts: minutes_facts(text, *notes_start),
             note: req.t("minutes-final"),
             ..Summary::in_group(req, &request.group, "sign-action")
         },
@@ -118,8 +120,8 @@ fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
         .collect()
 }
 
-fn minutes_facts(text: &str) -> Facts {
-    let sections = crate::meetings::minutes::sections(text).into_iter();
+fn minutes_facts(text: &str, notes_start: Option<usize>) -> Facts {
+    let sections = crate::meetings::minutes::sections(text, notes_start).into_iter();
     let facts = sections.map(|(heading, text)| {
         (
             heading.to_owned(),

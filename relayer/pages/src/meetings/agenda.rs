@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::meetings::{
-    self, AgendaEntry, ItemEdit, MAX_NOTES, Meeting, MeetingRecord, Subject,
+    self, AgendaEntry, ItemEdit, Meeting, MeetingRecord, Subject, room,
 };
 use folkmoot_words::say;
 
@@ -108,8 +108,7 @@ fn amended_by(req: &RequestContext, group: &Group, motion: &Proposal) -> Option<
 pub(super) struct AgendaForms<'a> {
     /// Each item's title, and its buttons.
     pub(super) items: Vec<(String, Form<'a>)>,
-    /// Each item's title, its notes and their form, once the meeting has begun.
-    pub(super) notes: Vec<(String, String, Form<'a>)>,
+
     pub(super) add: Form<'a>,
     /// `None` if the group has no other proposals.
     pub(super) proposals: Option<Form<'a>>,
@@ -136,16 +135,13 @@ impl<'a> AgendaForms<'a> {
         let entries = record.agenda(group, meeting);
         let mut forms = Self {
             items: Vec::new(),
-            notes: Vec::new(),
+
             add,
             proposals: choose_proposals(page, group, meeting, &entries).await,
         };
         for entry in &entries {
             let title = title_of(req, group, entry);
-            if meeting.has_begun(req.services()) {
-                let form = notes(page, group, meeting, entry).await;
-                forms.notes.push((title.clone(), entry.notes.clone(), form));
-            }
+
             forms
                 .items
                 .push((title, buttons(page, group, meeting, entry).await));
@@ -187,30 +183,15 @@ async fn buttons<'a>(
         _ => ItemEdit::MoveUp,
     };
     if let Some(edit) = form.submitted(Some(edit)) {
-        let saved =
-            meetings::edit_item(req.services(), group, meeting.id, &entry.key(), edit).await;
+        let cx = req.services();
+        let saved = match (edit, &entry.room) {
+            (ItemEdit::Remove, Some(item)) => {
+                room::withdraw(cx, group, meeting.id, &item.key).await
+            }
+            (edit, _) => meetings::edit_item(cx, group, meeting.id, &entry.key(), edit).await,
+        };
         page.redirect_after(saved.map(|()| editing_url(req)));
     }
-    form
-}
-
-async fn notes<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-    meeting: &Meeting,
-    entry: &AgendaEntry<'_>,
-) -> Form<'a> {
-    let req = page.req;
-    let mut form = Form::about(req, "item-notes", entry.key());
-    form.preset("item-notes", &entry.notes);
-    let notes = form.optional(|form| form.lines("item-notes", MAX_NOTES));
-    if let Some(notes) = form.submitted(Some(notes.unwrap_or_default())) {
-        let edit = ItemEdit::Notes(notes);
-        let saved =
-            meetings::edit_item(req.services(), group, meeting.id, &entry.key(), edit).await;
-        page.redirect_after(saved.map(|()| req.uri.path()));
-    }
-    page.check(&form);
     form
 }
 

@@ -1,15 +1,20 @@
 //! The card that shows who is at a meeting, with the forms that record it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::Author;
+use folkmoot_services::meetings::room::routes::RecordChange;
+use folkmoot_services::meetings::room::{self, Proxy};
 use folkmoot_services::meetings::routes::AttendanceChange;
-use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
+use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll};
+use folkmoot_services::membership::has_partners;
+use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
 
 use super::signers::form_value;
+use super::wording;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Form, Page, Tone};
@@ -25,6 +30,9 @@ pub(super) struct Attendance<'a> {
     quorum: Option<Chip>,
     bar: Option<Bar>,
     names: String,
+    /// Says which total the quorum counts.
+    sentences: Vec<String>,
+    proxies: Option<Form<'a>>,
     is_joint: bool,
     check_in: Option<Form<'a>>,
     roll: Option<Form<'a>>,
@@ -43,8 +51,9 @@ impl<'a> Attendance<'a> {
         let req = page.req;
         let check_in = check_in(page, group, meeting, record).await;
         let roll = roll(page, group, meeting, record).await?;
+        let proxies = proxies(page, group, meeting, record).await;
         let count = record.present.len();
-        if count == 0 && check_in.is_none() && roll.is_none() {
+        if count == 0 && check_in.is_none() && roll.is_none() && proxies.is_none() {
             return Ok(None);
         }
         let named =
@@ -55,12 +64,10 @@ impl<'a> Attendance<'a> {
             !meeting.is_shared && group.state.seats.held_by_groups().next().is_none();
         // The number of members changes afterwards.
         let all = (is_among_own && !meeting.has_ended(req.services()))
-            .then(|| group.state.seats.held_count());
-        let quorum = meetings::has_quorum(group, meeting, record).map(|is_met| match is_met {
-            true => Chip::new(req.t("attendance-quorum-met"), Tone::Good),
-            false => Chip::new(req.t("attendance-quorum-missed"), Tone::Warn),
-        });
-        Ok(Some(Self {
+            .then(|| MemberList::of(req.services(), group).counts().members);
+        let quorum =
+            meetings::has_quorum(group, meeting, record).map(|is_met| quorum_chip(req, is_met));
+        let mut card = Self {
             req,
             heading: match all {
                 Some(all) => say!(req.words, "attendance-here", count = count, all = all),
@@ -72,8 +79,83 @@ impl<'a> Attendance<'a> {
             is_joint: !is_among_own,
             check_in,
             roll,
-        }))
+            proxies,
+            sentences: Vec::from_iter(all.and_then(|_| wording::totals(req, group))),
+        };
+        // Signed minutes have the figures of the day.
+        if meeting.is_in_room() && !record.is_final(group) {
+            card.count_room(group, meeting, record);
+        }
+        Ok(Some(card))
     }
+
+    fn count_room(&mut self, group: &Group, meeting: &Meeting, record: &MeetingRecord) {
+        let req = self.req;
+        let roll = Roll::of(req.services(), group, meeting, record);
+        let all = roll.voters as u128;
+        let bar = Bar::new(&[("yes", roll.represented() as u128)], all);
+        self.heading = say!(
+            req.words,
+            "attendance-here",
+            count = roll.represented(),
+            all = roll.voters
+        );
+        self.quorum = Some(quorum_chip(req, roll.has_quorum()));
+        self.bar = Some(bar.with_mark(roll.quorum as u128, all));
+        self.sentences = wording::of_roll(req, group, meeting, &roll);
+    }
+}
+
+fn quorum_chip(req: &RequestContext, is_met: bool) -> Chip {
+    match is_met {
+        true => Chip::new(req.t("attendance-quorum-met"), Tone::Good),
+        false => Chip::new(req.t("attendance-quorum-missed"), Tone::Warn),
+    }
+}
+
+async fn proxies<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let cx = req.services();
+    if !meeting.is_in_room() {
+        return None;
+    }
+    let mut form = Form::new(req, "proxies");
+    page.permitted(&form, meetings::require_editor(cx, group, meeting, record))?;
+    let member = form.optional(|form| form.listed_member("proxy-member", group, |_| true));
+    let holder = form.optional(|form| form.listed_member("proxy-holder", group, |_| true));
+    match (member, holder) {
+        (Some(_), None) => form.add_error("proxy-holder", req.t("fault-empty")),
+        (None, Some(_)) => form.add_error("proxy-member", req.t("fault-empty")),
+        _ => {}
+    }
+    let given = record.proxies().iter().map(|proxy| {
+        (
+            proxy.member,
+            proxy.member.to_string(),
+            wording::of_proxy(req, group, *proxy),
+            false,
+        )
+    });
+    let change = RecordChange {
+        proxies: Vec::from_iter(
+            member
+                .zip(holder)
+                .map(|(member, holder)| Proxy { member, holder }),
+        ),
+        ended_proxies: form.checkboxes("proxy-ended", given),
+        ..RecordChange::default()
+    };
+    if let Some(change) = form.submitted(Some(change)) {
+        let saved = room::record(cx, group, meeting.id, change).await;
+        page.redirect_after(saved.map(|()| req.uri.path()));
+    }
+    page.check(&form);
+    Some(form)
 }
 
 async fn check_in<'a>(
@@ -116,10 +198,24 @@ async fn roll<'a>(
             seat,
         })
     };
-    let present = form.any_seats("present", own, |seat| {
-        !seat.holder.is_group() && !is_present(seat.seat)
-    });
-    let absent = form.any_seats("absent", own, |seat| is_present(seat.seat));
+    let (present, absent) = if meeting.is_shared || has_partners(group) {
+        let present = form.any_seats("present", own, |seat| {
+            !seat.holder.is_group() && !is_present(seat.seat)
+        });
+        let absent = form.any_seats("absent", own, |seat| is_present(seat.seat));
+        (present, absent)
+    } else {
+        let list = MemberList::of(cx, group);
+        let here = BTreeSet::from_iter(
+            record
+                .present
+                .iter()
+                .map(|person| list.account(person.seat)),
+        );
+        let present = form.listed_members("present", group, |member| !here.contains(&member));
+        let absent = form.listed_members("absent", group, |member| here.contains(&member));
+        (present, absent)
+    };
     let guests = meetings::known_guests(cx, group, meeting, record).await?;
     let mut changes = guest_changes(&mut form, record, &guests);
     changes.insert(

@@ -1,16 +1,18 @@
-//! The forms that move and cancel a meeting.
+//! The forms that move, cancel and adjourn a meeting.
 
+use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_services::Error;
-use folkmoot_services::meetings::routes::MeetingChange;
+use folkmoot_services::meetings::routes::{Adjournment, MeetingChange};
 use folkmoot_services::meetings::{self, MAX_REASON, Meeting, MeetingRecord};
+use folkmoot_words::say;
 
 use super::fields;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::signing;
-use crate::ui::{Form, Page};
+use crate::ui::{Control, Form, Page};
+use crate::{paths, signing};
 
 pub(super) async fn change<'a>(
     page: &mut Page<'a>,
@@ -54,7 +56,8 @@ pub(super) async fn change<'a>(
         page.attempt(finish(req, group, changed, "act-move-meeting", summary).await);
     }
     page.check(&form);
-    Some(form)
+    let has_votes = has_motions && meeting.spec().opens_at <= req.now();
+    (form.is_sent() || !has_votes).then_some(form)
 }
 
 pub(super) async fn cancel<'a>(
@@ -79,7 +82,60 @@ pub(super) async fn cancel<'a>(
     page.check(&form);
     let has_votes =
         meeting.spec().opens_at <= req.now() && !meeting.standing_motions(group).is_empty();
-    Some(form).filter(|_| record.minutes.is_none() && !has_votes)
+    Some(form).filter(|_| record.minutes.is_none() && !has_votes && !record.has_results())
+}
+
+pub(super) async fn adjourn<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let cx = req.services();
+    let mut form = Form::new(req, "adjourn");
+    page.permitted(
+        &form,
+        meetings::require_minutes_editor(cx, group, meeting, record),
+    )?;
+    // A secretary who works from paper may enter a sitting that has already been held.
+    let at = form.field("when", Control::Minute, |typed| {
+        req.words.read_date(typed).ok_or_else(|| req.t("fault-day"))
+    });
+    form.name_zone();
+    form.preset("meeting-place", &meeting.place);
+    let place = form.optional(|form| form.line("meeting-place", MAX_TITLE));
+    if let Some(at) = form.submitted(at) {
+        let next = meetings::adjourn(cx, group, meeting.id, Adjournment { at, place }).await;
+        page.redirect_after(next.map(|_| req.uri.path()));
+    }
+    page.check(&form);
+    Some(form)
+}
+
+/// Returns a sentence and a button for each motion that missed its quorum before an adjournment.
+pub(super) async fn repeat_motions<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+) -> Result<Vec<(String, Form<'a>)>, Refusal> {
+    let req = page.req;
+    let mut forms = Vec::new();
+    let motions = meetings::motions_to_repeat(req.services(), group, meeting).await?;
+    for (place, spec) in motions.into_iter().enumerate() {
+        let mut form = Form::about(req, "repeat-motion", place);
+        form.hidden_field(paths::MEETING, meeting.id);
+        let sentence = say!(
+            req.words,
+            "meeting-repeat",
+            title = req.words.quoted(&spec.title)
+        );
+        if let Some(spec) = form.submitted(Some(spec)) {
+            page.attempt(signing::propose(req, group, spec).await);
+        }
+        forms.push((sentence, form));
+    }
+    Ok(forms)
 }
 
 /// Returns to the meeting, or first asks for the signature that its motions need.

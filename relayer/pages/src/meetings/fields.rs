@@ -4,8 +4,9 @@ use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_api::meetings::MIN_VOTING;
 use folkmoot_journal::Group;
 use folkmoot_services::meetings::{
-    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, earliest_start,
+    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, earliest_start, own_boards,
 };
+use folkmoot_services::membership::has_partners;
 use folkmoot_words::say;
 use jiff::Timestamp;
 
@@ -108,4 +109,53 @@ pub(super) fn check_notice(form: &mut Form<'_>, group: &Group, start: Option<u64
             say!(req.words, "fault-meeting-notice", first = first),
         );
     }
+}
+
+/// Adds a choice that forms of earlier releases lacked. If it isn't posted, its first option applies.
+fn choice_or_first<T>(
+    form: &mut Form<'_>,
+    name: &'static str,
+    options: Vec<(T, String, String)>,
+) -> Option<T> {
+    let first = options.first()?.1.clone();
+    form.preset(name, &first);
+    let chosen = form.choice(name, options);
+    if form.raw(name).is_empty() {
+        form.replace_value(name, first);
+    }
+    chosen
+}
+
+/// Asks whether the meeting votes in the room, unless it is one of several groups.
+pub(super) fn in_room(form: &mut Form<'_>, group: &Group) -> bool {
+    if has_partners(group) || group.remote().is_some() {
+        return false;
+    }
+    let words = &form.req.words;
+    let options = [(false, "site"), (true, "room")].map(|(in_room, value)| {
+        (
+            in_room,
+            value.to_owned(),
+            words.term("meeting-votes", value),
+        )
+    });
+    choice_or_first(form, "meeting-votes", options.into()).unwrap_or_default()
+}
+
+/// Lets a member of a board call a meeting of that board only.
+pub(super) fn office(form: &mut Form<'_>, group: &Group) -> Option<String> {
+    let req = form.req;
+    let boards = own_boards(req.services(), group);
+    if boards.is_empty() {
+        return None;
+    }
+    let mut options = vec![(None, "members".to_owned(), req.t("meeting-of-members"))];
+    for role in boards {
+        options.push((
+            Some(role.to_owned()),
+            format!("role:{role}"),
+            req.words.preset_label(role),
+        ));
+    }
+    choice_or_first(form, "meeting-of", options)?
 }

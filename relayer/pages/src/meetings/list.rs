@@ -65,7 +65,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     }
     let form = call_form(&mut page, group, Scope::All).await;
-    let may_call = meetings::may_call(req.services(), group) || !req.belongs_to(group);
+    let may_call = meetings::may_call(req.services(), group)
+        || !req.belongs_to(group)
+        || !meetings::own_boards(req.services(), group).is_empty();
     let demand_form = demands::start_form(&mut page, group).await;
     let demands = demands::links(req, group).await?;
     let calling = group.special_rules().calling.as_ref();
@@ -106,6 +108,7 @@ pub(crate) async fn next(req: &RequestContext, group: &Group) -> Result<Option<T
     let all = meetings::list(req.services(), group).await?;
     let next = all
         .iter()
+        .filter(|meeting| meeting.invites_caller(req.services(), group))
         .find(|meeting| !meeting.is_cancelled && !meeting.has_ended(req.services()));
     Ok(next.map(|meeting| {
         let [title, when, _] = row(req, group, meeting);
@@ -166,9 +169,16 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
         [((), "yes".to_owned(), req.t("meeting-already-held"), false)],
     );
     let venue = fields::venue(&mut form);
+    let (office, in_room) = match scope {
+        Scope::All => (
+            fields::office(&mut form, group),
+            fields::in_room(&mut form, group),
+        ),
+        Scope::Shared => (None, false),
+    };
     let topics = fields::topics(&mut form);
     let length = fields::new_length(&mut form);
-    if !already_held && req.belongs_to(group) {
+    if !already_held && office.is_none() && req.belongs_to(group) {
         fields::check_notice(&mut form, group, at);
     }
     let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
@@ -184,6 +194,8 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
             topics,
             already_held,
             demand: None,
+            in_room,
+            office,
         };
         let called = meetings::call(req.services(), group, meeting).await;
         page.redirect_after(called.map(|_| match scope {

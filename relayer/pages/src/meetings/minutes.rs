@@ -2,8 +2,9 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::delegations::delegated_votes;
+use folkmoot_services::meetings::room;
 use folkmoot_services::meetings::{self, MinutesContent, Signature};
-use folkmoot_words::{Language, Words, say};
+use folkmoot_words::say;
 
 use super::wording;
 use super::wording::effect_of_amendment;
@@ -29,13 +30,14 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
         words.full_moment(meeting.at),
     ];
     head.extend(wording::venue(req, meeting));
+    head.extend(wording::procedure(req, meeting));
     head.push(format!("{}: {}", req.t("field-chair"), content.chair));
     head.push(format!(
         "{}: {}",
         req.t("field-secretary"),
         content.secretary
     ));
-    let mut parts = vec![head.join("\n"), attendance(req, content)];
+    let mut parts = vec![head.join("\n"), attendance(req, group, content)];
     for (number, entry) in (1_usize..).zip(&content.agenda) {
         let mut lines = vec![format!(
             "{number}. {}",
@@ -47,6 +49,7 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
             lines.push(voters(req, group, content, number, proposal));
             lines.extend(present_without_vote(req, content, proposal));
         }
+        lines.extend(room_item(req, group, content, &entry.key()));
         if !entry.notes.is_empty() {
             lines.push(say!(
                 words,
@@ -74,19 +77,9 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
 }
 
 /// Splits stored minutes into headings and their texts. The closing notes stay whole, so they can't imitate an item.
-pub(crate) fn sections(text: &str) -> Vec<(&str, &str)> {
-    let notes_headings = Language::ALL.map(|language| {
-        let words = Words {
-            language,
-            ..Words::default()
-        };
-        format!("\n\n{}\n", say!(words, "minutes-notes-heading"))
-    });
-    let notes_start = notes_headings
-        .iter()
-        .filter_map(|heading| text.find(heading.as_str()))
-        .min();
-    let (record, notes) = text.split_at(notes_start.unwrap_or(text.len()));
+pub(crate) fn sections(text: &str, notes_start: Option<usize>) -> Vec<(&str, &str)> {
+    let halves = notes_start.and_then(|start| text.split_at_checked(start));
+    let (record, notes) = halves.unwrap_or((text, ""));
     let parts = record.split("\n\n").chain([notes]).map(str::trim);
     parts
         .filter(|part| !part.is_empty())
@@ -94,7 +87,62 @@ pub(crate) fn sections(text: &str) -> Vec<(&str, &str)> {
         .collect()
 }
 
-fn attendance(req: &RequestContext, content: &MinutesContent<'_>) -> String {
+fn room_item(
+    req: &RequestContext,
+    group: &Group,
+    content: &MinutesContent<'_>,
+    key: &str,
+) -> Vec<String> {
+    let words = &req.words;
+    let decision = content
+        .decisions
+        .iter()
+        .find(|decision| decision.item.key == key);
+    let Some((decision, roll)) = decision.zip(content.roll.as_ref()) else {
+        return Vec::new();
+    };
+    let item = &decision.item;
+    let mut lines = vec![say!(
+        words,
+        "minutes-proposer",
+        name = req.member_name(group, item.proposer)
+    )];
+    if decision.decided != item.question {
+        lines.push(say!(
+            words,
+            "minutes-as-amended",
+            title = words.quoted(&item.question.title)
+        ));
+    }
+    if let Some(amount) = item
+        .question
+        .amount()
+        .filter(|_| item.result.amount.is_some())
+    {
+        lines.push(say!(
+            words,
+            "room-original-amount",
+            amount = words.money(&amount)
+        ));
+    }
+    lines.extend(wording::of_question(req, group, item, &decision.decided));
+    lines.push(room::describe_result(req.services(), group, decision));
+    lines.extend(room::warnings(
+        words,
+        group,
+        content.meeting,
+        roll,
+        decision,
+    ));
+    lines.extend(
+        decision
+            .fingerprint()
+            .map(|hash| say!(words, "room-fingerprint", hash = hash)),
+    );
+    lines
+}
+
+fn attendance(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
     let names = Vec::from_iter(content.present.iter().map(|(_, name)| name.as_str()));
     let present = match names.len() {
         0 => req.t("minutes-no-attendance"),
@@ -106,6 +154,13 @@ fn attendance(req: &RequestContext, content: &MinutesContent<'_>) -> String {
         ),
     };
     let mut lines = vec![req.t("meeting-attendance"), present];
+    if let Some(roll) = content.roll.as_ref().filter(|_| !names.is_empty()) {
+        lines.extend(wording::of_roll(req, group, content.meeting, roll));
+        lines.extend((!roll.has_quorum()).then(|| req.t("room-no-quorum")));
+    }
+    if content.meeting.office().is_none() {
+        lines.extend(wording::totals(req, group));
+    }
     if content.meeting.is_entered_afterwards() {
         lines.push(req.t("meeting-entered-afterwards"));
     }

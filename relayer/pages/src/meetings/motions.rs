@@ -6,6 +6,7 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{Origin, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status};
+use folkmoot_services::meetings::room::{self, Step};
 use folkmoot_services::meetings::routes::NewAmendment;
 use folkmoot_services::meetings::{self, MAX_NOTES};
 use folkmoot_words::{Passage, say};
@@ -37,9 +38,11 @@ pub(crate) async fn add_meeting_field(form: &mut Form<'_>, group: &Group) {
             req.words.foreign(&meeting.title),
             req.words.full_moment(meeting.at)
         );
-        ((), meeting.id.to_string(), label)
+        (meeting.is_in_room(), meeting.id.to_string(), label)
     });
-    form.optional(|form| form.choice(paths::MEETING, options));
+    if form.optional(|form| form.choice(paths::MEETING, options)) == Some(true) {
+        form.relabel(req.t("room-add-motion"));
+    }
 }
 
 /// The form that lets voting close with meetings, or ends that.
@@ -68,12 +71,55 @@ pub(crate) struct MotionPanel<'a> {
 impl askama::filters::HtmlSafe for MotionPanel<'_> {}
 
 impl<'a> MotionPanel<'a> {
+    /// Sets a room's result beside the proposal that confirms or contradicts it.
+    async fn of_room(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
+        let cx = req.services();
+        let mut panel = Self {
+            req,
+            parent: None,
+            sentences: Vec::new(),
+            alternatives: Vec::new(),
+            buttons: Vec::new(),
+        };
+        let Some(backing) = room::backing(cx, group, proposal).await.ok()? else {
+            panel.sentences.push(req.t("room-unsupported"));
+            return room::needs_minutes(group, proposal).then_some(panel);
+        };
+        let meeting = &backing.meeting;
+        panel.parent = Some(Link {
+            label: say!(
+                req.words,
+                "room-results-of",
+                title = req.words.foreign(&meeting.title)
+            ),
+            href: format!("{}/results", paths::meeting(group.address(), meeting.id)),
+        });
+        panel.sentences.push(match backing.step {
+            Step::Confirming(_) | Step::Confirmed(_) => req.t("room-confirms"),
+            other => room::describe_step(cx, group, &other),
+        });
+        if let Some(role) = meeting.office() {
+            panel.sentences.push(say!(
+                req.words,
+                "room-office-meets",
+                office = req.words.preset_label(role)
+            ));
+        }
+        let result = room::describe_result(cx, group, &backing.decision);
+        panel
+            .sentences
+            .push(say!(req.words, "room-room-result", result = result));
+        Some(panel)
+    }
+
     pub(crate) async fn of(
         req: &'a RequestContext,
         group: &Group,
         proposal: &Proposal,
     ) -> Option<Self> {
-        let times = wording::voting_times(req, proposal)?;
+        let Some(times) = wording::voting_times(req, proposal) else {
+            return Box::pin(Self::of_room(req, group, proposal)).await;
+        };
         let mut panel = Self {
             req,
             parent: None,

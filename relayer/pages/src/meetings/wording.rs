@@ -4,7 +4,9 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::{Origin, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Outcome;
-use folkmoot_services::meetings::{AgendaEntry, Meeting, Subject};
+use folkmoot_services::meetings::room::{self, Question, RoomItem};
+use folkmoot_services::meetings::{AgendaEntry, Meeting, Roll, Subject, listed_name};
+use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
 
 use crate::describe::effects::Effects;
@@ -12,7 +14,13 @@ use crate::request::RequestContext;
 
 pub(crate) fn title_of(req: &RequestContext, group: &Group, entry: &AgendaEntry<'_>) -> String {
     match &entry.subject {
-        Subject::Topic(title) => req.words.foreign(title),
+        Subject::Topic(title) => {
+            let amended = entry
+                .room
+                .as_ref()
+                .and_then(|item| item.result.title.as_ref());
+            req.words.foreign(amended.unwrap_or(title))
+        }
         Subject::Proposal(proposal) => req.proposal_title(group, proposal),
     }
 }
@@ -131,4 +139,121 @@ pub(crate) fn effect_of_amendment(
         None => "amendment-not-applied",
     };
     Some(req.t(key))
+}
+
+/// Says who meets, where they vote, and whether the meeting has other sittings.
+pub(super) fn procedure(req: &RequestContext, meeting: &Meeting) -> Vec<String> {
+    let words = &req.words;
+    let dated = |key: &str, at: u64| say!(words, key, at = words.full_moment(at));
+    let lines = [
+        meeting.office().map(|role| {
+            say!(
+                words,
+                "room-office-meets",
+                office = words.preset_label(role)
+            )
+        }),
+        meeting.is_in_room().then(|| req.t("room-votes-here")),
+        meeting
+            .adjourned_from()
+            .map(|at| dated("meeting-adjourned-from", at)),
+        meeting
+            .adjourned_to()
+            .map(|at| dated("meeting-adjourned-to", at)),
+    ];
+    lines.into_iter().flatten().collect()
+}
+
+/// Returns all that a question for the room would do. `question` is the item's own, or its amended version.
+pub(super) fn of_question(
+    req: &RequestContext,
+    group: &Group,
+    item: &RoomItem,
+    question: &Question,
+) -> Vec<String> {
+    let text = match &question.text {
+        Text::Stored(text) | Text::Carried(text) | Text::Linked { uri: text, .. } => {
+            Some(text.as_str())
+        }
+        Text::None => None,
+    };
+    let mut all = lines(req, group, text, question.actions());
+    all.extend(room::describe_matter(&req.words, &question.matter));
+    if !item.candidates.is_empty() {
+        let names = item
+            .candidates
+            .iter()
+            .map(|member| listed_name(req.services(), group, *member));
+        all.push(say!(
+            req.words,
+            "room-candidates",
+            names = req.words.list(names)
+        ));
+    }
+    all
+}
+
+/// Says how many are in the room, whom they represent, and which total the quorum counts.
+pub(super) fn of_roll(
+    req: &RequestContext,
+    group: &Group,
+    meeting: &Meeting,
+    roll: &Roll,
+) -> Vec<String> {
+    let words = &req.words;
+    let mut lines = vec![say!(
+        words,
+        meeting
+            .office()
+            .map_or("room-quorum-list", |_| "room-quorum-office"),
+        present = roll.present,
+        proxies = roll.proxies.len(),
+        quorum = roll.quorum,
+        voters = roll.voters
+    )];
+    if !roll.proxies.is_empty() {
+        let names = Vec::from_iter(
+            roll.proxies
+                .iter()
+                .map(|proxy| of_proxy(req, group, *proxy)),
+        );
+        lines.push(say!(words, "room-proxy-list", names = names.join(", ")));
+    }
+    let most = Roll::max_proxies(group);
+    for (holder, count) in roll.proxies_by_holder() {
+        if count > most {
+            let name = listed_name(req.services(), group, holder);
+            lines.push(say!(
+                words,
+                "room-warn-proxies",
+                name = name,
+                count = count,
+                most = most
+            ));
+        }
+    }
+    lines
+}
+
+pub(super) fn of_proxy(req: &RequestContext, group: &Group, proxy: room::Proxy) -> String {
+    let name = |member| listed_name(req.services(), group, member);
+    say!(
+        req.words,
+        "room-proxy",
+        holder = name(proxy.holder),
+        member = name(proxy.member)
+    )
+}
+
+/// Gives both totals, if some members can't vote on the site because they haven't signed in.
+pub(super) fn totals(req: &RequestContext, group: &Group) -> Option<String> {
+    let counts = MemberList::of(req.services(), group).counts();
+    (counts.members > counts.signed_in).then(|| {
+        say!(
+            req.words,
+            "attendance-totals",
+            members = counts.members,
+            voters = counts.signed_in_voters
+        )
+    })
 }

@@ -6,7 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use folkmoot_services::deciding::choices::{self, Choices};
-use folkmoot_services::meetings::hold_for_meeting;
+use folkmoot_services::meetings::{Meeting, ToSign, hold_for_meeting, room};
 use folkmoot_services::preflight::{self, Checked, Mode, Relayer};
 use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_services::remote::require_content;
@@ -17,7 +17,7 @@ use super::request::{SigningKind, SigningRequest};
 use super::{deciders, demo_key};
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Reply, RequestContext, Submission};
+use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::site::token::random_token;
 use crate::ui::waiting_notice;
 
@@ -92,6 +92,11 @@ pub(crate) async fn order(
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
     let act: GroupMsg = act.into();
+    if let Ok(id) = req.form_value(paths::MEETING).parse()
+        && Meeting::read(req.services(), group, id).await?.is_in_room()
+    {
+        return Box::pin(leave_to_room(req, group, wallet, id, act)).await;
+    }
     if act.proposal().is_some() && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
     }
@@ -118,6 +123,27 @@ pub(crate) async fn order(
     };
     let message = form.payment_format.unwrap_or(form.message);
     store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
+}
+
+/// Puts a proposal on the agenda of a meeting that votes in the room. That needs no signature.
+async fn leave_to_room(
+    req: &RequestContext,
+    group: &Group,
+    wallet: &Wallet,
+    meeting: i64,
+    act: GroupMsg,
+) -> Reply {
+    let cx = req.services();
+    let spec = act
+        .proposal()
+        .ok_or_else(|| Refusal::conflict("motion-needs-vote"))?;
+    let question = room::Question::from(spec.clone());
+    // The room shouldn't vote on something that the contract would refuse afterwards.
+    if !question.actions().is_empty() && waiting_notice(req, group).is_none() {
+        preflight::check(cx, &req.relayer(), group, wallet, act, Mode::DryRun).await?;
+    }
+    room::add_question(cx, group, meeting, question).await?;
+    Ok(Answer::redirect(paths::meeting(group.address(), meeting)))
 }
 
 /// Sends a proposal to the office that can decide it, unless the proposer has chosen otherwise.
@@ -150,14 +176,15 @@ pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
     store_and_redirect(req, kind, None, wallet, text_message(text), 1).await
 }
 
-/// Prepares the signing of a meeting's minutes. The member is shown `text`, and signs `message`, which has its hash.
-pub(crate) async fn minutes(
-    req: &RequestContext,
-    group: &Group,
-    meeting: i64,
-    text: String,
-    message: String,
-) -> Reply {
+/// Prepares the signing of a meeting's minutes. The member is shown their text, and signs a message with its hash.
+pub(crate) async fn minutes(req: &RequestContext, meeting: i64, request: ToSign<'_>) -> Reply {
+    let ToSign {
+        member,
+        text,
+        notes_start,
+        message,
+    } = request;
+    let group = member.home;
     let (own, wallet) = (
         req.member_of(group)?,
         req.wallet.as_ref().ok_or_else(Refusal::members_only)?,
@@ -167,6 +194,7 @@ pub(crate) async fn minutes(
         meeting,
         seat,
         text,
+        notes_start,
     };
     store_and_redirect(
         req,

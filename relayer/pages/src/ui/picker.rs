@@ -3,7 +3,9 @@
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, visible};
+use folkmoot_services::meetings::listed_name;
 use folkmoot_services::member_names;
+use folkmoot_services::register::members::{Entry, MemberList};
 use folkmoot_words::say;
 
 use super::components::{MemberOption, MemberSearch};
@@ -21,47 +23,104 @@ const MAX_COMPARED: usize = 500;
 const SEARCHED_FIELD: &str = "find-in";
 const SEARCHED_TEXT: &str = "find";
 
-/// The members among whom a field chooses.
-struct Choices<'a, F> {
-    req: &'a RequestContext,
-    group: &'a Group,
-    may_be: F,
+#[derive(Clone, Copy)]
+struct Person<'a> {
+    /// For a member without a seat, the number on the member list.
+    seat: SeatId,
+    name: &'a str,
 }
 
-impl<'a, F: Fn(&SeatView) -> bool> Choices<'a, F> {
-    fn allows(&self, seat: &SeatView) -> bool {
-        seat.left_at.is_none() && (self.may_be)(seat)
-    }
+/// Where a field finds its members, with the test of those whom it allows.
+enum Source<'a> {
+    Seats(&'a dyn Fn(&SeatView) -> bool),
+    List(&'a MemberList<'a>, &'a dyn Fn(SeatId) -> bool),
+}
 
+fn from_seat<'a>(seat: &'a SeatView, may_be: &dyn Fn(&SeatView) -> bool) -> Option<Person<'a>> {
+    (seat.left_at.is_none() && may_be(seat)).then_some(Person {
+        seat: seat.seat,
+        name: &seat.name,
+    })
+}
+
+fn from_entry<'a>(entry: &Entry<'a>, may_be: &dyn Fn(SeatId) -> bool) -> Option<Person<'a>> {
+    (entry.is_member() && may_be(entry.account)).then_some(Person {
+        seat: entry.account,
+        name: entry.name,
+    })
+}
+
+/// The members among whom a field chooses.
+struct Choices<'a> {
+    req: &'a RequestContext,
+    group: &'a Group,
+    source: Source<'a>,
+}
+
+impl<'a> Choices<'a> {
     /// Returns `None` if the group has too many members to list.
-    fn listed(&self) -> Option<Vec<&'a SeatView>> {
-        let held = Vec::from_iter(self.group.state.seats.held().take(MAX_LISTED + 1));
-        (held.len() <= MAX_LISTED)
-            .then(|| held.into_iter().filter(|seat| self.allows(seat)).collect())
+    fn listed(&self) -> Option<Vec<Person<'a>>> {
+        let seats = &self.group.state.seats;
+        match self.source {
+            Source::Seats(may_be) => (seats.held_count() <= MAX_LISTED).then(|| {
+                seats
+                    .held()
+                    .filter_map(|seat| from_seat(seat, may_be))
+                    .collect()
+            }),
+            Source::List(list, may_be) => (list.counts().members <= MAX_LISTED).then(|| {
+                let mut all = Vec::from_iter(
+                    list.members()
+                        .filter_map(|entry| from_entry(&entry, may_be)),
+                );
+                all.sort_by_cached_key(|person| person.name.to_lowercase());
+                all
+            }),
+        }
     }
 
-    fn by_number(&self, number: &str) -> Option<&'a SeatView> {
-        let seat = self.group.state.seats.get(number.parse().ok()?);
-        seat.filter(|seat| self.allows(seat))
+    fn by_number(&self, number: &str) -> Option<Person<'a>> {
+        let number = number.parse().ok()?;
+        match self.source {
+            Source::Seats(may_be) => from_seat(self.group.state.seats.get(number)?, may_be),
+            Source::List(list, may_be) => from_entry(&list.get(number)?, may_be),
+        }
     }
 
     /// Finds a member by number, or members by parts of their names. The shortest names are closest, and come first.
-    fn matching(&self, typed: &str) -> Vec<&'a SeatView> {
+    fn matching(&self, typed: &str) -> Vec<Person<'a>> {
         let query = Query::new(typed);
         if query.is_empty() || typed.parse::<SeatId>().is_ok() {
             return Vec::from_iter(self.by_number(typed));
         }
-        let found = member_names::search(self.group, &query).filter(|seat| self.allows(seat));
-        let mut found = Vec::from_iter(found.take(MAX_COMPARED));
-        found.sort_by_key(|seat| (seat.name.len(), &seat.name));
+        let mut found: Vec<_> = match self.source {
+            Source::Seats(may_be) => member_names::search(self.group, &query)
+                .filter_map(|seat| from_seat(seat, may_be))
+                .take(MAX_COMPARED)
+                .collect(),
+            Source::List(list, may_be) => list
+                .search(&query)
+                .into_iter()
+                .filter_map(|entry| from_entry(&entry, may_be))
+                .take(MAX_COMPARED)
+                .collect(),
+        };
+        found.sort_by_key(|person| (person.name.len(), person.name));
         found
     }
 
-    fn option(&self, field: String, seat: &SeatView, is_checked: bool) -> MemberOption {
+    fn label(&self, person: &Person<'_>) -> String {
+        match self.source {
+            Source::Seats(_) => self.req.member_name(self.group, person.seat),
+            Source::List(..) => listed_name(self.req.services(), self.group, person.seat),
+        }
+    }
+
+    fn option(&self, field: String, person: &Person<'_>, is_checked: bool) -> MemberOption {
         MemberOption {
             field,
-            value: seat.seat.to_string(),
-            label: self.req.member_name(self.group, seat.seat),
+            value: person.seat.to_string(),
+            label: self.label(person),
             is_checked,
         }
     }
@@ -94,14 +153,30 @@ impl Form<'_> {
         may_be: impl Fn(&SeatView) -> bool,
     ) -> Option<SeatId> {
         let req = self.req;
-        let choices = Choices { req, group, may_be };
+        let source = Source::Seats(&may_be);
+        self.pick_one(name, &Choices { req, group, source })
+    }
+
+    /// Like [`Form::seat_in`], among everybody on the member list. Only the group's own members may see it.
+    pub(crate) fn listed_member(
+        &mut self,
+        name: &'static str,
+        group: &Group,
+        may_be: impl Fn(SeatId) -> bool,
+    ) -> Option<SeatId> {
+        let req = self.req;
+        let list = MemberList::of(req.services(), group);
+        let source = Source::List(&list, &may_be);
+        self.pick_one(name, &Choices { req, group, source })
+    }
+
+    fn pick_one(&mut self, name: &'static str, choices: &Choices<'_>) -> Option<SeatId> {
         let Some(listed) = choices.listed() else {
-            return self.search_for_one(name, &choices);
+            return self.search_for_one(name, choices);
         };
-        let options = listed.into_iter().map(|seat| {
-            let label = req.member_name(group, seat.seat);
-            (seat.seat, seat.seat.to_string(), label)
-        });
+        let options = listed
+            .iter()
+            .map(|person| (person.seat, person.seat.to_string(), choices.label(person)));
         let seat = self.choice(name, options);
         self.lay_out(Layout::People);
         seat
@@ -115,12 +190,41 @@ impl Form<'_> {
         may_be: impl Fn(&SeatView) -> bool,
     ) -> Vec<SeatId> {
         let req = self.req;
-        let choices = Choices { req, group, may_be };
+        let source = Source::Seats(&may_be);
+        self.pick_several(name, &Choices { req, group, source })
+    }
+
+    /// Like [`Form::listed_member`], for any number of members.
+    pub(crate) fn listed_members(
+        &mut self,
+        name: &'static str,
+        group: &Group,
+        may_be: impl Fn(SeatId) -> bool,
+    ) -> Vec<SeatId> {
+        let req = self.req;
+        let list = MemberList::of(req.services(), group);
+        let source = Source::List(&list, &may_be);
+        self.pick_several(name, &Choices { req, group, source })
+    }
+
+    fn pick_several(&mut self, name: &'static str, choices: &Choices<'_>) -> Vec<SeatId> {
         let Some(listed) = choices.listed() else {
-            return self.search_for_several(name, &choices);
+            return self.search_for_several(name, choices);
         };
-        let all = Vec::from_iter(listed.into_iter().map(|seat| seat.seat));
-        self.seats(name, group, &all, &[])
+        if listed.is_empty() {
+            return Vec::new();
+        }
+        let options = listed.iter().map(|person| {
+            (
+                person.seat,
+                person.seat.to_string(),
+                choices.label(person),
+                false,
+            )
+        });
+        let chosen = self.checkboxes(name, options);
+        self.lay_out(Layout::People);
+        chosen
     }
 
     /// Like [`Form::any_seats`], among a few members.
@@ -156,18 +260,14 @@ impl Form<'_> {
     }
 
     /// The typed text chooses a member if it matches only one. Otherwise the radio buttons `{name}-match` do.
-    fn search_for_one(
-        &mut self,
-        name: &'static str,
-        choices: &Choices<'_, impl Fn(&SeatView) -> bool>,
-    ) -> Option<SeatId> {
+    fn search_for_one(&mut self, name: &'static str, choices: &Choices<'_>) -> Option<SeatId> {
         let req = self.req;
         let typed = self.sought(name);
         let radios = format!("{name}-match");
         let query = Query::new(&typed);
         // A button that stayed checked while the visitor typed another name doesn't count.
         let found = match choices.by_number(self.raw(&radios)) {
-            Some(picked) if !query.is_empty() && query.matches(&[&picked.name]) => vec![picked],
+            Some(picked) if !query.is_empty() && query.matches(&[picked.name]) => vec![picked],
             _ => choices.matching(&typed),
         };
         let chosen = match found[..] {
@@ -179,7 +279,7 @@ impl Form<'_> {
         let search = MemberSearch {
             // A number from a link or from saved settings is shown as a name.
             text: (chosen.as_ref())
-                .map_or_else(|_| typed.clone(), |seat| visible(&seat.name, false)),
+                .map_or_else(|_| typed.clone(), |seat| visible(seat.name, false)),
             options: Vec::from_iter(
                 shown.map(|seat| choices.option(radios.clone(), seat, chosen.is_ok())),
             ),
@@ -196,11 +296,7 @@ impl Form<'_> {
     }
 
     /// Lists the chosen members, followed by the other matches.
-    fn search_for_several(
-        &mut self,
-        name: &'static str,
-        choices: &Choices<'_, impl Fn(&SeatView) -> bool>,
-    ) -> Vec<SeatId> {
+    fn search_for_several(&mut self, name: &'static str, choices: &Choices<'_>) -> Vec<SeatId> {
         let prefix = format!("{name}-");
         let checked = self.values().iter().filter(|(_, value)| !value.is_empty());
         let numbers = checked.filter_map(|(field, _)| field.strip_prefix(&prefix));
@@ -211,7 +307,7 @@ impl Form<'_> {
         );
         chosen.sort_by_key(|seat| seat.seat);
         chosen.dedup_by_key(|seat| seat.seat);
-        let is_chosen = |seat: &SeatView| chosen.iter().any(|other| other.seat == seat.seat);
+        let is_chosen = |seat: &Person<'_>| chosen.iter().any(|other| other.seat == seat.seat);
         let typed = self.sought(name);
         let found = choices.matching(&typed);
         let others = found

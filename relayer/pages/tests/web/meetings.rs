@@ -11,7 +11,7 @@ use super::{Browser, Choice, Club, DAY, ProposalId, QueryMsg, between};
 
 const HOUR: u64 = 3_600;
 
-fn time(at: u64) -> String {
+pub(super) fn time(at: u64) -> String {
     jiff::Timestamp::from_second(at.cast_signed())
         .unwrap()
         .to_string()
@@ -213,7 +213,8 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
     eve.open(&club.at(&page))
         .await
         .shows(200, "Amended on the suggestion of Fay");
-    let key = between(&eve.html, "id=\"form-item-notes", "\"").to_owned();
+    // Earlier releases had a form for each item.
+    let key = between(&eve.html, "data-item=\"", "\"").to_owned();
     eve.send(
         &format!("item-notes{key}"),
         &[("item-notes", "The roof leaks.")],

@@ -30,6 +30,13 @@ const KINDS: [ActionKind; 6] = [
 
 pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> {
     let charter = &draft.rules.charter;
+    let option = (
+        (),
+        "yes".to_owned(),
+        form.req.t("election-ballots-room"),
+        draft.rules.elects_in_room(),
+    );
+    let in_room = !form.checkboxes("room-elections", [option]).is_empty();
     let ways = [
         (Delegating::Nowhere, "never"),
         (Delegating::InVotes, "votes"),
@@ -42,7 +49,11 @@ pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> 
         .clone()
         .unwrap_or_else(|| officers::bylaws(charter, ""));
     let bylaws = read_bylaws(form, old)?;
-    Some(vec![Edit::Delegation(delegation?), Edit::Bylaws(bylaws)])
+    Some(vec![
+        Edit::Delegation(delegation?),
+        Edit::Bylaws(bylaws),
+        Edit::ElectInRoom(in_room),
+    ])
 }
 
 /// Names the standard ballot box in a group's first bylaws. This may deploy it at the host's expense.

@@ -310,6 +310,13 @@ impl Posts<'_> {
         Ok(())
     }
 
+    /// Like [`Self::set_details`], but returns false if somebody else has changed the details from `old`.
+    pub async fn replace_details(self, id: i64, old: &str, new: &str) -> Result<bool, Error> {
+        let update = sqlx::query("UPDATE posts SET details = $3 WHERE id = $1 AND details = $2");
+        let update = update.bind(id).bind(old).bind(new);
+        Ok(update.execute(self.0.writer()).await?.rows_affected() == 1)
+    }
+
     /// Erases a post's text, and with it any file or poll answers. The row remains, so that nobody can speak twice in a
     /// round.
     pub async fn erase(self, id: i64) -> Result<(), Error> {

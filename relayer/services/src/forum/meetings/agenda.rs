@@ -6,6 +6,7 @@ use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+use super::room::types::RoomItem;
 use crate::base::error::Error;
 use crate::forum::discussion::text::{self, malformed};
 
@@ -49,7 +50,11 @@ impl Item {
             }
         };
         let notes = self.notes.clone();
-        Some(AgendaEntry { subject, notes })
+        Some(AgendaEntry {
+            subject,
+            notes,
+            room: None,
+        })
     }
 }
 
@@ -59,11 +64,13 @@ pub struct AgendaEntry<'g> {
     pub subject: Subject<'g>,
     /// May be empty.
     pub notes: String,
+    /// The question that has this topic's title, if the room votes on it.
+    pub room: Option<RoomItem>,
 }
 
 #[derive(Clone)]
 pub enum Subject<'g> {
-    /// Something to report or discuss, without a vote.
+    /// Something that has no vote on the site.
     Topic(String),
     Proposal(&'g Proposal),
 }
@@ -73,6 +80,7 @@ impl<'g> AgendaEntry<'g> {
         Self {
             subject,
             notes: String::new(),
+            room: None,
         }
     }
 
@@ -86,7 +94,7 @@ impl<'g> AgendaEntry<'g> {
     /// Returns a short name that identifies the item wherever it moves, so that an outdated form can't hit another.
     pub fn key(&self) -> String {
         match &self.subject {
-            Subject::Topic(title) => format!("t{}", hex::encode(&Sha256::digest(title)[..6])),
+            Subject::Topic(title) => topic_key(title),
             Subject::Proposal(proposal) => format!("p{}", proposal.view.proposal),
         }
     }
@@ -103,6 +111,10 @@ impl<'g> AgendaEntry<'g> {
             notes: self.notes,
         }
     }
+}
+
+pub(super) fn topic_key(title: &str) -> String {
+    format!("t{}", hex::encode(&Sha256::digest(title)[..6]))
 }
 
 pub(super) fn checked_topic(title: &str) -> Result<String, Error> {

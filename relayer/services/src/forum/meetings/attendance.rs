@@ -10,6 +10,7 @@ use folkmoot_words::say;
 use super::editing::require_editor;
 use super::meeting::Meeting;
 use super::record::{Entry, MeetingRecord};
+use super::roll::delegations;
 use super::routes::AttendanceChange;
 use super::signers::known_names;
 use crate::base::context::Context;
@@ -17,6 +18,7 @@ use crate::base::error::Error;
 use crate::base::membership::{Membership, has_partners};
 use crate::base::permissions::Operation;
 use crate::base::posts::post::Author;
+use crate::base::register::members::MemberList;
 use crate::forum::discussion::attendee;
 use crate::forum::discussion::text::malformed;
 
@@ -90,11 +92,12 @@ pub fn arriving(
 /// Records that the caller is present.
 pub async fn check_in(cx: Context<'_>, group: &Group, id: i64) -> Result<(), Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
-    if record
-        .present
-        .contains(&arriving(cx, group, &meeting, &record)?)
-    {
+    let caller = arriving(cx, group, &meeting, &record)?;
+    if record.present.contains(&caller) {
         return Ok(());
+    }
+    if caller.is_direct() && record.sheet.absent.contains(&caller.seat) {
+        return mark_own(cx, group, &record, &[caller.seat], &[]).await;
     }
     let text = say!(cx.words, "meeting-attendance");
     let entry = Entry::Arrival(record.attendance_changes);
@@ -131,7 +134,13 @@ pub async fn take_attendance(
             "`home` must be your own group, or the group of somebody who has taken part",
         ));
     }
+    let list = MemberList::of(cx, group);
+    // Other groups' members may not see who is on the list without a seat.
+    let uses_list = home.is_empty() && !meeting.is_shared && !has_partners(group);
     let was_member = |seat: &&SeatId| match roll {
+        Some(_) if uses_list => list
+            .get(**seat)
+            .is_some_and(|entry| entry.is_member() || entry.was_member_at(meeting.at)),
         Some(roll) => roll.state.seats.get(**seat).is_some_and(|seat| {
             !seat.holder.is_group() && seat.left_at.is_none_or(|left| left > meeting.at)
         }),
@@ -145,6 +154,9 @@ pub async fn take_attendance(
     if present.is_empty() && absent.is_empty() {
         return Ok(());
     }
+    if home.is_empty() {
+        return mark_own(cx, group, &record, &present, &absent).await;
+    }
     let entry = Entry::Attendance {
         present,
         absent,
@@ -155,15 +167,44 @@ pub async fn take_attendance(
     record.save(cx, group, text, &entry).await
 }
 
-/// Whether those present could meet the quorum of every motion. `None` if no motion has a quorum that counts people.
+/// Marks the group's own members, by any number that they have had.
+async fn mark_own(
+    cx: Context<'_>,
+    group: &Group,
+    record: &MeetingRecord,
+    present: &[SeatId],
+    absent: &[SeatId],
+) -> Result<(), Error> {
+    let list = MemberList::of(cx, group);
+    let present = BTreeSet::from_iter(present.iter().map(|member| list.account(*member)));
+    let absent = BTreeSet::from_iter(absent.iter().map(|member| list.account(*member)));
+    let own = record.present.iter().filter(|person| person.is_direct());
+    let mut gone = Vec::from_iter(own.map(|person| person.seat).chain(present.iter().copied()));
+    gone.retain(|member| absent.contains(&list.account(*member)));
+    let saved = record.change_sheet(cx, group, |sheet| {
+        sheet.present.extend(&present);
+        sheet.absent.retain(|member| !present.contains(member));
+        sheet.absent.extend(&gone);
+    });
+    saved.await
+}
+
+/// Whether those present, with the votes that are delegated to them, could meet the quorum of every motion.
+/// `None` if no motion has a quorum that counts people.
 pub fn has_quorum(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Option<bool> {
+    let own = record.present.iter().filter(|person| person.is_direct());
+    let mut represented = BTreeSet::from_iter(own.map(|person| person.seat));
+    let mut proxies = delegations(group, meeting);
+    proxies.retain(|proxy| represented.contains(&proxy.holder));
+    represented.extend(proxies.iter().map(|proxy| proxy.member));
     let is_met = |motion: &Proposal| {
         let view = &motion.view;
         let voters = u64::from(view.electorate.seats);
         let counts_people = view.electorate.weight == voters && view.status != Status::Withdrawn;
         let quorum = quorum_of(&view.rule).filter(|_| counts_people)?;
-        let present = (record.present.iter())
-            .filter(|person| person.is_direct() && motion.electorate.contains(person.seat));
+        let present = represented
+            .iter()
+            .filter(|seat| motion.electorate.contains(**seat));
         Some(present.count() as u64 >= (voters * quorum.numerator()).div_ceil(quorum.denominator()))
     };
     meeting.motions(group).into_iter().filter_map(is_met).min()

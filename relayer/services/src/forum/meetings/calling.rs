@@ -28,6 +28,20 @@ pub fn may_call(cx: Context<'_>, group: &Group) -> bool {
     roles.is_empty() || own.is_ok_and(|own| callers.contains(&own.seat))
 }
 
+/// Returns the caller's roles that have several places. Their holders can meet without the members' notice period.
+pub fn own_boards<'g>(cx: Context<'_>, group: &'g Group) -> Vec<&'g str> {
+    let Ok(own) = cx.member_of(group) else {
+        return Vec::new();
+    };
+    let roles = group.state.about.roles.iter().map(|view| &view.role);
+    roles
+        .filter(|role| {
+            role.places > 1 && group.holders_of(&role.name, cx.now()).contains(&own.seat)
+        })
+        .map(|role| role.name.as_str())
+        .collect()
+}
+
 /// Returns the earliest start of a meeting that is called now, in Unix seconds.
 pub fn earliest_start(cx: Context<'_>, group: &Group) -> u64 {
     rule_of(group).map_or(cx.now(), |rule| Seconds(rule.notice).after(cx.now()))

@@ -3,11 +3,14 @@
 use std::collections::HashSet;
 
 use folkmoot_journal::Group;
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, Seconds};
 
 use super::agenda::{AgendaEntry, Subject, check_count, checked_topic};
 use super::meeting::Meeting;
-use super::record::{Entry, MeetingRecord, Office};
+use super::record::{Entry, MeetingRecord, Office, RoomMinutes};
+use super::roll::Roll;
+use super::room::counting::decide;
+use super::room::types::Decision;
 use super::routes::{NewAgendaItem, NewMinutes};
 use super::signers::{attendee_names, checked_name};
 use crate::base::context::Context;
@@ -19,6 +22,8 @@ use crate::forum::discussion::{Posts, attendee};
 
 /// The longest notes, in bytes.
 pub const MAX_NOTES: usize = 16_000;
+/// How long after a meeting in the room any voter can write its minutes, so that its officers can't bury the results.
+const OFFICERS_TIME: Seconds = Seconds::days(14);
 
 /// The facts from which minutes are written.
 pub struct MinutesContent<'a> {
@@ -30,6 +35,9 @@ pub struct MinutesContent<'a> {
     pub chair: String,
     pub secretary: String,
     pub notes: Option<&'a str>,
+    /// Only for a meeting that votes in the room.
+    pub roll: Option<Roll>,
+    pub decisions: &'a [Decision],
 }
 
 /// Refuses a caller who can't change the meeting now. The group's chair and secretary can, as can the meeting's own.
@@ -49,7 +57,12 @@ pub fn require_editor(
                 .holders_of(office.as_str(), cx.now())
                 .contains(&caller.seat)
     };
+    let is_overdue = meeting.is_in_room()
+        && cx.member_of(group).is_ok_and(|own| own.standing.is_core())
+        && meeting.invites_caller(cx, group)
+        && cx.has_reached(OFFICERS_TIME.after(meeting.ends_at().max(meeting.announced_at)));
     let is_editor = meeting.organiser == caller
+        || is_overdue
         || record.message(group, &caller).is_some()
         || holds(Office::Chair)
         || holds(Office::Secretary);
@@ -85,8 +98,6 @@ pub enum ItemEdit {
     MoveDown,
     /// A motion stays on the agenda until it is withdrawn.
     Remove,
-    /// Replaces the notes, which may be empty.
-    Notes(String),
 }
 
 /// Lets an editor change the agenda. Minutes that were drawn up earlier keep their text.
@@ -98,8 +109,24 @@ async fn edit_agenda<'g>(
 ) -> Result<(), Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     require_editor(cx, group, &meeting, &record)?;
-    let edited = edit(record.agenda(group, &meeting))?;
+    let before = record.agenda(group, &meeting);
+    let edited = edit(before.clone())?;
     check_count(edited.len())?;
+    let mut rewritten = Vec::new();
+    for entry in &edited {
+        let key = entry.key();
+        let is_kept = before
+            .iter()
+            .any(|old| old.notes == entry.notes && old.key() == key);
+        if !is_kept && record.sheet.notes.contains_key(&key) {
+            rewritten.push((key, entry.notes.clone()));
+        }
+    }
+    if !rewritten.is_empty() {
+        record
+            .change_sheet(cx, group, |sheet| sheet.notes.extend(rewritten.clone()))
+            .await?;
+    }
     let mut seen = HashSet::new();
     let distinct = edited.into_iter().filter(|entry| seen.insert(entry.key()));
     let items = distinct.map(AgendaEntry::stored).collect();
@@ -113,7 +140,7 @@ fn proposal_entry(group: &Group, number: ProposalId) -> Result<AgendaEntry<'_>, 
     Ok(AgendaEntry::new(Subject::Proposal(proposal)))
 }
 
-fn checked_notes(notes: &str) -> Result<String, Error> {
+pub(super) fn checked_notes(notes: &str) -> Result<String, Error> {
     match notes {
         "" => Ok(String::new()),
         notes => text::lines("the text of the notes", notes, MAX_NOTES),
@@ -193,7 +220,6 @@ pub async fn edit_item(
             ItemEdit::Remove => {
                 agenda.remove(place);
             }
-            ItemEdit::Notes(notes) => agenda[place].notes = checked_notes(&notes)?,
         }
         Ok(agenda)
     })
@@ -223,16 +249,23 @@ pub async fn draw_up_minutes(
             "the chair and the secretary must be different members",
         ));
     }
-    let notes = match minutes.notes.as_deref() {
+    let drafted = Some(record.closing_notes()).filter(|_| meeting.is_in_room());
+    let notes = match minutes.notes.as_deref().or(drafted) {
         None | Some("") => None,
         Some(notes) => Some(text::lines("the text of the notes", notes, MAX_NOTES)?),
     };
     let chair_name = checked_name(cx, group, &record, &chair).await?;
     let secretary_name = checked_name(cx, group, &record, &secretary).await?;
     let present = attendee_names(cx, group, &meeting, &record, usize::MAX).await?;
+    let agenda = record.agenda(group, &meeting);
+    let roll = Roll::of(cx, group, &meeting, &record);
+    let questions = agenda.iter().filter_map(|entry| entry.room.as_ref());
+    let decisions = Vec::from_iter(questions.map(|item| decide(group, &meeting, &roll, item)));
     let text = write(&MinutesContent {
+        roll: meeting.is_in_room().then_some(roll),
+        decisions: &decisions,
         meeting: &meeting,
-        agenda: record.agenda(group, &meeting),
+        agenda,
         present,
         chair: chair_name,
         secretary: secretary_name,
@@ -246,8 +279,18 @@ pub async fn draw_up_minutes(
         chair_home: chair.home,
         secretary_home: secretary.home,
         notes: notes.unwrap_or_default(),
+        room: meeting.is_in_room().then(|| RoomMinutes {
+            decisions,
+            digest: record.digest(group, &meeting),
+        }),
     };
-    record.save(cx, group, text, &entry).await
+    record.save(cx, group, text, &entry).await?;
+    if record.sheet.closing_notes.is_some() {
+        record
+            .change_sheet(cx, group, |sheet| sheet.closing_notes = None)
+            .await?;
+    }
+    Ok(())
 }
 
 /// Erases one entry, or a meeting with all its entries. Refuses once the minutes are final.
@@ -259,6 +302,12 @@ pub(crate) async fn erase(cx: Context<'_>, post: &Post) -> Result<(), Error> {
         let record = MeetingRecord::load(cx, group, meeting).await?;
         if record.is_final(group) {
             return Err(Error::conflict("minutes-are-final"));
+        }
+        // These hold other members' entries too, or are withdrawn on the meeting's page.
+        let is_shared = record.sheet_post == Some(post.id)
+            || record.questions.iter().any(|stored| stored.post == post.id);
+        if is_shared || (post.id == meeting && record.has_results()) {
+            return Err(Error::conflict("meeting-record-kept"));
         }
         let meeting = Meeting::of(group, post.clone());
         if meeting.is_some_and(|meeting| !meeting.named_by(group).is_empty()) {

@@ -13,7 +13,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Author, Post};
-use crate::forum::discussion::{SHARED_MEETINGS, participant, read_post, read_thread};
+use crate::forum::discussion::{Posts, SHARED_MEETINGS, participant, read_post, read_thread};
 
 /// The thread that holds a group's meetings.
 pub(super) const MEETINGS: &str = "meetings";
@@ -54,6 +54,17 @@ pub(super) struct Plan {
     /// Set only for a meeting that was called on another site. Otherwise the agenda has a post of its own.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub agenda: Vec<Item>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_room: bool,
+    /// The role whose holders meet, unless all members do.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub office: Option<String>,
+    /// The start and the key of the sitting that this one continues. Unlike its ID, they survive an archive's import.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub adjourned_from: Option<(u64, u64)>,
+    /// The start that was set for the next sitting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub adjourned_to: Option<u64>,
 }
 
 impl Plan {
@@ -160,6 +171,39 @@ impl Meeting {
         self.plan.is_entered_afterwards
     }
 
+    /// Whether its votes are taken in the room, and not on the site.
+    pub const fn is_in_room(&self) -> bool {
+        self.plan.is_in_room
+    }
+
+    /// Returns the role whose holders meet, such as the board, unless all members do.
+    pub fn office(&self) -> Option<&str> {
+        self.plan.office.as_deref()
+    }
+
+    /// False for an office's meeting, unless the caller holds that office.
+    pub fn invites_caller(&self, cx: Context<'_>, group: &Group) -> bool {
+        self.office().is_none_or(|role| {
+            let own = cx.member_of(group);
+            own.is_ok_and(|own| group.holders_of(role, cx.now()).contains(&own.seat))
+        })
+    }
+
+    /// Returns the start of the previous sitting, in Unix seconds.
+    pub fn adjourned_from(&self) -> Option<u64> {
+        self.plan.adjourned_from.map(|(at, _)| at)
+    }
+
+    /// Returns the start that was set for the next sitting, in Unix seconds.
+    pub const fn adjourned_to(&self) -> Option<u64> {
+        self.plan.adjourned_to
+    }
+
+    pub(super) fn continues(&self, earlier: &Self) -> bool {
+        let key = self.plan.adjourned_from.map(|(_, key)| key);
+        key == Some(earlier.plan.key) && self.title == earlier.title
+    }
+
     pub const fn minutes(&self) -> u32 {
         self.plan.minutes
     }
@@ -206,6 +250,10 @@ impl Meeting {
 
     /// Returns the motions that name this meeting and its organiser, whatever their times.
     pub(super) fn named_by<'g>(&self, group: &'g Group) -> Vec<(&'g Proposal, &'g Motion)> {
+        // Any proposer can name any meeting, and must not hold up the minutes of a room that way.
+        if self.is_in_room() {
+            return Vec::new();
+        }
         let motions = group.motions_for(self.plan.key);
         let motions = motions.filter_map(|proposal| Some((proposal, proposal.motion()?)));
         let is_own = |motion: &Motion| self.organiser == Author::direct(motion.meeting.organiser);
@@ -247,7 +295,9 @@ impl Meeting {
         let organiser = group.state.seats.get(self.organiser.seat);
         let has_organiser =
             self.organiser.is_direct() && organiser.is_some_and(|seat| seat.left_at.is_none());
-        let code = if self.is_cancelled
+        let code = if self.is_in_room() {
+            "meeting-in-room"
+        } else if self.is_cancelled
             || self.is_entered_afterwards()
             || self.spec().opens_at <= cx.now()
         {
@@ -271,13 +321,24 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error>
     if participant(cx, group, Operation::ReadDiscussion).is_ok() {
         posts.extend(read_thread(cx, group, MEETINGS).await?);
     }
+    Ok(in_order(group, posts))
+}
+
+/// Like [`list`], without checking who is asking.
+pub async fn all(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error> {
+    let mut posts = Posts(cx.db).thread(group, SHARED_MEETINGS).await?;
+    posts.extend(Posts(cx.db).thread(group, MEETINGS).await?);
+    Ok(in_order(group, posts))
+}
+
+fn in_order(group: &Group, posts: Vec<Post>) -> Vec<Meeting> {
     let mut meetings = Vec::from_iter(
         posts
             .into_iter()
             .filter_map(|post| Meeting::of(group, post)),
     );
     meetings.sort_by_key(|meeting| meeting.at);
-    Ok(meetings)
+    meetings
 }
 
 /// A run-off opens only when its election is executed, which can follow a review or a waiting period.

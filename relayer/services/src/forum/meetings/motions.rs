@@ -7,13 +7,17 @@ use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
 use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::reader::is_earlier_contract;
+use folkmoot_protocol::reader::is_contract_before;
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
 use super::meeting::{Meeting, list};
+use super::record::MeetingRecord;
+use super::room::questions::require_open;
+use super::room::types::first_amount;
 use super::routes::NewAmendment;
+use super::scheduling::MAX_DISTANCE;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::forum::discussion::text::{self, malformed};
@@ -23,9 +27,20 @@ pub async fn open_to_motions(cx: Context<'_>, group: &Group) -> Result<Vec<Meeti
     if cx.member_of(group).is_err() {
         return Ok(Vec::new());
     }
-    let mut meetings = list(cx, group).await?;
-    meetings.retain(|meeting| meeting.require_open_to_motions(cx, group).is_ok());
-    Ok(meetings)
+    let mut open = Vec::new();
+    for meeting in list(cx, group).await? {
+        let permission = match meeting.is_in_room() && MAX_DISTANCE.after(meeting.at) >= cx.now() {
+            true => {
+                let record = MeetingRecord::load(cx, group, meeting.id).await?;
+                require_open(cx, group, &meeting, &record)
+            }
+            false => meeting.require_open_to_motions(cx, group),
+        };
+        if permission.is_ok() {
+            open.push(meeting);
+        }
+    }
+    Ok(open)
 }
 
 /// Turns a message that opens a proposal into one that holds its vote until a meeting.
@@ -91,7 +106,7 @@ pub fn amendments_to<'g>(group: &'g Group, motion: &Proposal) -> Vec<&'g Proposa
 /// Whether the proposal is a waiting motion that the members can cancel. Contracts before 0.4.2 refuse that.
 pub fn can_rescind(group: &Group, proposal: &Proposal) -> bool {
     proposal.motion().is_some()
-        && !is_earlier_contract(&group.state.about.group.contract)
+        && !is_contract_before(&group.state.about.group.contract, [0, 4, 2])
         && proposal.is_in_notice()
         && !is_recall_or_election(&proposal.content.actions)
 }
@@ -112,7 +127,7 @@ pub fn require_amendable(cx: Context<'_>, group: &Group, proposal: &Proposal) ->
 }
 
 /// Whether the motion adopts its own text as a document. A new wording would then differ from the document.
-fn adopts_own_text(proposal: &Proposal) -> bool {
+pub(super) fn adopts_own_text(proposal: &Proposal) -> bool {
     let hash = match &proposal.content.text {
         TextView::Stored { text } => Sha256::digest(text).to_vec(),
         TextView::Carried { sha256 } | TextView::Linked { sha256, .. } => sha256.to_vec(),
@@ -144,16 +159,6 @@ pub fn parts_of(actions: &[Action]) -> Vec<Action> {
 /// Returns the amount that an amendment can lower: the first that the motion pays.
 pub fn lowerable_amount(actions: &[Action]) -> Option<Coin> {
     first_amount(&mut actions.to_vec()).cloned()
-}
-
-fn first_amount(actions: &mut [Action]) -> Option<&mut Coin> {
-    actions.iter_mut().find_map(|action| match action {
-        Action::Spend { amount, .. }
-        | Action::Contribute { amount, .. }
-        | Action::Stake { amount, .. } => amount.first_mut(),
-        Action::PayShare { amount, .. } => Some(amount),
-        _ => None,
-    })
 }
 
 /// Returns the proposal that suggests an amendment. Its texts aren't sealed yet.

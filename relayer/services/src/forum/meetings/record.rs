@@ -9,13 +9,19 @@ use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use sha2::{Digest, Sha256};
 
-use super::agenda::{AgendaEntry, Item, StoredSubject, Subject};
+use super::agenda::{AgendaEntry, Item, StoredSubject, Subject, topic_key};
 use super::meeting::Meeting;
+use super::room::types::{Decision, Proxy, Question, RoomItem, RoomResult};
+use super::sheet::Sheet;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::posts::post::{Author, Kind, Post};
 use crate::forum::discussion::{Posts, add_post};
+
+/// How often a change of the sheet is repeated because somebody else was faster.
+const MAX_ATTEMPTS: usize = 20;
 
 /// The details of a post. Its JSON form is stored, and is part of a group's archive.
 #[derive(Serialize, Deserialize)]
@@ -47,8 +53,30 @@ pub(super) enum Entry {
         secretary_home: String,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         decided_motions: Option<usize>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        room: Option<RoomMinutes>,
     },
     Signature(Signature),
+    Question {
+        question: Question,
+        proposer: SeatId,
+    },
+    Sheet(Box<Sheet>),
+}
+
+/// What the minutes of a meeting in the room keep besides their text.
+#[derive(Serialize, Deserialize)]
+pub(super) struct RoomMinutes {
+    pub decisions: Vec<Decision>,
+    /// The [digest](MeetingRecord::digest) of the record from which they were written.
+    pub digest: String,
+}
+
+pub(super) struct StoredQuestion {
+    pub post: i64,
+    pub key: String,
+    question: Question,
+    proposer: SeatId,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -89,6 +117,18 @@ pub struct Minutes {
     pub written_at: u64,
     /// The number of motions and run-offs whose result is in the text. Earlier releases didn't store it.
     pub(super) decided_motions: Option<usize>,
+    pub(super) room: Option<RoomMinutes>,
+}
+
+impl Minutes {
+    /// Returns where the closing notes begin in the text, with their heading, whatever that heading says.
+    pub fn notes_start(&self) -> Option<usize> {
+        let before = self.text.trim_end().strip_suffix(self.notes.trim_end())?;
+        before
+            .trim_end()
+            .rfind("\n\n")
+            .filter(|_| !self.notes.is_empty())
+    }
 }
 
 #[derive(Default)]
@@ -105,6 +145,11 @@ pub struct MeetingRecord {
     /// The posts that a new agenda or new minutes replace.
     agenda_posts: Vec<i64>,
     minutes_posts: Vec<i64>,
+    /// When the latest signature was stored, in Unix seconds.
+    pub(super) signed_at: u64,
+    pub(super) questions: Vec<StoredQuestion>,
+    pub(super) sheet: Sheet,
+    pub(super) sheet_post: Option<i64>,
 }
 
 impl MeetingRecord {
@@ -135,6 +180,12 @@ impl MeetingRecord {
             }
         }
         record
+            .present
+            .extend(record.sheet.present.iter().copied().map(Author::direct));
+        for seat in &record.sheet.absent {
+            record.present.remove(&Author::direct(*seat));
+        }
+        record
     }
 
     fn apply(&mut self, post: Post, entry: Entry) {
@@ -159,17 +210,7 @@ impl MeetingRecord {
                 absent,
                 home,
                 ..
-            } => {
-                let person = |seat| Author {
-                    home: home.clone(),
-                    seat,
-                };
-                self.present.extend(present.into_iter().map(person));
-                for seat in absent {
-                    self.present.remove(&person(seat));
-                }
-                self.attendance_changes += 1;
-            }
+            } => self.apply_attendance(&home, present, absent),
             Entry::Minutes {
                 chair,
                 secretary,
@@ -177,6 +218,7 @@ impl MeetingRecord {
                 chair_home,
                 secretary_home,
                 decided_motions,
+                room,
             } => {
                 let chair = Author {
                     home: chair_home,
@@ -192,11 +234,39 @@ impl MeetingRecord {
                     signers: [(Office::Chair, chair), (Office::Secretary, secretary)],
                     written_at: post.at,
                     decided_motions,
+                    room,
                 });
                 self.minutes_posts.push(post.id);
             }
-            Entry::Signature(signature) => self.signatures.push(signature),
+            Entry::Signature(signature) => {
+                self.signatures.push(signature);
+                self.signed_at = post.at;
+            }
+            Entry::Question { question, proposer } => self.questions.push(StoredQuestion {
+                post: post.id,
+                key: topic_key(&question.title),
+                question,
+                proposer,
+            }),
+            // Two editors may each have started a sheet at the same moment. Both then use the first.
+            Entry::Sheet(_) if self.sheet_post.is_some() => {}
+            Entry::Sheet(sheet) => {
+                self.sheet = *sheet;
+                self.sheet_post = Some(post.id);
+            }
         }
+    }
+
+    fn apply_attendance(&mut self, home: &str, present: Vec<SeatId>, absent: Vec<SeatId>) {
+        let person = |seat| Author {
+            home: home.to_owned(),
+            seat,
+        };
+        self.present.extend(present.into_iter().map(person));
+        for seat in absent {
+            self.present.remove(&person(seat));
+        }
+        self.attendance_changes += 1;
     }
 
     /// Stores an entry, and erases the agenda or the minutes that it replaces.
@@ -213,7 +283,7 @@ impl MeetingRecord {
         let replaced = match entry {
             Entry::Agenda(_) | Entry::Items(_) => &self.agenda_posts,
             Entry::Minutes { .. } => &self.minutes_posts,
-            Entry::Signature(_) | Entry::Arrival(_) | Entry::Attendance { .. } => return Ok(()),
+            _ => return Ok(()),
         };
         for old in replaced {
             if *old != new {
@@ -221,6 +291,112 @@ impl MeetingRecord {
             }
         }
         Ok(())
+    }
+
+    /// Applies a change to the latest sheet, so that two editors never overwrite each other's entries.
+    pub(super) async fn change_sheet(
+        &self,
+        cx: Context<'_>,
+        group: &Group,
+        change: impl Fn(&mut Sheet) + Send,
+    ) -> Result<(), Error> {
+        let mut id = self.sheet_post;
+        if id.is_none() {
+            let text = say!(cx.words, "agenda-notes");
+            self.save(cx, group, text, &Entry::Sheet(Box::default()))
+                .await?;
+            id = Self::load(cx, group, self.meeting).await?.sheet_post;
+        }
+        let id = id.ok_or_else(Error::try_later)?;
+        for _ in 0..MAX_ATTEMPTS {
+            let old = Posts(cx.db).get(id).await?.details;
+            let Ok(Entry::Sheet(mut sheet)) = serde_json::from_str(&old) else {
+                return Err(Error::missing("no-such-path"));
+            };
+            change(&mut sheet);
+            let new = json!(Entry::Sheet(sheet)).to_string();
+            if new == old || Posts(cx.db).replace_details(id, &old, &new).await? {
+                return Ok(());
+            }
+        }
+        Err(Error::try_later())
+    }
+
+    pub(super) fn room_item(&self, key: &str) -> Option<RoomItem> {
+        let stored = self.questions.iter().find(|stored| stored.key == key)?;
+        let candidates = self
+            .sheet
+            .candidates
+            .get(key)
+            .filter(|_| stored.question.is_election());
+        Some(RoomItem {
+            key: key.to_owned(),
+            question: stored.question.clone(),
+            proposer: stored.proposer,
+            candidates: candidates.cloned().unwrap_or_default(),
+            result: self.sheet.results.get(key).cloned().unwrap_or_default(),
+            is_adjourned: self.sheet.adjourned.contains(key),
+        })
+    }
+
+    pub fn has_results(&self) -> bool {
+        self.sheet
+            .results
+            .values()
+            .any(|result| *result != RoomResult::default())
+    }
+
+    /// Returns the proxies that the secretary has entered.
+    pub fn proxies(&self) -> &[Proxy] {
+        &self.sheet.proxies
+    }
+
+    /// Returns the notes that belong to no item.
+    pub fn closing_notes(&self) -> &str {
+        let in_minutes = self.minutes.as_ref().map(|minutes| &minutes.notes);
+        self.sheet
+            .closing_notes
+            .as_ref()
+            .or(in_minutes)
+            .map_or("", String::as_str)
+    }
+
+    /// Returns a hash of all that members have entered, apart from the closing notes.
+    pub(super) fn digest(&self, group: &Group, meeting: &Meeting) -> String {
+        let agenda = self.agenda(group, meeting).into_iter();
+        let items = Vec::from_iter(agenda.map(|entry| (entry.key(), entry.notes, entry.room)));
+        let present = Vec::from_iter(self.present.iter().map(|person| person.seat));
+        let entered = json!([items, present, self.sheet.proxies, meeting.adjourned_to()]);
+        hex::encode(Sha256::digest(entered.to_string()))
+    }
+
+    /// Whether a room's minutes lack something that was entered after they were prepared.
+    pub fn has_outdated_minutes(&self, group: &Group, meeting: &Meeting) -> bool {
+        self.minutes.as_ref().is_some_and(|minutes| {
+            minutes.room.as_ref().is_some_and(|room| {
+                minutes.notes != self.closing_notes() || room.digest != self.digest(group, meeting)
+            })
+        })
+    }
+
+    /// Returns `None` until both have signed.
+    pub fn signed_decisions(&self, group: &Group) -> Option<&[Decision]> {
+        let minutes = self.minutes.as_ref().filter(|_| self.is_final(group))?;
+        Some(minutes.room.as_ref().map_or(&[], |room| &room.decisions))
+    }
+
+    /// Whether the caller signs the minutes, or is the group's chair or secretary today.
+    pub fn is_responsible(&self, cx: Context<'_>, group: &Group) -> bool {
+        let Ok(own) = cx.member_of(group) else {
+            return false;
+        };
+        let mut signers = self.minutes.iter().flat_map(|minutes| &minutes.signers);
+        signers.any(|(office, signer)| {
+            *signer == Author::direct(own.seat)
+                || group
+                    .holders_of(office.as_str(), cx.now())
+                    .contains(&own.seat)
+        })
     }
 
     /// Returns a number that changes whenever the minutes do. It is 0 while there are none.
@@ -242,10 +418,29 @@ impl MeetingRecord {
     pub fn agenda<'g>(&self, group: &'g Group, meeting: &Meeting) -> Vec<AgendaEntry<'g>> {
         let items = self.agenda.iter().chain(&meeting.plan.agenda);
         let mut agenda = Vec::from_iter(items.filter_map(|item| item.resolve(group)));
-        for motion in meeting.motions(group) {
-            let entry = AgendaEntry::new(Subject::Proposal(motion));
-            if agenda.iter().all(|listed| listed.key() != entry.key()) {
-                agenda.push(entry);
+        let motions = meeting.motions(group);
+        if meeting.adjourned_from().is_some() {
+            // A motion that is proposed again replaces the topic that stood for it.
+            let repeated =
+                Vec::from_iter(motions.iter().map(|motion| topic_key(&motion.view.title)));
+            agenda.retain(|entry| !repeated.contains(&entry.key()));
+        }
+        let questions = self
+            .questions
+            .iter()
+            .map(|stored| Subject::Topic(stored.question.title.clone()));
+        let mut listed = BTreeSet::from_iter(agenda.iter().map(AgendaEntry::key));
+        let votes = motions.into_iter().map(Subject::Proposal).chain(questions);
+        agenda.extend(
+            votes
+                .map(AgendaEntry::new)
+                .filter(|entry| listed.insert(entry.key())),
+        );
+        for entry in &mut agenda {
+            let key = entry.key();
+            entry.room = self.room_item(&key);
+            if let Some(notes) = self.sheet.notes.get(&key) {
+                entry.notes.clone_from(notes);
             }
         }
         agenda

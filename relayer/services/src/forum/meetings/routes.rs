@@ -45,6 +45,12 @@ pub const CANCEL: Route<MeetingCancellation, MeetingDetails> = Route::post(
     "Cancel a meeting",
 );
 
+pub const ADJOURN: Route<Adjournment, MeetingDetails> = Route::post(
+    "/api/v1/groups/{group}/meetings/{id}/adjourn",
+    "adjournMeeting",
+    "Continue a meeting on another day, and get the new meeting",
+);
+
 pub const NOTICE: Route<(), MeetingNotice> = Route::get(
     NOTICE_PATH,
     "meetingNotice",
@@ -165,6 +171,22 @@ pub struct NewMeeting {
     /// The ID of the members' demand that this meeting answers. Its title and topics replace those above.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub demand: Option<i64>,
+    /// Whether its votes are taken in the room, and not on the site. A meeting of several groups can't choose that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub in_room: bool,
+    /// One of the caller's roles, such as `board`, whose holders meet. That needs no notice period, and votes in the room.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub office: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Adjournment {
+    /// When the next sitting begins, in Unix seconds.
+    pub at: u64,
+    /// Default: the same place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -369,6 +391,11 @@ pub struct MeetingSummary {
     pub is_cancelled: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_entered_afterwards: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub in_room: bool,
+    /// The role whose holders meet, unless all members do.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub office: Option<String>,
     /// The address of an online meeting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
@@ -398,6 +425,9 @@ pub struct MeetingDetails {
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct AgendaItem {
+    /// Names the item in the record of a meeting that votes in the room.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<String>,
     /// Omitted for an item without a vote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proposal: Option<ProposalId>,

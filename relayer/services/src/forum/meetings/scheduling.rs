@@ -8,7 +8,7 @@ use folkmoot_rules::{ProposalId, Seconds};
 use serde_json::json;
 
 use super::agenda::{Item, checked_topics};
-use super::calling::{may_call, require_notice};
+use super::calling::{may_call, own_boards, require_notice};
 use super::demands;
 use super::editing::require_editor;
 use super::meeting::{MEETINGS, Meeting, Plan, USUAL_MINUTES, list};
@@ -16,6 +16,7 @@ use super::record::MeetingRecord;
 use super::routes::{MeetingChange, NewMeeting};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::membership::has_partners;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Author, Kind};
 use crate::forum::discussion::text::{self, malformed};
@@ -30,12 +31,26 @@ pub const MAX_MINUTES: u32 = 7 * 24 * 60;
 pub const MAX_REASON: usize = 500;
 
 /// Returns the new meeting's ID. The same meeting within ten minutes is stored once.
-pub async fn call(cx: Context<'_>, group: &Group, mut meeting: NewMeeting) -> Result<i64, Error> {
+pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result<i64, Error> {
+    announce(cx, group, meeting, None).await
+}
+
+/// `earlier` is the adjourned meeting that this one continues, so that the rules for calling don't apply again.
+pub(super) async fn announce(
+    cx: Context<'_>,
+    group: &Group,
+    mut meeting: NewMeeting,
+    earlier: Option<&Meeting>,
+) -> Result<i64, Error> {
     let organiser = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
     let is_shared =
         meeting.with_oversight || participant(cx, group, Operation::CallMeeting).is_err();
     if is_shared && overseers(cx.chain, group).is_empty() {
         return Err(Error::conflict("oversight-missing"));
+    }
+    let is_joint = is_shared || has_partners(group) || group.remote().is_some();
+    if meeting.in_room && is_joint {
+        return Err(Error::conflict("room-joint"));
     }
     let thread = if is_shared { SHARED_MEETINGS } else { MEETINGS };
     let demanded_at = apply_demand(cx, group, &mut meeting).await?;
@@ -43,7 +58,9 @@ pub async fn call(cx: Context<'_>, group: &Group, mut meeting: NewMeeting) -> Re
     let topics = checked_topics(&meeting.topics)?;
     let at = meeting.at;
     check_start(cx, at, meeting.already_held)?;
-    check_rules(cx, group, &meeting)?;
+    if earlier.is_none() {
+        check_rules(cx, group, &meeting)?;
+    }
     let mut others = list(cx, group).await?;
     others.retain(|other| {
         other.organiser == organiser
@@ -59,7 +76,10 @@ pub async fn call(cx: Context<'_>, group: &Group, mut meeting: NewMeeting) -> Re
         voting_after_minutes: meeting.voting_after_minutes.unwrap_or_default(),
         key: (at..).find(is_free).unwrap_or(at),
         is_entered_afterwards: meeting.already_held,
-        demanded_at,
+        demanded_at: demanded_at.or_else(|| earlier?.plan.demanded_at),
+        is_in_room: meeting.in_room || (meeting.office.is_some() && !is_joint),
+        office: meeting.office,
+        adjourned_from: earlier.map(|earlier| (earlier.at, earlier.plan.key)),
         ..Plan::default()
     };
     check_length(&plan)?;
@@ -99,6 +119,15 @@ async fn apply_demand(
 }
 
 fn check_rules(cx: Context<'_>, group: &Group, meeting: &NewMeeting) -> Result<(), Error> {
+    if let Some(office) = &meeting.office {
+        return match own_boards(cx, group).contains(&office.as_str())
+            && meeting.demand.is_none()
+            && !meeting.with_oversight
+        {
+            true => Ok(()),
+            false => Err(Error::forbidden("meeting-not-own-board")),
+        };
+    }
     // A team's rules don't bind the members of its oversight group.
     if participant(cx, group, Operation::CallMeeting).is_err() {
         return Ok(());
@@ -134,7 +163,7 @@ pub async fn change(
     if at != meeting.at {
         check_start(cx, at, plan.is_entered_afterwards)?;
     }
-    if at < meeting.at && !plan.is_entered_afterwards {
+    if at < meeting.at && !plan.is_entered_afterwards && plan.office.is_none() {
         require_notice(cx, group, at)?;
     }
     let has_other_length = (plan.minutes, plan.voting_after_minutes)
@@ -188,6 +217,9 @@ pub async fn cancel(
     reason: Option<&str>,
 ) -> Result<Option<ExecuteMsg>, Error> {
     let (meeting, record) = changeable(cx, group, id).await?;
+    if record.has_results() {
+        return Err(Error::conflict("room-has-result"));
+    }
     if record.minutes.is_some() {
         return Err(Error::conflict("meeting-has-minutes"));
     }
@@ -248,7 +280,7 @@ fn waiting_motions(
     Ok(motions)
 }
 
-async fn save(cx: Context<'_>, id: i64, plan: &Plan) -> Result<(), Error> {
+pub(super) async fn save(cx: Context<'_>, id: i64, plan: &Plan) -> Result<(), Error> {
     Posts(cx.db).set_details(id, &json!(plan).to_string()).await
 }
 

@@ -50,6 +50,13 @@ pub(crate) fn received_details(sent: Value, latest: u64) -> Option<Value> {
     let is_valid = plan.at.max(plan.first_at) <= latest
         && plan.minutes.max(plan.voting_after_minutes) <= MAX_MINUTES
         && (plan.link.is_empty() || plan.link.starts_with("https://"))
+        && !plan.is_in_room
+        && plan
+            .office
+            .as_ref()
+            .is_none_or(|role| role.len() <= MAX_TITLE)
+        && plan.adjourned_to.is_none_or(|at| at <= latest)
+        && plan.adjourned_from.is_none_or(|(at, _)| at <= latest)
         && plan.link.len() <= MAX_URI
         && !plan.link.contains(char::is_control)
         && plan.place.len() <= MAX_TITLE

@@ -9,11 +9,13 @@ use folkmoot_journal::Group;
 
 use super::meeting::Meeting;
 use super::record::MeetingRecord;
+use super::roll::listed_name;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::memberships;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::Author;
+use crate::base::register::members::MemberList;
 use crate::forum::discussion::{PartnerAuthors, SHARED_MEETINGS, as_overseer, attendee};
 
 /// The most people that are offered for an office in a joint meeting.
@@ -47,11 +49,19 @@ pub async fn attendee_names(
 ) -> Result<Vec<(Author, String)>, Error> {
     let mut names = PartnerAuthors::default();
     let mut attendees = Vec::new();
+    let list = MemberList::of(cx, group);
+    let mut named = BTreeSet::new();
     for person in record.present.iter().take(limit) {
-        if !person.is_direct() {
+        if person.is_direct() {
+            // A member who signs in at the door may be present under two numbers.
+            let account = list.account(person.seat);
+            if named.insert(account) {
+                attendees.push((Author::direct(account), listed_name(cx, group, account)));
+            }
+        } else {
             names.add(cx, person, meeting.at).await?;
+            attendees.push((person.clone(), names.full_name(cx.words, group, person)));
         }
-        attendees.push((person.clone(), names.full_name(cx.words, group, person)));
     }
     Ok(attendees)
 }

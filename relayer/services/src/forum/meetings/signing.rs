@@ -26,6 +26,8 @@ pub struct ToSign<'a> {
     pub member: Membership<'a>,
     /// The minutes, to show to the signer.
     pub text: String,
+    /// Where the closing notes begin in that text.
+    pub notes_start: Option<usize>,
     /// The text to sign, which has the hash of the minutes.
     pub message: String,
 }
@@ -41,6 +43,9 @@ fn signer<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
 
 /// Signed minutes are permanent, so they must have the result of every motion.
 fn require_results(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Result<(), Error> {
+    if record.has_outdated_minutes(group, meeting) {
+        return Err(Error::conflict("minutes-outdated"));
+    }
     if meeting.has_open_motions(group) {
         return Err(Error::conflict("minutes-motion-open"));
     }
@@ -74,6 +79,7 @@ pub fn to_sign<'a>(
             Ok(ToSign {
                 member,
                 text: minutes.text.clone(),
+                notes_start: minutes.notes_start(),
                 message,
             })
         }

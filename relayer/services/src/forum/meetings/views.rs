@@ -46,6 +46,7 @@ pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<MeetingDeta
         .agenda(group, &meeting)
         .into_iter()
         .map(|entry| AgendaItem {
+            key: meeting.is_in_room().then(|| entry.key()),
             proposal: entry.proposal().map(|proposal| proposal.view.proposal),
             is_motion: entry
                 .proposal()
@@ -106,6 +107,8 @@ async fn summary(
     let (organiser, organiser_group) = names.as_fields(cx.words, group, &meeting.organiser);
     Ok(MeetingSummary {
         id: meeting.id,
+        in_room: meeting.is_in_room(),
+        office: meeting.office().map(str::to_owned),
         ends_at: meeting.ends_at(),
         is_cancelled: meeting.is_cancelled,
         is_entered_afterwards: meeting.is_entered_afterwards(),

@@ -50,6 +50,8 @@ pub enum Edit {
     /// An empty `ballot_box` stands for the group's current one, or else the site's.
     Bylaws(Bylaws),
     Delegation(Delegating),
+    /// Whether three voters can confirm an election that was held in the room, unless a voter objects within a week.
+    ElectInRoom(bool),
 }
 
 /// Changes the procedure with this name. Omitted settings stay.
@@ -145,6 +147,7 @@ impl Rulebook {
                 }
                 self.bylaws = Some(bylaws);
             }
+            Edit::ElectInRoom(is_on) => self.set_room_elections(is_on),
             Edit::Delegation(delegation) => self.charter.delegation = delegation,
         }
         Ok(())

@@ -8,6 +8,7 @@ mod joint_rule;
 mod low_shares;
 mod matter;
 mod proposal;
+mod room_elections;
 pub mod routes;
 mod rulebook;
 mod table;

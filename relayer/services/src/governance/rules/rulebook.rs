@@ -1,11 +1,13 @@
 //! All of a group's rules in one value. The chain stores them in four records.
 
 use folkmoot_api::action::ActionKind;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::bylaws::Bylaws;
-use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::charter::{CharterSpec, Covers, Delegating};
 use folkmoot_api::meetings::MeetingRules;
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules, Topic};
 use folkmoot_journal::Group;
+use folkmoot_presets::room_elections;
 use folkmoot_rules::Rule;
 use folkmoot_words::Words;
 use schemars::JsonSchema;
@@ -66,6 +68,13 @@ impl Rulebook {
         {
             return Err(Error::invalid("rules-secret-consent"));
         }
+        // One member with two proxies would be three voters.
+        if self.elects_in_room() && self.charter.delegation == Delegating::Everywhere {
+            return Err(Error::invalid("rules-room-delegation"));
+        }
+        if self.elects_in_room() && self.lets_office_spend_coins() {
+            return Err(Error::invalid("rules-room-coins"));
+        }
         if let Some(calling) = &self.special.calling
             && !calling.callers.is_empty()
             && calling.demand_share.is_none()
@@ -74,6 +83,33 @@ impl Rulebook {
             return Err(Error::invalid("rules-no-demand"));
         }
         Ok(())
+    }
+
+    pub fn elects_in_room(&self) -> bool {
+        room_elections::is_used(&self.special)
+    }
+
+    fn lets_office_spend_coins(&self) -> bool {
+        let limits = self
+            .special
+            .rules
+            .iter()
+            .filter_map(SpecialRule::payment_limits);
+        let allowances = self
+            .charter
+            .roles
+            .iter()
+            .filter_map(|role| role.allowance.as_ref());
+        let mut budgets = limits.map(|(_, total)| total).chain(allowances);
+        // A procedure has no currency, so its voters can spend any coins that the group gets.
+        let has_procedure = self.charter.procedures.iter().any(|procedure| {
+            procedure.electorate.is_office()
+                && match &procedure.covers {
+                    Covers::Kinds(kinds) => kinds.contains(&ActionKind::Spend),
+                    Covers::SpendsAbove(_) | Covers::Everything {} => true,
+                }
+        });
+        has_procedure || budgets.any(|budget| !is_booked(&budget.amount))
     }
 
     /// A block needs a name and a reason, so consent can't decide a matter that is always secret.

@@ -82,14 +82,16 @@ pub(super) async fn for_attendee(reader: Reader<'_>, group: &Group) -> Result<Ve
     if attendee(cx, group, Operation::ReadDiscussion).is_err() {
         return Ok(all);
     }
-    for meeting in meetings::list(cx, group).await? {
-        if !meeting.has_begun(cx) {
-            all.push(of_meeting(cx, group, &meeting));
+    let called = meetings::list(cx, group).await?;
+    for meeting in &called {
+        if !meeting.has_begun(cx) && meeting.invites_caller(cx, group) {
+            all.push(of_meeting(cx, group, meeting));
         }
     }
     for found in recent::addressed_to_caller(cx, group, reader.mentions).await? {
         all.push(comment(reader, &found));
     }
+    all.extend(Box::pin(meetings::room::notices(cx, group, &called)).await?);
     for meeting in meetings::unsigned(cx, group).await? {
         let about = cx.words.foreign(&meeting.title);
         let path = paths::meeting(group.address(), meeting.id);

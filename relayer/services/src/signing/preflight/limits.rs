@@ -9,7 +9,7 @@ use folkmoot_rules::{check_line, check_lines};
 use super::simulation::proposal_in;
 
 /// Returns an error in English.
-pub(super) fn check_texts(act: &GroupMsg) -> Result<(), String> {
+pub(crate) fn check_texts(act: &GroupMsg) -> Result<(), String> {
     match proposal_in("", act) {
         Some((_, spec)) => proposal(spec),
         None => act.base().map_or(Ok(()), other_texts),

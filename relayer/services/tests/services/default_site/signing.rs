@@ -55,7 +55,10 @@ impl DefaultSite {
         let request = BallotRequest {
             choice,
             wallet: Passkey::of(name).key(),
-            reason: String::new(),
+            reason: match choice {
+                Choice::Block => "I object.".to_owned(),
+                _ => String::new(),
+            },
             expires: None,
         };
         let form = self

@@ -1,0 +1,265 @@
+//! A card for each item of a meeting, with its wording, its candidates and the secretary's fields.
+
+use askama::Template;
+use axum::http::StatusCode;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_services::meetings::room::routes::RoomNomination;
+use folkmoot_services::meetings::room::{self, Decision, Method, Outcome, RoomItem};
+use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll, listed_name};
+use folkmoot_services::register::members::MemberList;
+use folkmoot_words::say;
+
+use super::item_fields::ItemFields;
+use super::wording;
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{Answer, RequestContext};
+use crate::ui::{Chip, Form, Link, Page, Tone};
+
+#[derive(Template)]
+#[template(path = "components/meeting_items.html")]
+pub(super) struct Items<'a> {
+    req: &'a RequestContext,
+    cards: Vec<Card<'a>>,
+}
+
+impl askama::filters::HtmlSafe for Items<'_> {}
+
+#[derive(Default)]
+struct Card<'a> {
+    key: String,
+    heading: String,
+    /// The page of a proposal on the site.
+    href: Option<String>,
+    chip: Option<Chip>,
+    wording: Vec<String>,
+    result: Option<String>,
+    warnings: Vec<String>,
+    /// A sentence and a link for each candidate who has yet to sign in.
+    invitations: Vec<(String, Link)>,
+    fields: Option<ItemFields<'a>>,
+    /// Each form follows the label of its fold.
+    forms: Vec<(String, Form<'a>)>,
+}
+
+/// The meeting whose cards are built.
+struct Sitting<'m> {
+    group: &'m Group,
+    meeting: &'m Meeting,
+    record: &'m MeetingRecord,
+}
+
+impl<'a> Items<'a> {
+    /// Saves what was posted. A meeting that votes on the site has cards only for its notes.
+    pub(super) async fn handle(
+        page: &mut Page<'a>,
+        group: &Group,
+        meeting: &Meeting,
+        record: &MeetingRecord,
+    ) -> Self {
+        let req = page.req;
+        let cx = req.services();
+        let mut items = Self {
+            req,
+            cards: Vec::new(),
+        };
+        let is_editor = meetings::require_minutes_editor(cx, group, meeting, record).is_ok();
+        let sitting = Sitting {
+            group,
+            meeting,
+            record,
+        };
+        let roll = Roll::of(cx, group, meeting, record);
+        let mut has_saved = false;
+        for (number, entry) in (1_usize..).zip(record.agenda(group, meeting)) {
+            let mut card = Card {
+                key: entry.key(),
+                heading: format!("{number}. {}", wording::title_of(req, group, &entry)),
+                href: entry
+                    .proposal()
+                    .filter(|_| meeting.is_in_room())
+                    .map(|proposal| paths::proposal(group.address(), proposal.view.proposal)),
+                ..Card::default()
+            };
+            let mut fields = ItemFields::new(req, group, &entry);
+            // Somebody whose right to edit has just ended gets the reason, and keeps their text.
+            if fields.is_changed() {
+                fields.save(group, meeting.id, &entry).await;
+                has_saved = true;
+            }
+            card.fields = (is_editor || fields.is_changed()).then_some(fields);
+            if let Some(item) = &entry.room {
+                sitting.describe(req, &mut card, &roll, item);
+                sitting.add_forms(page, &mut card, item).await;
+            }
+            if meeting.is_in_room() || card.fields.is_some() {
+                items.cards.push(card);
+            }
+        }
+        if items.has_errors() {
+            page.refusal(&Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
+        } else if has_saved && req.form_value("form") != "minutes" {
+            page.attempt(Ok(Answer::redirect(req.uri.path())));
+        }
+        items
+    }
+
+    pub(super) const fn is_empty(&self) -> bool {
+        self.cards.is_empty()
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        let mut fields = self.cards.iter().filter_map(|card| card.fields.as_ref());
+        fields.any(|fields| !fields.errors.is_empty())
+    }
+}
+
+pub(super) fn outcome_chip(req: &RequestContext, decision: &Decision) -> Chip {
+    let tone = match decision.outcome {
+        Outcome::Passed => Tone::Good,
+        Outcome::Lost => Tone::Bad,
+        Outcome::NotReached => Tone::Neutral,
+    };
+    Chip::new(room::outcome_label(&req.words, decision), tone)
+}
+
+pub(super) fn invitation_link(req: &RequestContext, group: &Group, member: SeatId) -> Link {
+    let name = listed_name(req.services(), group, member);
+    Link {
+        label: say!(req.words, "room-invite", name = name),
+        href: paths::below(group.address(), &format!("people/{member}")),
+    }
+}
+
+impl Sitting<'_> {
+    fn describe(&self, req: &RequestContext, card: &mut Card<'_>, roll: &Roll, item: &RoomItem) {
+        let Self {
+            group,
+            meeting,
+            record,
+        } = *self;
+        let cx = req.services();
+        let mut signed = record.signed_decisions(group).into_iter().flatten();
+        let signed = signed
+            .find(|decision| decision.item.key == item.key)
+            .cloned();
+        let is_signed = signed.is_some();
+        let decision = signed.unwrap_or_else(|| room::decide(group, meeting, roll, item));
+        card.wording = wording::of_question(req, group, item, &decision.decided);
+        if decision.outcome != Outcome::NotReached {
+            card.result = Some(room::describe_result(cx, group, &decision));
+        }
+        if is_signed || item.is_adjourned || card.result.is_some() {
+            card.chip = Some(outcome_chip(req, &decision));
+        }
+        if is_signed || item.is_adjourned {
+            return;
+        }
+        card.warnings = room::warnings(&req.words, group, meeting, roll, &decision);
+        let list = MemberList::of(cx, group);
+        let hopeful = match decision.outcome {
+            Outcome::NotReached => &item.candidates,
+            _ => &decision.winners,
+        };
+        for &member in hopeful {
+            if list.get(member).is_some_and(|entry| entry.seat.is_none()) {
+                let sentence = say!(
+                    req.words,
+                    "room-step-sign-in",
+                    name = listed_name(cx, group, member)
+                );
+                card.invitations
+                    .push((sentence, invitation_link(req, group, member)));
+            }
+        }
+    }
+
+    async fn add_forms<'a>(&self, page: &mut Page<'a>, card: &mut Card<'a>, item: &RoomItem) {
+        let Self {
+            group,
+            meeting,
+            record,
+        } = *self;
+        let req = page.req;
+        let cx = req.services();
+        if item.question.is_election() && !item.is_adjourned {
+            for withdraw in [false, true] {
+                card.forms
+                    .extend(self.nomination(page, item, withdraw).await);
+            }
+        }
+        // Editors remove a question like any other item of the agenda.
+        let form = Form::about(req, "withdraw-question", &item.key);
+        let permission = room::require_withdrawable(cx, group, meeting, record, item);
+        if page.permitted(&form, permission).is_none()
+            || meetings::require_editor(cx, group, meeting, record).is_ok()
+        {
+            return;
+        }
+        if form.is_sent() {
+            let withdrawn = room::withdraw(cx, group, meeting.id, &item.key).await;
+            page.redirect_after(withdrawn.map(|()| req.uri.path()));
+        }
+        card.forms.push((req.t("room-withdraw"), form));
+    }
+
+    async fn nomination<'a>(
+        &self,
+        page: &mut Page<'a>,
+        item: &RoomItem,
+        withdraw: bool,
+    ) -> Option<(String, Form<'a>)> {
+        let Self {
+            group,
+            meeting,
+            record,
+        } = *self;
+        let req = page.req;
+        let cx = req.services();
+        let kind = if withdraw {
+            "room-stand-down"
+        } else {
+            "room-nominate"
+        };
+        let mut form = Form::about(req, kind, &item.key);
+        page.permitted(&form, room::require_open(cx, group, meeting, record))?;
+        let list = MemberList::of(cx, group);
+        let mut standing =
+            Vec::from_iter(item.candidates.iter().map(|member| list.account(*member)));
+        let member = if withdraw {
+            if meetings::require_editor(cx, group, meeting, record).is_err() {
+                let own = req.seat_in(group)?.seat;
+                standing.retain(|member| *member == own);
+            }
+            if standing.is_empty() {
+                return None;
+            }
+            let options = standing
+                .iter()
+                .map(|member| (*member, member.to_string(), listed_name(cx, group, *member)));
+            form.choice("room-candidate", options)
+        } else {
+            form.listed_member("room-candidate", group, |member| {
+                !standing.contains(&member)
+            })
+        };
+        if let Some(member) = form.submitted(member) {
+            let key = item.key.clone();
+            let saved = room::nominate(
+                cx,
+                group,
+                meeting.id,
+                RoomNomination {
+                    key,
+                    member,
+                    withdraw,
+                },
+            )
+            .await;
+            page.redirect_after(saved.map(|()| format!("{}#{}", req.uri.path(), item.key)));
+        }
+        page.check(&form);
+        Some((req.t(kind), form))
+    }
+}

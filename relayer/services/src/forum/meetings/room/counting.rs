@@ -1,0 +1,190 @@
+//! Works out a question's outcome from the secretary's figures, and finds the figures that contradict the rules.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::Text;
+use folkmoot_journal::Group;
+use folkmoot_rules::{Base, Rule, SeatId};
+use folkmoot_words::{Words, say};
+
+use super::types::{Decision, Matter, Method, Outcome, Question, RoomItem, RoomResult};
+use crate::forum::meetings::meeting::Meeting;
+use crate::forum::meetings::roll::{Roll, rule_for};
+
+/// What the chair declared takes precedence over the counts.
+pub fn decide(group: &Group, meeting: &Meeting, roll: &Roll, item: &RoomItem) -> Decision {
+    let result = &item.result;
+    let decided = amended(&item.question, result);
+    let mut winners = Vec::new();
+    let outcome = match decided.matter {
+        _ if item.is_adjourned => None,
+        Matter::Election { places, .. } => match result.outcome {
+            None | Some(Outcome::Passed) => {
+                winners = elected(item, places as usize);
+                (!winners.is_empty()).then_some(Outcome::Passed)
+            }
+            declared => declared,
+        },
+        _ => result.outcome.or_else(|| match result.method {
+            Method::Agreed => Some(Outcome::Passed),
+            Method::Count => by_count(rule_for(group, meeting, decided.actions()), roll, result),
+            Method::CastingVote | Method::Lot => None,
+        }),
+    };
+    Decision {
+        item: item.clone(),
+        decided,
+        outcome: outcome.unwrap_or(Outcome::NotReached),
+        winners,
+    }
+}
+
+fn amended(question: &Question, result: &RoomResult) -> Question {
+    let mut question = question.clone();
+    if let Some(title) = &result.title {
+        question.title.clone_from(title);
+    }
+    match result.text.as_deref() {
+        Some("") => question.text = Text::None,
+        Some(text) => question.text = Text::Stored(text.to_owned()),
+        None => {}
+    }
+    if let Some((old, new)) = question.amount_mut().zip(result.amount.as_ref()) {
+        old.clone_from(new);
+    }
+    question
+}
+
+/// Returns `None` until both sides have been counted.
+fn by_count(rule: Rule, roll: &Roll, result: &RoomResult) -> Option<Outcome> {
+    let yes = u128::from(result.yes?);
+    let no = u128::from(result.no?);
+    let has_majority = match rule {
+        Rule::Consent(consent) => no <= consent.max_objections.into(),
+        Rule::Threshold(vote) => {
+            let whole = match vote.base {
+                Base::Cast => yes + no,
+                Base::Eligible => roll.voters as u128,
+            };
+            match vote.strict {
+                true => vote.threshold.exceeded_by(yes, whole),
+                false => vote.threshold.reached_by(yes, whole),
+            }
+        }
+    };
+    Some(match has_majority && yes > 0 {
+        true => Outcome::Passed,
+        false => Outcome::Lost,
+    })
+}
+
+fn elected(item: &RoomItem, places: usize) -> Vec<SeatId> {
+    let result = &item.result;
+    if result.method == Method::Agreed
+        && result.elected.is_empty()
+        && item.candidates.len() <= places
+    {
+        return item.candidates.clone();
+    }
+    let mut winners = result.elected.clone();
+    // A lot or a casting vote only settles a tie, so the clear winners needn't be declared too.
+    if winners.is_empty() || matches!(result.method, Method::Lot | Method::CastingVote) {
+        let clear = clear_winners(result, places).into_iter();
+        winners.extend(clear.filter(|member| !result.elected.contains(member)));
+        winners.truncate(places);
+    }
+    winners
+}
+
+/// Leaves out the candidates who are tied for the last place.
+fn clear_winners(result: &RoomResult, places: usize) -> Vec<SeatId> {
+    let mut ranking = result.votes.clone();
+    ranking.sort_by_key(|candidate| Reverse(candidate.votes));
+    let best_loser = ranking.get(places).map_or(0, |candidate| candidate.votes);
+    ranking.retain(|candidate| candidate.votes > best_loser);
+    ranking.iter().map(|candidate| candidate.member).collect()
+}
+
+/// Says what the secretary should check. None of it stops the minutes.
+pub fn warnings(
+    words: &Words,
+    group: &Group,
+    meeting: &Meeting,
+    roll: &Roll,
+    decision: &Decision,
+) -> Vec<String> {
+    let result = &decision.item.result;
+    let mut warnings = Vec::new();
+    if decision.item.is_adjourned {
+        return warnings;
+    }
+    let mut actions = decision.decided.actions().to_vec();
+    let problem = match &decision.decided.matter {
+        Matter::Election { role, places } => {
+            actions.extend(appointments(role, &decision.winners));
+            election_problem(decision, *places as usize)
+        }
+        _ => motion_problem(rule_for(group, meeting, &actions), roll, decision),
+    };
+    warnings.extend(problem.map(|key| say!(words, key)));
+    let count = roll.represented();
+    let needed = roll.quorum_for(group, meeting, &actions);
+    if decision.outcome != Outcome::NotReached && count < needed {
+        warnings.push(say!(
+            words,
+            "room-warn-quorum",
+            count = count,
+            needed = needed
+        ));
+    }
+    let sides = [result.yes, result.no, result.abstained]
+        .into_iter()
+        .flatten();
+    let candidates = result.votes.iter().map(|candidate| candidate.votes);
+    let votes = candidates.fold(sides.fold(0, u32::saturating_add), u32::max);
+    if count > 0 && votes as usize > count {
+        warnings.push(say!(words, "room-warn-votes", votes = votes, count = count));
+    }
+    warnings
+}
+
+fn motion_problem(rule: Rule, roll: &Roll, decision: &Decision) -> Option<&'static str> {
+    let result = &decision.item.result;
+    let has_count = result.yes.or(result.no).is_some();
+    let is_open = result.outcome.is_none() && decision.outcome == Outcome::NotReached;
+    match result.method {
+        Method::Count if is_open && has_count => Some("room-warn-half-count"),
+        Method::CastingVote | Method::Lot if is_open => Some("room-warn-no-outcome"),
+        Method::CastingVote | Method::Lot if result.yes == result.no => None,
+        _ => (by_count(rule, roll, result)? != decision.outcome).then_some("room-warn-count"),
+    }
+}
+
+fn election_problem(decision: &Decision, places: usize) -> Option<&'static str> {
+    let result = &decision.item.result;
+    let winners = BTreeSet::from_iter(&decision.winners);
+    let clear = clear_winners(result, places);
+    if clear.iter().any(|member| !winners.contains(member)) {
+        return Some("room-warn-count");
+    }
+    let contenders = match result.method {
+        Method::Count => result
+            .votes
+            .iter()
+            .filter(|candidate| candidate.votes > 0)
+            .count(),
+        _ => decision.item.candidates.len(),
+    };
+    (winners.len() < places.min(contenders)).then_some("room-warn-tie")
+}
+
+pub(super) fn appointments(role: &str, seats: &[SeatId]) -> Vec<Action> {
+    let appoint = |seat: &SeatId| Action::Appoint {
+        seat: *seat,
+        role: Some(role.to_owned()),
+        apprentice: false,
+    };
+    seats.iter().map(appoint).collect()
+}

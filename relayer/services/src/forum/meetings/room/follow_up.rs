@@ -1,0 +1,95 @@
+//! How far a room's decision has got towards taking effect.
+
+use folkmoot_api::msg::ProposalSpec;
+use folkmoot_journal::Proposal;
+use folkmoot_rules::{ProposalId, SeatId, Status};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::types::Decision;
+use crate::signing::deciding::offices::is_outdated;
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "RoomFollowUp")]
+pub struct FollowUp {
+    pub decision: Decision,
+    /// An election can have several, because its winners take office as they become able to.
+    pub steps: Vec<Step>,
+    /// Whether an officer has stopped its reminders.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_set_aside: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[schemars(rename = "RoomStep")]
+pub enum Step {
+    /// Nothing more is needed.
+    Finished,
+    /// Any voter can open this proposal. Prepare and sign it like any other.
+    Ready(ProposalSpec),
+    /// This proposal is being voted on, or has yet to take effect.
+    Confirming(ProposalId),
+    /// This proposal has taken effect.
+    Confirmed(ProposalId),
+    /// The latest attempt failed, was withdrawn, or ended with a change of the board.
+    Failed(ProposalId),
+    /// The room rejected the question, and this proposal raises it on the site.
+    Contradicted(ProposalId),
+    /// The treasurer has yet to enter the new dues.
+    SetDues,
+    /// This winner must sign in before taking office.
+    SignIn(SeatId),
+    /// This winner has left the group.
+    Left(SeatId),
+    /// The places of these winners are still taken.
+    Occupied {
+        winners: Vec<SeatId>,
+        /// When the next appointment can be proposed, in Unix seconds. Absent if the holders' terms have no end.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        until: Option<u64>,
+        /// Replaces the holders now, under the rule for recalls. Absent unless the election was for all places.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        recall: Option<ProposalSpec>,
+    },
+    /// The role is gone, or a later meeting has filled it.
+    Obsolete,
+}
+
+impl Step {
+    pub(super) fn of(proposal: &Proposal) -> Self {
+        let id = proposal.view.proposal;
+        match proposal.view.status {
+            Status::Executed => Self::Confirmed(id),
+            _ if has_failed(proposal) => Self::Failed(id),
+            _ => Self::Confirming(id),
+        }
+    }
+
+    pub const fn is_pending(&self) -> bool {
+        matches!(
+            self,
+            Self::Ready(_)
+                | Self::Confirming(_)
+                | Self::SetDues
+                | Self::SignIn(_)
+                | Self::Occupied { .. }
+        )
+    }
+
+    pub const fn proposal(&self) -> Option<ProposalId> {
+        match self {
+            Self::Confirming(id)
+            | Self::Confirmed(id)
+            | Self::Failed(id)
+            | Self::Contradicted(id) => Some(*id),
+            _ => None,
+        }
+    }
+}
+
+/// Whether a proposal can never take effect.
+pub(super) fn has_failed(proposal: &Proposal) -> bool {
+    let status = proposal.view.status;
+    status != Status::Executed && (status.is_final() || is_outdated(proposal))
+}

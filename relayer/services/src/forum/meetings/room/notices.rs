@@ -1,0 +1,227 @@
+//! Announces a room's results, and keeps each as a task until it has taken effect.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::special_rules::Topic;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_presets::room_elections;
+use folkmoot_rules::Seconds;
+use folkmoot_words::{Words, say};
+
+use super::confirming::{FOLLOWED_FOR, Held, held_since};
+use super::follow_up::{FollowUp, Step};
+use super::types::Matter;
+use super::views::results;
+use super::wording::{describe_step, names};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::notices::notice::{Delivery, Notice, RECENT};
+use crate::base::paths;
+use crate::base::register::members::MemberList;
+use crate::books::require_statement;
+use crate::forum::meetings::editing::require_editor;
+use crate::forum::meetings::meeting::Meeting;
+use crate::forum::meetings::record::MeetingRecord;
+use crate::signing::deciding::offices::office_of;
+
+/// How long after the minutes every voter is asked to start a confirmation that nobody has started.
+const GRACE: Seconds = Seconds::days(7);
+/// How many of the latest members' meetings are checked for newly signed minutes.
+const ANNOUNCED_MEETINGS: usize = 5;
+
+/// `called` are all of the group's meetings.
+pub(crate) async fn notices(
+    cx: Context<'_>,
+    group: &Group,
+    called: &[Meeting],
+) -> Result<Vec<Notice>, Error> {
+    let mut all = Vec::new();
+    let past = called
+        .iter()
+        .rev()
+        .filter(|meeting| meeting.has_begun(cx) && meeting.office().is_none());
+    for meeting in past.take(ANNOUNCED_MEETINGS) {
+        all.extend(announcement(cx, group, meeting).await?);
+    }
+    let Ok(own) = cx.member_of(group) else {
+        return Ok(all);
+    };
+    let since = cx.now().saturating_sub(FOLLOWED_FOR.0);
+    let meetings = match called.iter().any(Meeting::is_in_room) {
+        true => held_since(cx, group, since).await?,
+        false => Vec::new(),
+    };
+    for held in &meetings {
+        for follow_up in &held.follow_ups {
+            let steps = follow_up.steps.iter();
+            all.extend(steps.filter_map(|step| task(cx, group, held, follow_up, step)));
+        }
+    }
+    if room_elections::is_used(group.special_rules()) {
+        for proposal in group.unfinished() {
+            if needs_minutes(group, proposal) && proposal.electorate.contains(own.seat) {
+                all.push(appointment(cx, group, proposal, &meetings));
+            }
+        }
+    }
+    for meeting in called {
+        let is_signed = meetings.iter().any(|held| held.meeting.id == meeting.id);
+        if is_signed
+            || !meeting.is_in_room()
+            || meeting.at < since
+            || !cx.has_reached(meeting.ends_at())
+        {
+            continue;
+        }
+        let record = MeetingRecord::load(cx, group, meeting.id).await?;
+        let has_questions = record.questions.len() > record.sheet.adjourned.len();
+        if has_questions
+            && record.minutes.is_none()
+            && require_editor(cx, group, meeting, &record).is_ok()
+        {
+            let about = cx.words.foreign(&meeting.title);
+            let path = paths::meeting(group.address(), meeting.id);
+            all.push(Notice::need(cx, group, "room-minutes", "", about, path));
+        }
+    }
+    Ok(all)
+}
+
+fn results_path(group: &Group, meeting: &Meeting) -> String {
+    let page = paths::meeting(group.address(), meeting.id);
+    match meeting.is_in_room() {
+        true => format!("{page}/results"),
+        false => page,
+    }
+}
+
+/// Also announces the results of a meeting that voted on the site.
+async fn announcement(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+) -> Result<Option<Notice>, Error> {
+    let signed = results(cx, group, meeting).await?;
+    let Some(results) = signed.filter(|signed| cx.now() < RECENT.after(signed.signed_at)) else {
+        return Ok(None);
+    };
+    let title = say!(
+        cx.words,
+        "room-results-of",
+        title = cx.words.foreign(&meeting.title)
+    );
+    let path = results_path(group, meeting);
+    let mut notice = Notice::update(cx, group, results.key, title, path, results.signed_at);
+    notice.mail.delivery = Delivery::Always;
+    notice.mail.facts = results.lines;
+    Ok(Some(notice))
+}
+
+/// Returns the address of the form for the dues, filled in with a room's decision.
+pub fn dues_path(words: &Words, group: &Group, matter: &Matter) -> Option<String> {
+    let Matter::Dues {
+        amount,
+        every,
+        first_day,
+    } = matter
+    else {
+        return None;
+    };
+    let amount = words.amount(amount.amount, &amount.denom);
+    let fields = [
+        ("dues-amount", amount.as_str()),
+        ("dues-every", every.as_str()),
+        ("dues-from", first_day.as_str()),
+    ];
+    Some(paths::with(&paths::below(group.address(), "dues"), &fields))
+}
+
+fn task(
+    cx: Context<'_>,
+    group: &Group,
+    held: &Held,
+    follow_up: &FollowUp,
+    step: &Step,
+) -> Option<Notice> {
+    let own = cx.member_of(group).ok().filter(|_| step.is_pending())?;
+    let decision = &follow_up.decision;
+    let list = MemberList::of(cx, group);
+    let is_winner = decision
+        .winners
+        .iter()
+        .any(|member| list.account(*member) == own.seat);
+    let is_treasurer = *step == Step::SetDues && require_statement(cx, group).is_ok();
+    let is_overdue = matches!(step, Step::Ready(_))
+        && own.standing.is_core()
+        && held.meeting.invites_caller(cx, group)
+        && cx.has_reached(GRACE.after(held.record.signed_at));
+    let is_concerned = is_treasurer
+        || is_overdue
+        || decision.item.proposer == own.seat
+        || held.record.is_responsible(cx, group);
+    if !is_winner && (follow_up.is_set_aside || !is_concerned) {
+        return None;
+    }
+    let mut path = results_path(group, &held.meeting);
+    // The key changes with each attempt, so that a confirmation that has failed is mailed again.
+    let attempt = follow_up.steps.iter().filter_map(Step::proposal).max();
+    let (what, stage) = match step {
+        Step::SetDues if is_treasurer => {
+            path = dues_path(cx.words, group, &decision.decided.matter)?;
+            ("room-dues", None)
+        }
+        Step::Ready(_) => ("room-confirm", attempt.map(|id| id.to_string())),
+        Step::SignIn(member) => ("room-sign-in", Some(member.to_string())),
+        _ => ("room-waiting", step.proposal().map(|id| id.to_string())),
+    };
+    let id = format!("{}/{}", decision.item.key, stage.unwrap_or_default());
+    let about = cx.words.foreign(&decision.decided.title);
+    let mut notice = Notice::need(cx, group, what, &id, about, path);
+    notice.details.push(describe_step(cx, group, step));
+    if matches!(step, Step::Confirming(_) | Step::Occupied { .. }) {
+        notice.mail.delivery = Delivery::Never;
+    }
+    Some(notice)
+}
+
+/// Whether a proposal appoints officers unless somebody objects, so that voters should know if minutes support it.
+pub fn needs_minutes(group: &Group, proposal: &Proposal) -> bool {
+    let appoints = |action: &Action| {
+        matches!(action, Action::Appoint { .. }) && Topic::of(action) == Some(&Topic::Elect)
+    };
+    room_elections::is_used(group.special_rules())
+        && proposal.is_undecided()
+        && office_of(proposal).is_none()
+        && proposal.content.actions.iter().any(appoints)
+}
+
+/// Each version is mailed at once, because it needs an objection of its own.
+fn appointment(cx: Context<'_>, group: &Group, proposal: &Proposal, meetings: &[Held]) -> Notice {
+    let view = &proposal.view;
+    let mut follow_ups = meetings
+        .iter()
+        .filter(|held| held.meeting.office().is_none())
+        .flat_map(|held| &held.follow_ups);
+    let message =
+        match follow_ups.any(|found| found.steps.contains(&Step::Confirming(view.proposal))) {
+            true => "room-appointment-supported",
+            false => "room-appointment-unsupported",
+        };
+    let seats = Vec::from_iter(
+        proposal
+            .content
+            .actions
+            .iter()
+            .filter_map(|action| match action {
+                Action::Appoint { seat, .. } => Some(*seat),
+                _ => None,
+            }),
+    );
+    let title = say!(cx.words, message, names = names(cx, group, &seats));
+    let path = paths::proposal(group.address(), view.proposal);
+    let key = format!("update{path}/appointment/{}", view.version);
+    let subject = say!(cx.words, "room-appointment-subject");
+    let mut notice = Notice::update(cx, group, key, title, path, view.opened_at).urgent(subject);
+    notice.mail.delivery = Delivery::Always;
+    notice.mail.proposal = Some((group.address().to_owned(), view.proposal));
+    notice
+}

@@ -1,0 +1,211 @@
+//! Adds and withdraws the questions that a room votes on, and their candidates.
+
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::msg::{ExecuteMsg, Text};
+use folkmoot_journal::Group;
+use jiff::civil::Date;
+use serde_json::json;
+
+use super::routes::RoomNomination;
+use super::types::{Matter, Question, RoomItem, RoomResult};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::base::register::members::MemberList;
+use crate::base::register::unsigned::Prepared;
+use crate::books::require_running;
+use crate::forum::discussion::text::malformed;
+use crate::forum::discussion::{Posts, attendee};
+use crate::forum::meetings::agenda::{check_count, checked_topic, topic_key};
+use crate::forum::meetings::editing::require_editor;
+use crate::forum::meetings::meeting::Meeting;
+use crate::forum::meetings::record::{Entry, MeetingRecord};
+use crate::signing::preflight::{check_texts, require_proposer};
+
+const MAX_QUESTIONS: usize = 30;
+const MAX_CANDIDATES: usize = 60;
+/// In bytes of JSON.
+const MAX_QUESTION: usize = 128 * 1024;
+
+/// Refuses a caller who can't add a question or a candidate now. After the meeting only its editors can, from their notes.
+pub fn require_open(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<(), Error> {
+    attendee(cx, group, Operation::CallMeeting)?;
+    cx.member_of(group)?;
+    if !meeting.is_in_room() {
+        return Err(Error::conflict("meeting-not-in-room"));
+    }
+    let as_editor = require_editor(cx, group, meeting, record);
+    let is_over = meeting.is_cancelled || meeting.has_ended(cx) || record.minutes.is_some();
+    match as_editor.is_ok() || is_over || !meeting.invites_caller(cx, group) {
+        true => as_editor,
+        false => require_proposer(cx, group),
+    }
+}
+
+/// Puts a question on the agenda. Nothing goes on the chain, so nobody signs it.
+pub async fn add_question(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    mut question: Question,
+) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    require_open(cx, group, &meeting, &record)?;
+    question.title = checked_topic(&question.title)?;
+    if let Text::Carried(text) = &question.text {
+        question.text = Text::Stored(text.clone());
+    }
+    if let [Action::Elect(_)] = question.actions() {
+        question = question.spec().into();
+    }
+    check(cx, group, &question)?;
+    match record.room_item(&topic_key(&question.title)) {
+        Some(same) if same.question == question => return Ok(()),
+        Some(_) => return Err(Error::conflict("room-same-title")),
+        None if record.questions.len() >= MAX_QUESTIONS => {
+            return Err(Error::conflict("motion-agenda-full"));
+        }
+        None => check_count(record.agenda(group, &meeting).len() + 1)?,
+    }
+    // A payment's details were stored as if for a signature.
+    let texts = Prepared::of(cx, &question).await?;
+    let title = question.title.clone();
+    let proposer = cx.member_of(group)?.seat;
+    record
+        .save(cx, group, title, &Entry::Question { question, proposer })
+        .await?;
+    texts.publish(cx.db).await
+}
+
+fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Error> {
+    let bytes = json!(question).to_string().len();
+    if bytes > MAX_QUESTION {
+        return Err(malformed(format!(
+            "a draft may take {MAX_QUESTION} bytes; this one takes {bytes}"
+        )));
+    }
+    let proposal = question.spec();
+    check_texts(&ExecuteMsg::Propose { proposal }.into()).map_err(malformed)?;
+    match &question.matter {
+        Matter::Actions(actions) => Bill::of(actions).map(drop).map_err(malformed),
+        Matter::Election { role, places } => {
+            let found = group.state.about.charter.charter.role(role);
+            let most = found.map_or(0, |role| role.places);
+            match (1..=most).contains(places) {
+                true => Ok(()),
+                false => Err(malformed(format!(
+                    "the role {role:?} has {most} places, so an election can't fill {places}"
+                ))),
+            }
+        }
+        Matter::Dues {
+            amount, first_day, ..
+        } => {
+            let denom = require_running(cx, group)?;
+            if amount.denom != denom {
+                return Err(malformed(format!(
+                    "the amount must be in {denom}, but is {amount}"
+                )));
+            }
+            match first_day.parse::<Date>() {
+                Ok(day) if day.to_string() == *first_day => Ok(()),
+                _ => Err(malformed(format!(
+                    "the first day must be a date such as 2027-01-01, but is {first_day:?}"
+                ))),
+            }
+        }
+    }
+}
+
+/// A proposer can withdraw their question until the meeting begins, and an editor until it has a result.
+pub fn require_withdrawable(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+    item: &RoomItem,
+) -> Result<(), Error> {
+    attendee(cx, group, Operation::CallMeeting)?;
+    if cx.member_of(group)?.seat != item.proposer || meeting.has_begun(cx) {
+        require_editor(cx, group, meeting, record)?;
+    }
+    match item.result == RoomResult::default() && !item.is_adjourned {
+        true => Ok(()),
+        false => Err(Error::conflict("room-has-result")),
+    }
+}
+
+/// An item with notes stays on the agenda, without a vote.
+pub async fn withdraw(cx: Context<'_>, group: &Group, id: i64, key: &str) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    let item = record.room_item(key).ok_or_else(|| unknown_item(key))?;
+    require_withdrawable(cx, group, &meeting, &record, &item)?;
+    if require_editor(cx, group, &meeting, &record).is_ok() {
+        let mut agenda = record.agenda(group, &meeting);
+        agenda.retain(|entry| entry.key() != key || !entry.notes.is_empty());
+        let items = agenda.into_iter().map(|entry| entry.stored()).collect();
+        record.save_agenda(cx, group, items).await?;
+    }
+    for stored in &record.questions {
+        if stored.key == key {
+            Posts(cx.db).erase(stored.post).await?;
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn unknown_item(key: &str) -> Error {
+    malformed(format!("the agenda has no such item as {key:?}"))
+}
+
+pub async fn nominate(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    nomination: RoomNomination,
+) -> Result<(), Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    require_open(cx, group, &meeting, &record)?;
+    let RoomNomination {
+        key,
+        member,
+        withdraw,
+    } = nomination;
+    let item = record
+        .room_item(&key)
+        .filter(|item| item.question.is_election());
+    let item = item.ok_or_else(|| unknown_item(&key))?;
+    let list = MemberList::of(cx, group);
+    let entry = list
+        .get(member)
+        .filter(|entry| withdraw || entry.is_member());
+    let entry = entry.ok_or_else(|| malformed(format!("the group has no member {member}")))?;
+    // Once the vote has been entered, a change of the candidates can change the winners.
+    let has_result = item.result != RoomResult::default();
+    if has_result || (withdraw && entry.account != cx.member_of(group)?.seat) {
+        require_editor(cx, group, &meeting, &record)?;
+    }
+    let mut listed = item.candidates.iter().copied();
+    let earlier = listed.find(|other| list.account(*other) == entry.account);
+    let member = earlier.unwrap_or(entry.number);
+    if !withdraw && item.candidates.len() >= MAX_CANDIDATES {
+        return Err(Error::conflict("room-candidates-full"));
+    }
+    let saved = record.change_sheet(cx, group, |sheet| {
+        let candidates = sheet.candidates.entry(key.clone()).or_default();
+        if withdraw {
+            candidates.retain(|other| *other != member);
+            let result = sheet.results.entry(key.clone()).or_default();
+            result.votes.retain(|other| other.member != member);
+            result.elected.retain(|other| *other != member);
+        } else if !candidates.contains(&member) {
+            candidates.push(member);
+        }
+    });
+    saved.await
+}

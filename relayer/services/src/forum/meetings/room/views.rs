@@ -1,0 +1,118 @@
+//! A meeting's results, as the REST API returns them and as members are sent them.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::confirming::follow_ups;
+use super::counting::{decide, warnings};
+use super::follow_up::FollowUp;
+use super::routes::RoomRecord;
+use super::types::Matter;
+use super::wording::{describe_matter, describe_result, names};
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::forum::meetings::meeting::Meeting;
+use crate::forum::meetings::record::MeetingRecord;
+use crate::forum::meetings::roll::Roll;
+
+pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<RoomRecord, Error> {
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    cx.member_of(group)?;
+    let mut shown = RoomRecord {
+        roll: Roll::of(cx, group, &meeting, &record),
+        questions: Vec::new(),
+        warnings: Vec::new(),
+    };
+    if record.is_final(group) {
+        shown.questions = follow_ups(cx, group, &meeting).await?;
+        return Ok(shown);
+    }
+    for item in record
+        .agenda(group, &meeting)
+        .into_iter()
+        .filter_map(|entry| entry.room)
+    {
+        let decision = decide(group, &meeting, &shown.roll, &item);
+        for warning in warnings(cx.words, group, &meeting, &shown.roll, &decision) {
+            shown.warnings.push(format!(
+                "{}: {warning}",
+                cx.words.foreign(&item.question.title)
+            ));
+        }
+        shown.questions.push(FollowUp {
+            decision,
+            steps: Vec::new(),
+            is_set_aside: false,
+        });
+    }
+    Ok(shown)
+}
+
+pub struct Results {
+    /// The key under which they are recorded as mailed.
+    pub key: String,
+    /// Unix seconds.
+    pub signed_at: u64,
+    /// One line for each vote.
+    pub lines: Vec<String>,
+}
+
+/// Returns the results of a members' meeting whose minutes are signed. It checks no permission.
+pub async fn results(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+) -> Result<Option<Results>, Error> {
+    let record = MeetingRecord::load(cx, group, meeting.id).await?;
+    Ok(results_in(cx, group, meeting, &record))
+}
+
+fn results_in(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Results> {
+    let words = cx.words;
+    let decisions = record
+        .signed_decisions(group)
+        .filter(|_| meeting.office().is_none())?;
+    let mut lines = Vec::new();
+    for decision in decisions {
+        let question = &decision.decided;
+        let mut title = words.foreign(&question.title);
+        let effect = match question.matter {
+            Matter::Dues { .. } => describe_matter(words, &question.matter),
+            _ => question.amount().map(|amount| words.money(&amount)),
+        };
+        if let Some(effect) = effect {
+            title = format!("{title} ({effect})");
+        }
+        lines.push(format!("{title}: {}", describe_result(cx, group, decision)));
+    }
+    for motion in meeting.motions_and_runoffs(group) {
+        let Some(receipt) = &motion.receipt else {
+            continue;
+        };
+        let outcome = match motion
+            .seating()
+            .filter(|seating| !seating.seated.is_empty())
+        {
+            Some(seating) => say!(
+                words,
+                "room-elected",
+                names = names(cx, group, &seating.seated)
+            ),
+            None => words.term("outcome", receipt.outcome.as_str()),
+        };
+        lines.push(format!("{}: {outcome}.", words.foreign(&motion.view.title)));
+    }
+    if lines.is_empty() {
+        lines.push(say!(words, "room-no-votes"));
+    }
+    Some(Results {
+        key: format!("results/{}", meeting.id),
+        signed_at: record.signed_at,
+        lines,
+    })
+}

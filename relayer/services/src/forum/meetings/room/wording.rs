@@ -1,0 +1,136 @@
+//! Words a room's questions and results, for pages, minutes, mail and letters alike.
+
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, Status};
+use folkmoot_words::{Words, say};
+
+use super::follow_up::Step;
+use super::types::{Decision, Matter, Method, Outcome};
+use crate::base::context::Context;
+use crate::forum::meetings::roll::listed_name;
+use crate::signing::deciding::offices::office_of;
+
+/// Returns `None` for a proposal's actions, which the web app describes.
+pub fn describe_matter(words: &Words, matter: &Matter) -> Option<String> {
+    match matter {
+        Matter::Actions(_) => None,
+        Matter::Election { role, places } => Some(say!(
+            words,
+            "room-election-about",
+            role = words.preset_label(role),
+            count = *places
+        )),
+        Matter::Dues {
+            amount,
+            every,
+            first_day,
+        } => {
+            let day = words.read_date(first_day).map(|at| words.full_date(at));
+            Some(say!(
+                words,
+                "room-dues-about",
+                amount = words.money(amount),
+                every = say!(words, "dues-per", every = every.as_str()),
+                day = day.unwrap_or_else(|| words.foreign(first_day))
+            ))
+        }
+    }
+}
+
+pub(super) fn names(cx: Context<'_>, group: &Group, members: &[SeatId]) -> String {
+    cx.words
+        .list(members.iter().map(|member| listed_name(cx, group, *member)))
+}
+
+pub fn outcome_label(words: &Words, decision: &Decision) -> String {
+    match decision.outcome {
+        _ if decision.item.is_adjourned => say!(words, "room-adjourned"),
+        Outcome::Passed if decision.decided.is_election() => say!(words, "room-decided"),
+        outcome => words.term("room-outcome", outcome.as_str()),
+    }
+}
+
+/// Returns sentences such as "Lost. For: 4, Against: 16."
+pub fn describe_result(cx: Context<'_>, group: &Group, decision: &Decision) -> String {
+    let words = cx.words;
+    let result = &decision.item.result;
+    let mut parts = vec![match decision.winners.as_slice() {
+        [] => outcome_label(words, decision),
+        winners => say!(words, "room-elected", names = names(cx, group, winners)),
+    }];
+    if result.method != Method::Count && decision.outcome != Outcome::NotReached {
+        parts.push(words.term("room-method", result.method.as_str()));
+    }
+    let mut counts = Vec::new();
+    for candidate in &result.votes {
+        counts.push(format!(
+            "{}: {}",
+            listed_name(cx, group, candidate.member),
+            candidate.votes
+        ));
+    }
+    for (side, count) in [
+        ("yes", result.yes),
+        ("no", result.no),
+        ("abstained", result.abstained),
+    ] {
+        counts.extend(count.map(|count| format!("{}: {count}", words.term("room-count", side))));
+    }
+    if !counts.is_empty() {
+        parts.push(counts.join(", "));
+    }
+    if let Some(amount) = &result.amount {
+        parts.push(say!(
+            words,
+            "room-amended-amount",
+            amount = words.money(amount)
+        ));
+    }
+    parts.join(". ") + "."
+}
+
+/// Says what has happened, or what is missing. It never depends on an open vote's tally.
+pub fn describe_step(cx: Context<'_>, group: &Group, step: &Step) -> String {
+    let words = cx.words;
+    match step {
+        Step::Finished => say!(words, "room-step-finished"),
+        Step::Ready(_) => say!(words, "room-step-ready"),
+        Step::Confirming(id) => match group.proposal(*id) {
+            Some(vote) if vote.is_undecided() => match office_of(vote) {
+                Some(role) => say!(words, "room-step-office", office = words.preset_label(role)),
+                None => say!(words, "room-step-members"),
+            },
+            Some(vote) if vote.view.status == Status::ExecutionFailed => {
+                say!(words, "room-step-stuck")
+            }
+            _ => say!(words, "room-step-waiting"),
+        },
+        Step::Confirmed(_) => say!(words, "room-step-confirmed"),
+        Step::Failed(_) => say!(words, "room-step-failed"),
+        Step::Contradicted(_) => say!(words, "room-step-contradicted"),
+        Step::SetDues => say!(words, "room-step-dues"),
+        Step::SignIn(member) => say!(
+            words,
+            "room-step-sign-in",
+            name = listed_name(cx, group, *member)
+        ),
+        Step::Left(member) => say!(
+            words,
+            "winner-has-left",
+            names = listed_name(cx, group, *member)
+        ),
+        Step::Occupied { winners, until, .. } => {
+            let names = names(cx, group, winners);
+            match until {
+                Some(at) => say!(
+                    words,
+                    "room-step-occupied-until",
+                    names = names,
+                    day = words.full_date(*at)
+                ),
+                None => say!(words, "room-step-occupied", names = names),
+            }
+        }
+        Step::Obsolete => say!(words, "room-step-obsolete"),
+    }
+}

@@ -1,0 +1,175 @@
+## Calling and adjourning
+
+field-meeting-votes = Where are votes taken?
+hint-meeting-votes = In the room, everybody on the member list counts, and the secretary records the results. On the site, only members who have signed in can vote.
+meeting-votes-site = On the site
+meeting-votes-room = In the room
+field-meeting-of = Who meets?
+hint-meeting-of = Officers meet without the members' notice period, and vote in the room. Members can read their minutes.
+meeting-of-members = All members
+room-votes-here = Votes are taken in the room.
+room-office-meets = This meeting is only for: { $office }.
+meeting-adjourn = Adjourn the meeting
+meeting-adjourn-about = The undecided items move to a new meeting, and members get its notice.
+submit-adjourn = Adjourn and notify members
+meeting-adjourned-to = Adjourned until { $at }.
+meeting-adjourned-from = This continues the meeting of { $at }.
+meeting-continuation = Go to the next sitting
+meeting-repeat = { $title } missed its quorum at the last sitting.
+submit-repeat-motion = Propose it again
+problem-meeting-is-adjourned = This meeting has already been adjourned. Change or cancel its next sitting instead.
+problem-meeting-adjourned-earlier = The next sitting must begin after this meeting.
+problem-meeting-not-own-board = Only a holder of a role with several places can call a meeting of that role, and it can't include other groups.
+problem-meeting-in-room = This meeting votes in the room. Add your motion on its page.
+problem-meeting-not-in-room = This meeting votes on the site, and not in the room.
+problem-meeting-record-kept = This is part of a meeting's record. Change it on the meeting's page.
+problem-room-joint = A meeting of several groups votes on the site.
+
+## Questions and candidates
+
+room-motions-about = The room votes on it. No vote opens on the site before the minutes are signed.
+room-add-motion = Add to the agenda
+room-add-election = Add an election
+submit-room-election = Add the election
+field-room-places = Places to fill
+hint-room-places = Leave this empty to fill all of them.
+room-election-title = Election: { $role }
+room-election-about = Places to fill ({ $role }): { $count }
+room-add-dues = Propose new dues
+submit-room-dues = Add the new dues
+room-dues-title = New dues
+room-dues-about = Dues of { $amount } { $every }, from { $day }
+room-candidates = Candidates: { $names }
+field-room-candidate = Candidate
+room-nominate = Nominate a member
+submit-room-nominate = Add candidate
+room-stand-down = Withdraw a nomination
+submit-room-stand-down = Remove candidate
+room-invite = Invite { $name }
+room-withdraw = Withdraw my motion
+submit-withdraw-question = Withdraw
+problem-room-same-title = The agenda already has a vote with this title. Choose another title, or remove that item first.
+problem-room-has-result = A result has already been entered. Clear it first.
+problem-room-candidates-full = An election can have at most 60 candidates.
+why-room-places = the role { $role } has { $most } places, so an election can't fill { $places }
+why-room-currency = the amount must be in { $denom }, but is { $amount }
+why-room-day = the first day must be a date such as 2027-01-01, but is { $day }
+why-room-item = the agenda has no such item as { $key }
+
+## Attendance
+
+room-quorum-list = Present: { $present }. By proxy: { $proxies }. The quorum is { $quorum } of the { $voters } voting members on the list.
+room-quorum-office = Present: { $present }. By proxy: { $proxies }. The quorum is { $quorum } of the { $voters } who hold the role.
+room-no-quorum = The meeting had no quorum.
+attendance-totals = Members on the list: { $members }. Votes on the site, and their quorums, count only the voting members who have signed in: { $voters }.
+room-proxies = Record a proxy
+room-proxy = { $holder } for { $member }
+room-proxy-list = Proxies: { $names }
+room-warn-proxies = { $name } holds more proxies than the rules allow ({ $count }, with a limit of { $most }).
+field-proxy-member = Absent member
+field-proxy-holder = Represented by
+hint-proxy-holder = The proxy counts while this member is present.
+field-proxy-ended = Remove proxies
+hint-proxy-ended = Tick any that were entered by mistake.
+submit-proxies = Save proxies
+problem-room-own-proxy = A member can't hold their own proxy.
+
+## Recording results
+
+room-count-yes = For
+room-count-no = Against
+room-count-abstained = Abstained
+room-method = How was it decided?
+room-method-count = By a count
+room-method-agreed = Agreed without a vote
+room-method-casting-vote = By a casting vote
+room-method-lot = By lot
+room-outcome = Result
+room-outcome-automatic = Work it out for me
+room-outcome-passed = Passed
+room-outcome-lost = Lost
+room-outcome-not-reached = Not decided
+room-adjourned = Adjourned
+room-decided = Decided
+room-elected = Elected: { $names }
+room-declare = Name the winners yourself
+room-declared = Declared elected
+room-amend = Amend the motion
+room-amended-amount = Amended to { $amount }
+room-original-amount = The amount in the notice was { $amount }.
+room-fingerprint = Check code of this decision: { $hash }
+room-warn-quorum = The rules require { $needed } members for this vote. Present or represented: { $count }.
+room-warn-votes = There are more votes ({ $votes }) than members who are present or represented ({ $count }).
+room-warn-count = Under the group's rules, these figures give a different result.
+room-warn-half-count = A count needs the votes both for and against, even if one is 0.
+room-warn-no-outcome = The result of the casting vote or the lot is missing.
+room-warn-tie = A place is still open. After a tie, name the winner of the lot or the casting vote.
+fault-room-count = A count must be a whole number from 0 to { $most }, but one is { $value }.
+submit-save-record = Save
+record-saved = Everything is saved.
+record-saving = Saving…
+record-offline = Not saved yet, because the site can't be reached. Keep this tab open, and it will try again.
+record-refused = Something isn't saved. Correct the marked item, or choose Save to see why.
+problem-room-no-vote = The room doesn't vote on this item at this meeting.
+problem-room-zero-payment = A payment must be more than zero. Record the motion as lost instead.
+problem-minutes-outdated = Something was entered after these minutes were prepared. Choose “Correct or update the minutes” to add it, and then sign.
+why-room-count = a count may be at most { $most }, but is { $count }
+why-room-candidate = member { $member } isn't a candidate, or is listed twice
+why-room-winners = the number of winners may be at most { $places }, but is { $count }
+
+## Confirming results
+
+room-results-of = Results of “{ $title }”
+room-results-open = See and confirm the results
+room-results-back = Back to the results
+room-results-about = Minutes alone can't pay money, fill a role or change a rule. Confirm what the meeting decided, even if you voted against it.
+room-results-unsigned = The results appear here once the minutes are signed.
+room-no-votes = The meeting took no votes.
+room-read-minutes = Read the minutes
+room-did-decide = Did the meeting decide this?
+room-did-not-decide = No, it didn't
+submit-room-confirm = Yes, start the confirmation
+submit-room-yes = Yes, confirm it
+submit-room-no = Vote against confirming it
+submit-room-recall = Propose to replace them now
+room-recall-about = Replacing the holders sooner takes the vote that your rules require to remove an officer.
+room-enter-dues = Enter the new dues
+room-step-finished = Nothing more is needed.
+room-step-ready = This hasn't taken effect. A voting member needs to start its confirmation.
+room-step-members = The members who have signed in are confirming this.
+room-step-office = This is waiting for confirmation by: { $office }.
+room-step-waiting = This is confirmed, and takes effect after its waiting period or review.
+room-step-stuck = This is confirmed, but couldn't be carried out yet. The proposal says why.
+room-step-confirmed = This has taken effect.
+room-step-failed = This confirmation ended without taking effect.
+room-step-contradicted = The meeting rejected this, but it has been proposed on the site.
+room-step-dues = The treasurer needs to enter the new dues.
+room-step-sign-in = { $name } needs to sign in before taking office here.
+room-step-occupied-until = No place is free yet for { $names }. The confirmation can start on { $day }, or when a holder resigns.
+room-step-occupied = No place is free for { $names } until a holder resigns or is removed.
+room-step-obsolete = This no longer applies, because the role has ended or was filled by a later election.
+room-site-result = On the site: { $counts }.
+room-room-result = In the room: { $result }
+room-confirms = This proposal confirms the meeting's decision, exactly as the signed minutes have it.
+room-set-aside = This won't be carried out
+submit-set-aside = Stop the reminders
+room-is-set-aside = An officer has stopped the reminders. Members can still confirm this.
+problem-room-officers-only = Only the chair and the secretary of the meeting or of the group can do this.
+need-room-minutes = Record the results of a meeting
+need-room-confirm = Confirm a meeting's decision
+need-room-dues = Enter the dues that the meeting decided
+need-room-sign-in = Help an elected member to sign in
+need-room-waiting = A meeting's decision hasn't taken effect yet
+
+## Electing in the room
+
+election-ballots-room = We elect in the room
+election-ballots-about-room = Three members confirm the winners here, who take office after a week. An objection forces a vote, which can take 15 more days. The cost: any three voters can fill free places or renew terms if no voter objects for a week. Elections on the site can't be secret, and need more than half of the voters to take part.
+field-room-elections = Elections at meetings
+hint-room-elections = Three members confirm the winners here, who take office after a week. An objection forces a vote, which can take 15 more days. The cost: any three voters can fill free places or renew terms if no voter objects for a week. Elections on the site can't be secret, and need more than half of the voters to take part.
+room-appointment-subject = An appointment takes effect unless somebody objects
+room-appointment-supported = Signed minutes support the proposal to appoint { $names }. Object if the meeting didn't decide this.
+room-appointment-unsupported = No signed minutes support the proposal to appoint { $names }. Object if no meeting decided this.
+room-unsupported = No signed minutes support this appointment. Three voters can pass it unless somebody objects.
+problem-rules-room-delegation = A group that elects in the room can't allow delegates in decisions by consent. One member with two delegated votes could otherwise appoint officers.
+problem-rules-room-coins = A group that elects in the room can't let an officer spend coins. Three members could otherwise take the role, and the coins with it.

@@ -1,0 +1,175 @@
+## Calling and adjourning
+
+field-meeting-votes = ¿Dónde se vota?
+hint-meeting-votes = En la sala cuentan todas las personas de la lista de miembros, y la secretaría anota los resultados. En el sitio solo votan los miembros que han iniciado sesión.
+meeting-votes-site = En el sitio
+meeting-votes-room = En la sala
+field-meeting-of = ¿Quién se reúne?
+hint-meeting-of = Los cargos se reúnen sin el plazo de convocatoria de los miembros, y votan en la sala. Los miembros pueden leer su acta.
+meeting-of-members = Todos los miembros
+room-votes-here = Se vota en la sala.
+room-office-meets = Esta reunión es solo para: { $office }.
+meeting-adjourn = Aplazar la reunión
+meeting-adjourn-about = Los puntos sin decidir pasan a una nueva reunión, y los miembros reciben su convocatoria.
+submit-adjourn = Aplazar y avisar a los miembros
+meeting-adjourned-to = Aplazada hasta { $at }.
+meeting-adjourned-from = Es la continuación de la reunión de { $at }.
+meeting-continuation = Ir a la siguiente sesión
+meeting-repeat = { $title } no alcanzó el cuórum en la sesión anterior.
+submit-repeat-motion = Proponerla de nuevo
+problem-meeting-is-adjourned = Esta reunión ya se ha aplazado. Cambia o cancela su siguiente sesión.
+problem-meeting-adjourned-earlier = La siguiente sesión debe empezar después de esta reunión.
+problem-meeting-not-own-board = Solo quien ocupa un cargo con varias plazas puede convocar una reunión de ese cargo, y no puede incluir a otros grupos.
+problem-meeting-in-room = Esta reunión vota en la sala. Añade tu moción en su página.
+problem-meeting-not-in-room = Esta reunión vota en el sitio, y no en la sala.
+problem-meeting-record-kept = Esto forma parte del registro de una reunión. Cámbialo en la página de la reunión.
+problem-room-joint = Una reunión de varios grupos vota en el sitio.
+
+## Questions and candidates
+
+room-motions-about = Se vota en la sala. No se abre ninguna votación en el sitio antes de firmar el acta.
+room-add-motion = Añadir al orden del día
+room-add-election = Añadir una elección
+submit-room-election = Añadir la elección
+field-room-places = Plazas por cubrir
+hint-room-places = Déjalo vacío para cubrirlas todas.
+room-election-title = Elección: { $role }
+room-election-about = Plazas por cubrir ({ $role }): { $count }
+room-add-dues = Proponer nuevas cuotas
+submit-room-dues = Añadir las nuevas cuotas
+room-dues-title = Nuevas cuotas
+room-dues-about = Cuotas de { $amount } { $every }, desde el { $day }
+room-candidates = Candidaturas: { $names }
+field-room-candidate = Candidatura
+room-nominate = Proponer a un miembro
+submit-room-nominate = Añadir candidatura
+room-stand-down = Retirar una candidatura
+submit-room-stand-down = Quitar candidatura
+room-invite = Invitar a { $name }
+room-withdraw = Retirar mi moción
+submit-withdraw-question = Retirar
+problem-room-same-title = El orden del día ya tiene una votación con este título. Elige otro título, o quita antes ese punto.
+problem-room-has-result = Ya se ha anotado un resultado. Bórralo antes.
+problem-room-candidates-full = Una elección puede tener 60 candidaturas como máximo.
+why-room-places = el cargo { $role } tiene { $most } plazas, así que una elección no puede cubrir { $places }
+why-room-currency = el importe debe estar en { $denom }, pero es { $amount }
+why-room-day = el primer día debe ser una fecha como 2027-01-01, pero es { $day }
+why-room-item = el orden del día no tiene el punto { $key }
+
+## Attendance
+
+room-quorum-list = Presentes: { $present }. Con representación: { $proxies }. El cuórum es de { $quorum } de los { $voters } miembros con voto de la lista.
+room-quorum-office = Presentes: { $present }. Con representación: { $proxies }. El cuórum es de { $quorum } de las { $voters } personas que ocupan el cargo.
+room-no-quorum = La reunión no tuvo cuórum.
+attendance-totals = Miembros en la lista: { $members }. Las votaciones en el sitio, y sus cuórums, solo cuentan a los miembros con voto que han iniciado sesión: { $voters }.
+room-proxies = Anotar una representación
+room-proxy = { $holder } por { $member }
+room-proxy-list = Representaciones: { $names }
+room-warn-proxies = { $name } tiene más representaciones de las que permiten las reglas ({ $count }, con un límite de { $most }).
+field-proxy-member = Miembro ausente
+field-proxy-holder = Le representa
+hint-proxy-holder = La representación cuenta mientras este miembro esté presente.
+field-proxy-ended = Quitar representaciones
+hint-proxy-ended = Marca las que se anotaron por error.
+submit-proxies = Guardar representaciones
+problem-room-own-proxy = Un miembro no puede representarse a sí mismo.
+
+## Recording results
+
+room-count-yes = A favor
+room-count-no = En contra
+room-count-abstained = Abstenciones
+room-method = ¿Cómo se decidió?
+room-method-count = Por recuento
+room-method-agreed = Acordado sin votación
+room-method-casting-vote = Por voto de calidad
+room-method-lot = Por sorteo
+room-outcome = Resultado
+room-outcome-automatic = Calcularlo por mí
+room-outcome-passed = Aprobada
+room-outcome-lost = Rechazada
+room-outcome-not-reached = Sin decidir
+room-adjourned = Aplazada
+room-decided = Decidida
+room-elected = Personas elegidas: { $names }
+room-declare = Indicar quién ha ganado
+room-declared = Personas proclamadas
+room-amend = Enmendar la moción
+room-amended-amount = Enmendada a { $amount }
+room-original-amount = El importe de la convocatoria era { $amount }.
+room-fingerprint = Código de comprobación de esta decisión: { $hash }
+room-warn-quorum = Las reglas exigen { $needed } miembros para esta votación. Presentes o con representación: { $count }.
+room-warn-votes = Hay más votos ({ $votes }) que miembros presentes o con representación ({ $count }).
+room-warn-count = Según las reglas del grupo, estas cifras dan otro resultado.
+room-warn-half-count = Un recuento necesita los votos a favor y en contra, aunque sean 0.
+room-warn-no-outcome = Falta el resultado del voto de calidad o del sorteo.
+room-warn-tie = Queda una plaza sin cubrir. Tras un empate, indica quién ganó el sorteo o el voto de calidad.
+fault-room-count = Un recuento debe ser un número entero de 0 a { $most }, pero uno es { $value }.
+submit-save-record = Guardar
+record-saved = Todo está guardado.
+record-saving = Guardando…
+record-offline = Aún no se ha guardado, porque el sitio no responde. Deja esta pestaña abierta y lo intentará de nuevo.
+record-refused = Hay algo sin guardar. Corrige el punto marcado, o elige Guardar para ver por qué.
+problem-room-no-vote = La sala no vota este punto en esta reunión.
+problem-room-zero-payment = Un pago debe ser mayor que cero. Anota la moción como rechazada.
+problem-minutes-outdated = Se anotó algo después de preparar esta acta. Actualiza el acta para añadirlo, y fírmala después.
+why-room-count = un recuento puede ser de { $most } como máximo, pero es { $count }
+why-room-candidate = el miembro { $member } no se presenta, o aparece dos veces
+why-room-winners = el número de personas elegidas puede ser { $places } como máximo, pero es { $count }
+
+## Confirming results
+
+room-results-of = Resultados de «{ $title }»
+room-results-open = Ver y confirmar los resultados
+room-results-back = Volver a los resultados
+room-results-about = Un acta por sí sola no puede pagar, cubrir un cargo ni cambiar una regla. Confirma lo que decidió la reunión, aunque votaras en contra.
+room-results-unsigned = Los resultados aparecen aquí cuando se firma el acta.
+room-no-votes = En la reunión no se votó nada.
+room-read-minutes = Leer el acta
+room-did-decide = ¿Decidió esto la reunión?
+room-did-not-decide = No, no lo decidió
+submit-room-confirm = Sí, iniciar la confirmación
+submit-room-yes = Sí, confirmarlo
+submit-room-no = Votar en contra de confirmarlo
+submit-room-recall = Proponer el relevo ahora
+room-recall-about = Adelantar el relevo exige la votación que las reglas piden para destituir a un cargo.
+room-enter-dues = Introducir las nuevas cuotas
+room-step-finished = No hace falta nada más.
+room-step-ready = Esto no ha surtido efecto. Un miembro con voto debe iniciar su confirmación.
+room-step-members = Los miembros que han iniciado sesión lo están confirmando.
+room-step-office = Esto espera la confirmación de: { $office }.
+room-step-waiting = Está confirmado, y surte efecto tras su plazo de espera o su revisión.
+room-step-stuck = Está confirmado, pero aún no se ha podido llevar a cabo. La propuesta explica por qué.
+room-step-confirmed = Esto ha surtido efecto.
+room-step-failed = Esta confirmación terminó sin surtir efecto.
+room-step-contradicted = La reunión lo rechazó, pero se ha propuesto en el sitio.
+room-step-dues = La tesorería debe introducir las nuevas cuotas.
+room-step-sign-in = { $name } debe iniciar sesión antes de ocupar aquí el cargo.
+room-step-occupied-until = Aún no hay plaza libre para { $names }. La confirmación puede empezar el { $day }, o cuando alguien dimita.
+room-step-occupied = No hay plaza libre para { $names } hasta que alguien dimita o sea destituido.
+room-step-obsolete = Esto ya no se aplica, porque el cargo ha desaparecido o se cubrió en una elección posterior.
+room-site-result = En el sitio: { $counts }.
+room-room-result = En la sala: { $result }
+room-confirms = Esta propuesta confirma la decisión de la reunión, tal como consta en el acta firmada.
+room-set-aside = Esto no se llevará a cabo
+submit-set-aside = Detener los recordatorios
+room-is-set-aside = Un cargo ha detenido los recordatorios. Los miembros aún pueden confirmarlo.
+problem-room-officers-only = Solo pueden hacerlo la presidencia y la secretaría de la reunión o del grupo.
+need-room-minutes = Anota los resultados de una reunión
+need-room-confirm = Confirma la decisión de una reunión
+need-room-dues = Introduce las cuotas que decidió la reunión
+need-room-sign-in = Ayuda a un miembro elegido a iniciar sesión
+need-room-waiting = La decisión de una reunión aún no ha surtido efecto
+
+## Electing in the room
+
+election-ballots-room = Elegimos en la sala
+election-ballots-about-room = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo tras una semana. Una objeción obliga a votar, lo que puede llevar 15 días más. El coste: tres votantes cualesquiera pueden cubrir plazas libres o renovar mandatos si nadie con voto objeta en una semana. Las elecciones en el sitio no pueden ser secretas, y necesitan que participe más de la mitad de quienes tienen voto.
+field-room-elections = Elecciones en las reuniones
+hint-room-elections = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo tras una semana. Una objeción obliga a votar, lo que puede llevar 15 días más. El coste: tres votantes cualesquiera pueden cubrir plazas libres o renovar mandatos si nadie con voto objeta en una semana. Las elecciones en el sitio no pueden ser secretas, y necesitan que participe más de la mitad de quienes tienen voto.
+room-appointment-subject = Un nombramiento surte efecto si nadie objeta
+room-appointment-supported = Un acta firmada respalda la propuesta de nombrar a { $names }. Objeta si la reunión no lo decidió.
+room-appointment-unsupported = Ningún acta firmada respalda la propuesta de nombrar a { $names }. Objeta si no lo decidió ninguna reunión.
+room-unsupported = Ningún acta firmada respalda este nombramiento. Tres votantes pueden aprobarlo si nadie objeta.
+problem-rules-room-delegation = Un grupo que elige en la sala no puede permitir la delegación en las decisiones por consentimiento. Un miembro con dos votos delegados podría nombrar cargos.
+problem-rules-room-coins = Un grupo que elige en la sala no puede dejar que un cargo gaste monedas. Tres miembros podrían quedarse con el cargo, y con las monedas.

@@ -10,7 +10,9 @@
 //! - `group-size [SMALL LARGE [ROUNDS]]`: the same work in a small and a large private group, on the binary that
 //!   `FOLKMOOT` names.
 //! - `dues`: only the dues pages of those two groups.
+//! - `listed`: the pages that read the list of members, when all but 100 of them have never signed in.
 //! - `books-age [MONTHS MONTHS]`: the treasurer's pages after one year and after ten.
+//! - `statements`: those pages after 100 and 1,000 equal dues of one day, and the refusal of long files.
 //! - `files [SMALL_MB LARGE_MB]`: adding, exporting, importing, backing up and migrating receipts, on `FOLKMOOT`.
 //! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
 //!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
@@ -47,7 +49,7 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 20] = [
+const BENCHMARKS: [(&str, &str); 22] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
@@ -58,7 +60,9 @@ const BENCHMARKS: [(&str, &str); 20] = [
     ("history", "[PROPOSALS]"),
     ("group-size", "[SMALL LARGE [ROUNDS]]"),
     ("dues", ""),
+    ("listed", ""),
     ("books-age", "[MONTHS MONTHS]"),
+    ("statements", ""),
     ("files", "[SMALL_MB LARGE_MB]"),
     ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
     ("subscribers", "[GROUPS MEMBERS]"),
@@ -129,8 +133,19 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
             let sizes = [200, scale.choose(20_000, 200)];
             group_size::dues::measure(&group_size::binary()?, sizes, scale.choose(5, 1)).await
         }
+        ["listed"] => {
+            let sizes = [200, scale.choose(20_000, 200)];
+            group_size::listed::measure(&group_size::binary()?, sizes, scale.choose(25, 1)).await
+        }
         ["books-age"] => books_age::measure(scale.choose([12, 120], [1, 2])).await,
         ["books-age", young, old] => books_age::measure([young.parse()?, old.parse()?]).await,
+        ["statements"] => {
+            books_age::statements::measure(
+                scale.choose([100, 1_000], [2, 20]),
+                scale.choose(700_000, 20_000),
+            )
+            .await
+        }
         ["files"] => files::measure(scale.choose([100, 1_000], [1, 3])).await,
         ["files", small, large] => files::measure([small.parse()?, large.parse()?]).await,
         ["vote-cost"] => vote_cost::measure(scale.choose(Sizes::FULL, Sizes::TINY)).await,

@@ -19,11 +19,12 @@ pub const SWIMMERS: [&str; 3] = ["Sam", "Sue", "Sol"];
 const OFFICES: [&[&str]; 3] = [&["treasurer", "secretary"], &[], &["chair"]];
 
 /// The wizard's last form, with the options that it preselects.
-const ANSWERS: [(&str, &str); 7] = [
+const ANSWERS: [(&str, &str); 8] = [
     ("stage", "money"),
     ("preset", "association"),
     ("currency", "USD"),
     ("privacy", "members"),
+    ("list-kind", "members"),
     ("joint-rule", "ordinary"),
     ("election-ballots", "open"),
     ("button", "found"),
@@ -94,6 +95,7 @@ impl NewClub {
     #[must_use]
     pub fn of_earlier_release(mut self) -> Self {
         self.answers.remove("stage");
+        self.answers.remove("list-kind");
         self.answers.remove("election-ballots");
         self.without_officers()
     }

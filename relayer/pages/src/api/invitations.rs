@@ -38,7 +38,10 @@ pub(super) fn operations() -> Vec<Operation> {
     ]
 }
 
-async fn prepare_list(req: &RequestContext, list: ProposedList) -> Result<PreparedList, Refusal> {
+pub(super) async fn prepare_list(
+    req: &RequestContext,
+    list: ProposedList,
+) -> Result<PreparedList, Refusal> {
     let group = req.group()?;
     Ok(PreparedList {
         hides_names: req.profile(group).privacy.hides_names(),
@@ -62,7 +65,9 @@ async fn propose_list(req: &RequestContext, list: PeopleToInvite) -> Result<Prep
     }
     check_people(&people)?;
     let warnings = invitations::leave_out_invited(req.services(), group, &mut people).await?;
-    let list = invitations::propose_list(req.services(), group, people).await?;
+    let kind = list.kind.unwrap_or_default();
+    let list =
+        invitations::propose_list_of(req.services(), group, people, kind, Vec::new()).await?;
     let prepared = prepare_list(req, list).await?;
     Ok(PreparedList {
         warnings,
@@ -81,6 +86,7 @@ async fn review_list(req: &RequestContext, mut list: ListToReview) -> Result<Lis
     let mut review = invitations::review_list(req.services(), req.group()?, &list.people).await?;
     for position in invalid {
         review.people[position].finding = Finding::InvalidEmail;
+        review.people[position].draft = None;
         review.people[position].note = req.t("fault-invitee-email");
     }
     Ok(review)

@@ -11,6 +11,7 @@ mod groups;
 mod invitations;
 mod meetings;
 mod member_accounts;
+mod members;
 mod openapi;
 mod operation;
 mod polls;

@@ -43,6 +43,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::meetings::operations());
     all.extend(super::polls::operations());
     all.extend(super::prepare::operations());
+    all.extend(super::members::operations());
     all.extend(super::register::operations());
     all.extend(super::storage::operations());
     all.extend(super::books::operations());

@@ -7,6 +7,7 @@ use folkmoot_services::books::{
     TransferStep, TransferUpdate,
 };
 use folkmoot_services::paging::PageQuery;
+use folkmoot_services::register::members::MemberList;
 
 use super::actions;
 use crate::error::Refusal;
@@ -32,7 +33,14 @@ fn entries_to_match(
     view: &StatementView,
     row: &StatementRow,
 ) -> Vec<(String, String, String, bool)> {
-    let own = row.entries.iter().map(|entry| (entry, true));
+    // Other rows share an opening balance or a batch.
+    let own = row
+        .entries
+        .iter()
+        .filter(|entry| {
+            !row.is_in_opening && entry.amount.unsigned_abs() <= row.amount.unsigned_abs()
+        })
+        .map(|entry| (entry, true));
     let others = view.open_entries.iter().filter(|entry| {
         entry.amount.signum() == row.amount.signum()
             && entry.amount.unsigned_abs() <= row.amount.unsigned_abs()
@@ -130,6 +138,12 @@ async fn as_transfer<'a>(page: &mut Page<'a>, group: &Group, row: &StatementRow)
         return Ok(None);
     }
     let mut form = Form::new(req, "row-transfer");
+    if let Some((_, value, _)) = options
+        .iter()
+        .find(|(update, ..)| row.obligation.as_ref() == Some(&update.id))
+    {
+        form.preset("row-obligation", value);
+    }
     let chosen = form.choice("row-obligation", options);
     if let Some(update) = form.submitted(chosen) {
         page.attempt(record_transfer(req, group, row, &update).await);
@@ -161,16 +175,20 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "statement-row");
     let mut forms = Vec::new();
     let mut change = None;
-    if row.amount > 0 && row.state != RowState::Matched {
+    if row.amount > 0 && row.state != RowState::Matched && row.obligation.is_none() {
         let mut form = Form::new(req, "row-payer");
         form.preset(
             "payer",
             row.payer
                 .or(row.suggested_payer)
-                .map(|seat| seat.to_string())
+                .map(|number| {
+                    MemberList::of(req.services(), group)
+                        .account(number)
+                        .to_string()
+                })
                 .unwrap_or_default(),
         );
-        let payer = form.optional(|form| form.seat_in("payer", group, |_| true));
+        let payer = form.optional(|form| form.listed_member("payer", group, |_| true));
         change = form.submitted(Some(RowChange::Payer(payer)));
         forms.push(("statement-row-payer", form));
     }

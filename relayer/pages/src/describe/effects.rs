@@ -14,7 +14,7 @@ use folkmoot_api::reserved::{is_about_federation, is_name, is_payment_limit};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::invitations::hands_over_register;
+use folkmoot_services::invitations::{about_list, hands_over_register};
 use folkmoot_services::{books, group_names};
 use folkmoot_words::say;
 
@@ -281,6 +281,8 @@ impl<'a> Effect<'a> {
             "invitees-do-not-vote"
         };
         self.details.push(req.t(standing).into());
+        let about = about_list(req.services(), group, &spec.list);
+        self.details.extend(about.into_iter().map(Text::from));
         if (req.any_group(group)).is_some_and(|group| hands_over_register(group, spec, req.now())) {
             let note = say!(words, "invite-hands-over-register", inviter = inviter);
             self.details.push(note.into());
@@ -393,7 +395,8 @@ impl<'a> Effect<'a> {
             let file = payment.receipt_file().filter(|_| can_open);
             let link = (file.as_ref()).map(|file| receipts::receipt_link(req, payer, file));
             return Some(Self {
-                summary: say!(words, "pay-member", coins = coins, name = name),
+                summary: books::describe_adjustment(req.services(), group, to, &coins)
+                    .unwrap_or_else(|| say!(words, "pay-member", coins = coins, name = name)),
                 receipt: file.and_then(|file| receipts::Photo::of(req, payer, &file)),
                 details: Vec::from_iter(link),
                 ..Self::default()

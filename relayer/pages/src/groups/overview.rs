@@ -142,7 +142,7 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
     };
     let voting = group.state.about.group.electorate.seats;
     let (members, voting) = (
-        group.state.seats.held_count(),
+        req.member_count(group),
         say!(words, "count-voting", count = voting),
     );
     let funds = match crate::money::treasury::sums(group).as_slice() {

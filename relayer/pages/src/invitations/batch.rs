@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::invitations::BatchView;
 use folkmoot_services::invitations::routes::{InvitationStatus, InvitedPerson};
 use folkmoot_services::mail::Pause;
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::{former_json, issue};
@@ -67,14 +68,15 @@ impl Row {
             InvitationStatus::Revoked => ("revoked", Tone::Neutral),
         };
         let seat = person.seat.and_then(|id| view.group.state.seats.get(id));
-        let remove = seat.filter(|seat| seat.left_at.is_none()).map(|seat| {
-            let fields = [
-                ("seat", &*seat.seat.to_string()),
-                ("title", &req.t("undo-invitation")),
-            ];
-            let form = req.propose_link(view.group, "remove", &fields);
-            req.link("undo-invitation", form.href)
-        });
+        let may_undo = req
+            .services()
+            .may(view.group, Operation::ProposeInvitations);
+        let remove = seat
+            .filter(|seat| may_undo && seat.left_at.is_none())
+            .map(|seat| {
+                let page = format!("people/{}/wrong-person", seat.seat);
+                req.link("undo-invitation", paths::below(view.group.address(), &page))
+            });
         Self {
             place: person.place,
             avatar: Avatar::person(&person.name),

@@ -8,6 +8,6 @@ pub(crate) mod join;
 pub(crate) mod order;
 pub(crate) mod overview;
 pub(crate) mod print;
-mod propose;
+pub(crate) mod propose;
 pub(crate) mod requests;
 mod review;

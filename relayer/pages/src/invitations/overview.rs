@@ -160,3 +160,19 @@ pub(crate) fn pending_proposal(
             .noted(status::cell(req, group, found).text),
     )
 }
+
+/// Tells an inviter that their unused links end with their membership.
+pub(crate) fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
+    let req = page.req;
+    let own = req.seat_in(group).map(|seat| seat.seat);
+    let open = group
+        .batches()
+        .iter()
+        .filter(|batch| Some(batch.spec.inviter) == own && group.is_open(batch, req.now()));
+    let count: u32 = open
+        .map(|batch| batch.spec.count.saturating_sub(batch.claimed))
+        .sum();
+    if count > 0 {
+        page.warning(say!(req.words, "leave-ends-invitations", count = count));
+    }
+}

@@ -5,14 +5,18 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::StoredList;
+use folkmoot_rules::SeatId;
 use folkmoot_services::deciding::offices;
 use folkmoot_services::invitations::routes::JoinRequest;
 use folkmoot_services::invitations::{self, ProposedList, requests};
+use folkmoot_services::members;
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::register::members::ListKind;
 use folkmoot_words::say;
 
-use super::review::{Review, Step, next_step};
+use super::review::{Choices, Review, Step, next_step};
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
 use crate::signing::member_list::restore_long_list;
@@ -54,14 +58,14 @@ impl<'a> Invite<'a> {
             return Ok(None);
         }
         let mut form = Form::new(req, "invite");
-        let (people, review) = match read(&mut form, group).await? {
-            Some(Step::Invite(people)) => (Some(people), None),
+        let (choices, review) = match read(&mut form, group).await? {
+            Some(Step::Proceed(choices)) => (Some(choices), None),
             Some(Step::Review(review)) => (None, Some(review)),
             None => (None, None),
         };
-        if let Some(people) = form.submitted(people) {
-            let list = invitations::propose_list(cx, group, people).await?;
-            page.attempt(ask_to_sign(req, group, list).await);
+        let kind = kind_field(&mut form);
+        if let Some(choices) = form.submitted(choices) {
+            page.attempt(Box::pin(proceed(req, group, choices, kind)).await);
         }
         restore_long_list(&mut form, group).await;
         page.check(&form);
@@ -148,7 +152,45 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Step>, Refusa
     if people.invitees.is_empty() {
         form.add_error("members", req.t("fault-all-invited"));
     }
-    Ok(Some(Step::Invite(people.invitees)))
+    Ok(Some(Step::Proceed(Choices {
+        invitees: people.invitees,
+        ..Choices::default()
+    })))
+}
+
+fn kind_field(form: &mut Form<'_>) -> ListKind {
+    form.preset("list-kind", ListKind::default().as_str());
+    let kind = form.term("list-kind", &ListKind::ALL, ListKind::as_str);
+    // A released program doesn't send it.
+    if form.raw("list-kind").is_empty() {
+        form.replace_value("list-kind", ListKind::default().as_str().to_owned());
+    }
+    kind.unwrap_or_default()
+}
+
+async fn proceed(req: &RequestContext, group: &Group, choices: Choices, kind: ListKind) -> Reply {
+    let cx = req.services();
+    if !choices.changes.is_empty() {
+        members::request(cx, group, choices.changes).await?;
+        if choices.invitees.is_empty() {
+            return Ok(Answer::redirect(paths::below(
+                group.address(),
+                "member-list",
+            )));
+        }
+    }
+    let list =
+        invitations::propose_list_of(cx, group, choices.invitees, kind, choices.figures).await?;
+    ask_to_sign(req, group, list).await
+}
+
+pub(crate) async fn invite_members(
+    req: &RequestContext,
+    group: &Group,
+    numbers: &[SeatId],
+) -> Reply {
+    let list = invitations::invite_members(req.services(), group, numbers).await?;
+    ask_to_sign(req, group, list).await
 }
 
 async fn ask_to_sign(req: &RequestContext, group: &Group, list: ProposedList) -> Reply {
@@ -161,7 +203,11 @@ async fn ask_to_sign(req: &RequestContext, group: &Group, list: ProposedList) ->
     let (name, summary) = match message {
         ExecuteMsg::Invite(_) => {
             let count = say!(req.words, "count-people", count = spec.count);
-            ("act-invite", vec![("invitees", count)])
+            let about = invitations::about_list(req.services(), group.address(), &spec.list);
+            (
+                "act-invite",
+                vec![("invitees", format!("{count}. {}", about.join(" ")))],
+            )
         }
         _ => ("page-propose", Vec::new()),
     };

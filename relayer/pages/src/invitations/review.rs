@@ -1,10 +1,13 @@
 //! Shows who on an uploaded list is new, and lets the inviter decide about the doubtful rows.
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::review_list;
 use folkmoot_services::invitations::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
+use folkmoot_services::register::members::{EntryChange, ListChange, ListedFigures, MemberList};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -30,27 +33,35 @@ impl askama::filters::HtmlSafe for Review {}
 
 pub(super) enum Step {
     Review(Review),
-    Invite(Vec<Person>),
+    Proceed(Choices),
+}
+
+/// The additions, which need an admission, and the changes, which need a second member.
+#[derive(Default)]
+pub(super) struct Choices {
+    pub(super) invitees: Vec<Person>,
+    /// One for each invitee.
+    pub(super) figures: Vec<ListedFigures>,
+    pub(super) changes: Vec<ListChange>,
 }
 
 /// Goes straight on if everybody is plainly new, or if the inviter has seen this same review.
 pub(super) async fn next_step(
     form: &mut Form<'_>,
     group: &Group,
-    people: People,
+    mut people: People,
 ) -> Result<Step, Refusal> {
     let req = form.req;
-    let rows = people
-        .invitees
+    let rows = rows_to_review(req, &people);
+    let figures = figures(&people);
+    if figures
         .iter()
-        .zip(&people.rows)
-        .map(|(person, row)| PersonToReview {
-            name: person.name.clone(),
-            email: Some(person.email.clone()),
-            row: Some(row.line),
-            lapsed: row.lapse(req.now()),
-        });
-    let found = review_list(req.services(), group, &Vec::from_iter(rows)).await?;
+        .any(|figures| *figures != ListedFigures::default())
+    {
+        people.notices.push(req.t("review-figures"));
+    }
+    let found = review_list(req.services(), group, &rows).await?;
+    let drafts = choose_drafts(form, group, &found, &rows);
 
     let doubtful = found
         .people
@@ -69,19 +80,92 @@ pub(super) async fn next_step(
     );
     seen.extend(people.notices.iter().cloned());
     let chosen = form.checkboxes("invite-anyway", options);
-    let invitees = people.invitees.into_iter().zip(&found.people).enumerate();
+    if let Some(at) = chosen.iter().find(|at| drafts.contains_key(at)) {
+        let row = found.people[*at].row;
+        form.add_error(
+            "list-drafts",
+            say!(req.words, "fault-draft-and-invite", row = row),
+        );
+    }
+    let invitees = people
+        .invitees
+        .into_iter()
+        .zip(figures)
+        .zip(&found.people)
+        .enumerate();
     let invitees = invitees.filter(|(at, (_, row))| {
         row.finding.is_invited_by_default() || chosen.binary_search(at).is_ok()
     });
-    let invitees = Vec::from_iter(invitees.map(|(_, (person, _))| person));
+    let (invitees, figures): (Vec<_>, Vec<_>) = invitees.map(|(_, (person, _))| person).unzip();
     if seen.is_empty() || form.has_seen(&seen) {
-        if !invitees.is_empty() {
-            return Ok(Step::Invite(invitees));
+        if !invitees.is_empty() || !drafts.is_empty() {
+            let changes = drafts.into_values().collect();
+            return Ok(Step::Proceed(Choices {
+                invitees,
+                figures,
+                changes,
+            }));
         }
         form.add_error("members", req.t("fault-all-invited"));
     }
     form.relabel(req.t("review-continue"));
     Ok(Step::Review(summarise(req, &found, people.notices)))
+}
+
+fn rows_to_review(req: &RequestContext, people: &People) -> Vec<PersonToReview> {
+    let rows = people.invitees.iter().zip(&people.rows);
+    let rows = rows.map(|(person, row)| PersonToReview {
+        name: person.name.clone(),
+        email: Some(person.email.clone()),
+        row: Some(row.line),
+        lapsed: row.lapse(req.now()),
+    });
+    rows.collect()
+}
+
+fn figures(people: &People) -> Vec<ListedFigures> {
+    let read = people.rows.iter().map(|row| people.figures_of(row));
+    let listed = read.map(|read| ListedFigures {
+        joined_on: read.joined_on,
+        share: read.share.unwrap_or_default(),
+        owed: read.owed.unwrap_or_default(),
+    });
+    listed.collect()
+}
+
+/// Offers the changes that the rows suggest, and returns the selected ones by their rows' positions.
+fn choose_drafts(
+    form: &mut Form<'_>,
+    group: &Group,
+    found: &ListReview,
+    rows: &[PersonToReview],
+) -> BTreeMap<usize, ListChange> {
+    let req = form.req;
+    let words = &req.words;
+    let list = MemberList::of(req.services(), group);
+    let options = found.people.iter().enumerate().filter_map(|(at, person)| {
+        let draft = person.draft.clone()?;
+        let (key, details) = match &draft.change {
+            EntryChange::Edit {
+                email: Some(email), ..
+            } => ("review-draft-email", words.foreign(email)),
+            EntryChange::Edit { .. } => ("review-draft-name", words.foreign(&person.name)),
+            _ => (
+                "review-draft-end",
+                words.quoted(rows[at].lapsed.as_deref()?),
+            ),
+        };
+        let label = say!(
+            words,
+            key,
+            name = list.label(words, draft.member),
+            details = details
+        );
+        Some(((at, draft), at.to_string(), label, false))
+    });
+    form.checkboxes("list-drafts", options)
+        .into_iter()
+        .collect()
 }
 
 fn describe(req: &RequestContext, person: &ReviewedPerson) -> String {
@@ -95,7 +179,10 @@ fn summarise(req: &RequestContext, found: &ListReview, notices: Vec<String>) -> 
         Vec::from_iter(people.filter(|one| findings.contains(&one.finding)))
     };
     let new = with(&[Finding::New, Finding::SharedAddress]);
-    let known = with(&[Finding::Member, Finding::Invited]);
+    let (mut known, repeated): (Vec<_>, Vec<_>) = with(&[Finding::Repeated])
+        .into_iter()
+        .partition(|person| person.member.is_some());
+    known.extend(with(&[Finding::Member, Finding::Invited]));
     let names =
         |people: &[&ReviewedPerson]| Vec::from_iter(people.iter().map(|one| one.name.clone()));
     let sections = [
@@ -120,10 +207,7 @@ fn summarise(req: &RequestContext, found: &ListReview, notices: Vec<String>) -> 
         counts: vec![
             (req.t("review-new"), new.len()),
             (req.t("review-known"), known.len()),
-            (
-                req.t("review-count-repeated"),
-                with(&[Finding::Repeated]).len(),
-            ),
+            (req.t("review-count-repeated"), repeated.len()),
             (
                 req.t("review-count-lapsed"),
                 with(&[Finding::Lapsed, Finding::LapsedMember]).len(),

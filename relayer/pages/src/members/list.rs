@@ -1,16 +1,15 @@
 //! The People tab: a group's officers, members and committees.
 
 use askama::Template;
-use folkmoot_api::msg::{LinkState, RoleView, SeatView};
+use folkmoot_api::msg::RoleView;
 use folkmoot_journal::Group;
-use folkmoot_services::founding::JoiningDates;
-use folkmoot_services::member_names;
 use folkmoot_services::membership::has_partners;
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::register::members::MemberList;
 use folkmoot_services::turns;
 use folkmoot_words::say;
 
-use super::seats::standing;
+use super::people::People;
 use super::terms;
 use crate::committees::section::Committees;
 use crate::elections::setup::uses_elections;
@@ -18,7 +17,7 @@ use crate::paths;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
-    Avatar, Buttons, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
+    Avatar, Buttons, Chip, EmptyState, Icon, Link, Notice, Page, Pager, ProposalCard, Tone,
 };
 use crate::ventures::overview::plan_link;
 
@@ -28,6 +27,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     path: String,
     keeps_register: bool,
+    has_log: bool,
     invitations: Buttons,
     officers: Vec<ProposalCard>,
     /// The links to the roles, elections and delegations, if the group uses them.
@@ -41,31 +41,45 @@ struct Screen<'a> {
     former_pager: Pager,
 }
 
-pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, mut page) = (req.group()?, Page::named(req, "people"));
-    let dates = JoiningDates::visible(req.services(), group).await?;
-    let (seats, sought) = (&group.state.seats, Query::new(req.query_param("search")));
-    export(&mut page, group);
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let cx = req.services();
+    let mut page = Page::named(req, "people");
+    let people = People::new(req, group);
+    people.export(&mut page);
+    let sought = Query::new(req.query_param("search"));
     let (count, (current, pager), former) = if sought.is_empty() {
-        let count = seats.held_count();
+        let (count, current) = people.current();
         (
             count,
-            page.paginate_counted("seats", count, seats.held()),
-            former(group),
+            page.paginate_counted("seats", count, current),
+            people.former(),
         )
     } else {
-        let found = member_names::search(group, &sought);
-        let (current, former): (Vec<_>, Vec<_>) = found.partition(|seat| seat.left_at.is_none());
+        let found = people.search(&sought).into_iter();
+        let (current, former): (Vec<_>, Vec<_>) =
+            found.partition(|number| people.left_at(*number).is_none());
         (current.len(), page.paginate("seats", current), former)
     };
-    let heading = say!(req.words, "count-members", count = count);
+    let counts = people
+        .list
+        .as_ref()
+        .map(MemberList::counts)
+        .unwrap_or_default();
+    let mut heading = say!(req.words, "count-members", count = count);
+    if sought.is_empty() && counts.signed_in < counts.members {
+        heading = say!(
+            req.words,
+            "people-heading",
+            members = heading,
+            count = counts.signed_in
+        );
+    }
+    let keeps_register = cx.may(group, Operation::DownloadRegister);
+    if keeps_register && counts.unconfirmed > 0 {
+        ask_to_check(&mut page, group);
+    }
     let (former, former_pager) = page.paginate("former", former);
-    let cards = |seats: Vec<&SeatView>| {
-        seats
-            .into_iter()
-            .map(|seat| card(req, group, seat, &dates))
-            .collect()
-    };
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
@@ -77,19 +91,32 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         features: features(req, group),
         committees: Committees::of(req, group),
-        keeps_register: req.services().may(group, Operation::DownloadRegister),
+        keeps_register,
+        has_log: people.list.is_some() && !group.batches().is_empty(),
         heading,
-        members: cards(current),
+        members: people.cards(&current),
         pager,
         empty: EmptyState {
             icon: Icon::Members,
             text: req.t("search-nothing"),
             action: None,
         },
-        former: cards(former),
+        former: people.cards(&former),
         former_pager,
     });
     page.finish()
+}
+
+fn ask_to_check(page: &mut Page<'_>, group: &Group) {
+    let req = page.req;
+    let link = req.link(
+        "need-check-member-list",
+        paths::below(group.address(), "member-list"),
+    );
+    page.notice(Notice::Warning(
+        req.t("people-check-list"),
+        Buttons::new([link]),
+    ));
 }
 
 fn invitations(req: &RequestContext, group: &Group) -> Buttons {
@@ -118,91 +145,6 @@ fn features(req: &RequestContext, group: &Group) -> Buttons {
     ];
     let used = pages.into_iter().filter(|(_, is_used)| *is_used);
     Buttons::new(used.filter_map(|(page, _)| req.page_link(group, page)))
-}
-
-/// Returns the former members in order of their numbers.
-fn former(group: &Group) -> Vec<&SeatView> {
-    let mut former = Vec::from_iter(group.state.seats.ended_since(0));
-    former.sort_by_key(|seat| seat.seat);
-    former
-}
-
-fn card(
-    req: &RequestContext,
-    group: &Group,
-    seat: &SeatView,
-    dates: &JoiningDates,
-) -> ProposalCard {
-    let (words, about, label) = (
-        &req.words,
-        &group.state.about,
-        req.member_name(group, seat.seat),
-    );
-    let roles = about
-        .roles
-        .iter()
-        .filter(|role| role.holders.iter().any(|holder| holder.seat == seat.seat));
-    let mut roles: Vec<_> = roles
-        .map(|role| words.preset_label(&role.role.name))
-        .collect();
-    roles.extend(
-        about
-            .representatives
-            .contains(&seat.seat)
-            .then(|| req.t("has-representation")),
-    );
-    let details = [
-        Some(match seat.left_at {
-            Some(at) => say!(words, "member-left", day = words.day(at, req.now())),
-            None => say!(
-                words,
-                "member-joined",
-                day = dates.shown(req.services(), seat)
-            ),
-        }),
-        (!seat.standing.is_core()).then(|| words.term("standing", seat.standing.as_str())),
-        (seat.weight > 1).then(|| say!(words, "count-votes", count = seat.weight)),
-    ];
-    ProposalCard {
-        avatar: Some(if seat.holder.is_group() {
-            Avatar::group(&seat.name)
-        } else {
-            Avatar::person(&seat.name)
-        }),
-        title: Link {
-            label,
-            href: paths::seat(group.address(), seat.seat),
-        },
-        details: details.into_iter().flatten().collect(),
-        bar: None,
-        chip: match seat.link {
-            Some(LinkState::Offered) if seat.left_at.is_none() => {
-                Some(Chip::new(req.t("invited"), Tone::Warn))
-            }
-            _ => (!roles.is_empty()).then(|| Chip::new(roles.join(", "), Tone::Info)),
-        },
-        action: None,
-    }
-}
-
-fn export(page: &mut Page<'_>, group: &Group) {
-    let (req, seats) = (page.req, &group.state.seats);
-    let columns = ["member", "standing", "weight", "since", "wallet"];
-    page.export("seats", columns, seats.held(), |seat| {
-        [
-            req.seat_link(group, seat.seat),
-            standing(req, group, seat),
-            Text::of(seat.weight),
-            req.instant(seat.since),
-            Text::code(seat.holder.keys().join(" ")),
-        ]
-    });
-    let former = former(group)
-        .into_iter()
-        .filter_map(|seat| Some((seat.seat, seat.left_at?)));
-    page.export("former", ["member", "until"], former, |(seat, at)| {
-        [req.seat_link(group, seat), req.instant(at)]
-    });
 }
 
 pub(crate) fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {

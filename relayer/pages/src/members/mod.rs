@@ -3,9 +3,13 @@
 pub(crate) mod board;
 mod changes;
 pub(crate) mod delegations;
+pub(crate) mod entry;
+mod entry_card;
 pub(crate) mod holdings;
 pub(crate) mod list;
+pub(crate) mod list_changes;
 pub(crate) mod names;
+mod people;
 pub(crate) mod roles;
 pub(crate) mod seats;
 mod terms;

@@ -25,6 +25,8 @@ pub(super) enum Controls<'a> {
 pub(crate) struct RulesTable {
     words: Words,
     rows: Vec<(RuleRow, Option<Opener>)>,
+    /// Says which members a quorum counts.
+    quorum_note: Option<String>,
     additions: Vec<Opener>,
     settings: Vec<Setting>,
 }
@@ -50,12 +52,13 @@ impl askama::filters::HtmlSafe for RulesTable {}
 impl askama::filters::HtmlSafe for Opener {}
 
 impl RulesTable {
-    /// Builds only the table, for reading. `members` counts the voters.
+    /// Builds only the table, for reading. `members` counts the voters, including those who have yet to sign in.
     pub(crate) fn new(req: &RequestContext, rules: &Rulebook, members: u32) -> Self {
         let rows = rows(&req.words, rules, members).into_iter();
         Self {
             words: req.words.clone(),
             rows: rows.map(|row| (row, None)).collect(),
+            quorum_note: Some(req.t("people-quorum-ahead")),
             additions: Vec::new(),
             settings: Vec::new(),
         }
@@ -68,6 +71,9 @@ impl RulesTable {
             controls.opener(&part, req.t("rules-change"), Some(subject.to_owned()))
         };
         let mut table = Self::new(req, rules, draft.members);
+        if let Some(group) = draft.group {
+            table.quorum_note = req.quorum_note(group);
+        }
         for (row, opener) in &mut table.rows {
             *opener = change(Part::Rule(row.id.clone()), &row.matter);
         }

@@ -16,7 +16,7 @@ const TABS: [(&str, &str, &[&str]); 5] = [
         "books", "funding", "own-money", "payments", "bank-account", "bank-details", "dues", "statement", "report",
         "opening",
     ]),
-    ("page-people", "seats", &["invitations", "roles", "board", "elections", "delegations", "backup", "my-name", "officers", "joining-dates", "federation"]),
+    ("page-people", "seats", &["invitations", "roles", "board", "elections", "delegations", "backup", "my-name", "officers", "joining-dates", "people", "member-list", "federation"]),
     ("page-about", "about", &["charter", "documents", "storage", "privacy", "former-names", "logo", "health", "move", "sharing", "rename"]),
 ];
 

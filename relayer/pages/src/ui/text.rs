@@ -248,7 +248,7 @@ impl RequestContext {
         let seats = &group.state.seats;
         let count = match group.remote() {
             Some(_) => group.state.about.group.core_seats as usize,
-            None => seats.held_count(),
+            None => self.member_count(group),
         };
         let key = match seats.held_by_groups().count() == count {
             true => "count-groups",

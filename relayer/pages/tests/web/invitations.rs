@@ -153,8 +153,11 @@ async fn a_later_list_and_requests_to_join_each_take_one_decision() {
         .await
         .send("invite", &[("members", bad)])
         .await)
-        .shows(422, "Enter a full email address")
         .shows(422, "in the list twice");
+    coop.eve
+        .send("invite", &[("members", "Ed Roy,ed@printer.local")])
+        .await
+        .shows(422, "Enter a full email address");
     let list = format!("{LIST}\nDi Park\tdi@example.org");
     coop.eve
         .send("invite", &[("members", &list)])
@@ -182,7 +185,11 @@ async fn a_later_list_and_requests_to_join_each_take_one_decision() {
         between(&coop.eve.html, "/ask-to-join/", "<")
     );
     let mut stranger = Browser::of(&coop.club.relay, "Flo").await;
-    for (name, email) in [("Flo <b>", "flo@example.org"), ("Guess", "ada@example.org")] {
+    for (name, email) in [
+        ("Flo <b>", "flo@example.org"),
+        ("ADA QUILL", "ada@example.org"),
+        ("Jo Marsh", "bo@example.org"),
+    ] {
         let fields = [("name", name), ("email", email)];
         stranger
             .open(&link)
@@ -199,8 +206,15 @@ async fn a_later_list_and_requests_to_join_each_take_one_decision() {
         .open(&page)
         .await
         .shows(200, "Flo &#60;b&#62;")
-        .lacks("Guess");
-    let request = between(&coop.eve.html, "type=\"checkbox\" name=\"", "\"").to_owned();
+        .shows(200, "Has the same email address as somebody")
+        .lacks("ADA QUILL");
+    // Only Flo starts out selected.
+    let (before, _) = coop
+        .eve
+        .html
+        .split_once("\" value=\"yes\" checked")
+        .unwrap();
+    let request = before.rsplit('"').next().unwrap().to_owned();
     coop.eve
         .send("requests", &[(&request, "yes")])
         .await

@@ -1,8 +1,11 @@
 //! A group takes its register and discussion to another host.
 
+use folkmoot_database::Source;
+use folkmoot_rules::SeatId;
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::hosting;
 use folkmoot_services::personal_data::inventory::WEB_APP;
+use folkmoot_services::register::members::set_mail_stopped;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -88,6 +91,22 @@ async fn settle_a_difference(treasurer: &Browser, books: &str) {
             .api_post(&format!("{books}/transfers"), &body)
             .await;
         assert_eq!(status, 200, "{answer}");
+    }
+}
+
+/// Logs a change, and records that somebody on the founding list had stopped her mail.
+async fn change_the_list(coop: &Coop) {
+    let changes = json!({ "changes": [{ "member": 4, "change": "detach" }] });
+    coop.eve
+        .api_post(&coop.api("member-list/changes"), &changes)
+        .await;
+    let mut bo = coop.club.member("Bo").await;
+    super::member_list::confirm(coop, &mut bo, "The wrong person").await;
+    if let Some(file) = coop.database() {
+        let db = Database::open(Source::File(file), &schema()).await.unwrap();
+        set_mail_stopped(&db, &coop.group, SeatId(4_000_010_000), true, 1)
+            .await
+            .unwrap();
     }
 }
 
@@ -188,6 +207,7 @@ async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
         .attach("scan.txt", &scan)
         .await;
     settle_a_difference(&eve, &route("books")).await;
+    change_the_list(&coop).await;
     let (_, archive) = eve.api_get(&route("archive")).await;
     assert!(archive.to_string().len() > 3_000_000);
 
@@ -300,8 +320,7 @@ async fn a_refused_upload_leaves_no_files_and_fits_once_the_host_raises_the_quot
 
     if coop.database().is_some() {
         let config = coop.club.world.config("other.db");
-        let source =
-            folkmoot_database::Source::File(config.database.with_extension("pages.sqlite"));
+        let source = Source::File(config.database.with_extension("pages.sqlite"));
         let db = Database::open(source, &schema()).await.unwrap();
         let secret = hosting::new_link(&db, u64::from(u32::MAX)).await.unwrap();
         eve.open(&format!("{}{secret}", hosting::LINK_PATH))

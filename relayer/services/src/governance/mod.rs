@@ -6,6 +6,7 @@ pub mod federation;
 pub mod founding;
 pub mod groups;
 pub mod invitations;
+pub mod members;
 pub mod oversight;
 pub mod rules;
 pub mod updates;

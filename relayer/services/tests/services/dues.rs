@@ -4,10 +4,13 @@ mod ambiguous_files;
 mod capital;
 mod charges;
 mod corrections;
+mod listed;
 mod names;
 mod obligations;
 mod overview;
+mod reports;
 mod statements;
+mod stored;
 mod upgrade;
 
 use folkmoot_api::msg::GroupMsg;

@@ -5,6 +5,7 @@
 pub mod bulk;
 pub mod data;
 pub mod dues;
+pub mod listed;
 pub mod member;
 mod pages;
 mod report;

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use folkmoot_group::action::Action;
+use folkmoot_group::invitation::BatchSpec;
 use folkmoot_group::limits::MAX_INVITATIONS;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, QueryMsg};
 use folkmoot_protocol::site::{DraftInvitations, StoredList};
@@ -140,18 +141,7 @@ async fn invite(
         .upload(&fields, "people.csv", &String::from_iter(rows))
         .await;
     let list: StoredList = serde_json::from_str(&inviter.shows(200, "").html)?;
-    let proposal = bulk
-        .propose(vec![vec![Action::Invite(list.spec)]], PAST_BALLOTS)
-        .await?;
-    let query = QueryMsg::ProposalView { proposal };
-    loop {
-        let view: ProposalView = bulk.client.smart(&group.address, &query).await?;
-        if view.status.is_final() {
-            break;
-        }
-        tokio::time::sleep(Duration::from_secs(1)).await;
-    }
-    site.catch_up().await?;
+    approve(site, bulk, list.spec).await?;
     inviter.path = group.at("invitations/1?format=json");
     inviter.send("issue", &[("button", "print")]).await;
     let draft: DraftInvitations = serde_json::from_str(&inviter.shows(200, "").html)?;
@@ -167,6 +157,21 @@ async fn invite(
         Some(invitation.link[start..].to_owned())
     });
     Ok(paths.collect())
+}
+
+pub async fn approve(site: &Site, bulk: &mut Bulk, batch: BatchSpec) -> Result<(), Failure> {
+    let proposal = bulk
+        .propose(vec![vec![Action::Invite(batch)]], PAST_BALLOTS)
+        .await?;
+    let query = QueryMsg::ProposalView { proposal };
+    loop {
+        let view: ProposalView = bulk.client.smart(&bulk.group, &query).await?;
+        if view.status.is_final() {
+            break;
+        }
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+    site.catch_up().await
 }
 
 async fn mark_paid(treasurer: &Browser, group: &Group) -> Result<(), Failure> {

@@ -95,6 +95,7 @@ fn list_of(rows: &[Row]) -> PeopleToInvite {
         standing: person.standing,
     });
     PeopleToInvite {
+        kind: None,
         people: people.collect(),
     }
 }

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::{self, DuesRate, Fund, MemberAccount};
+use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
 
 use super::group_payment::GroupPayment;
@@ -68,7 +69,10 @@ impl<'a> AccountCard<'a> {
         let unconfirmed = view
             .unconfirmed
             .map(|units| req.price(units, &view.currency));
-        let is_invited = group.remote().is_none() && group.state.seats.get(view.account).is_none();
+        let list = MemberList::of(req.services(), group);
+        let is_invited = list
+            .get(view.account)
+            .is_some_and(|entry| !entry.has_been_member());
         let next = match is_invited && view.own_rate.is_none() {
             true => "dues-next-invited",
             false => "dues-next",

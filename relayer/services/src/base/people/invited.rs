@@ -4,8 +4,6 @@ use folkmoot_api::limits::MAX_INVITATIONS;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::succession::Succession;
-
 /// Stored records and references depend on it, and on `MAX_INVITATIONS`.
 pub(crate) const FIRST: SeatId = SeatId(4_000_000_000);
 
@@ -24,11 +22,6 @@ pub(crate) fn invitation(number: SeatId) -> Option<(u32, u32)> {
 pub(crate) fn seat_of(group: &Group, number: SeatId) -> SeatId {
     let seat = invitation(number).and_then(|(batch, place)| group.claimed_by(batch, place));
     seat.unwrap_or(number)
-}
-
-/// Returns an account's current number. A co-op's account follows the co-op to its next seat.
-pub(crate) fn resolve(group: &Group, number: SeatId) -> SeatId {
-    Succession::of(group).latest(seat_of(group, number))
 }
 
 /// Whether a number belongs to a member, a former member or an invited person.

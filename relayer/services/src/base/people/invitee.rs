@@ -7,6 +7,7 @@ use folkmoot_journal::Group;
 use sqlx::AnyConnection;
 
 use crate::base::database::Database;
+use crate::base::register::members::note_change;
 
 /// A person on a stored list.
 #[derive(Clone)]
@@ -221,6 +222,7 @@ pub async fn record_delivery(
             .bind(&invitee.token)
             .execute(&mut *connection)
             .await?;
+        note_change(connection, &invitee.group).await?;
     }
     raise_version(connection, &invitee.group, &invitee.list).await?;
     transaction.commit().await

@@ -13,6 +13,8 @@ use hashlink::LinkedHashMap;
 
 use super::access::{Access, quoted_by};
 use super::author::Reader;
+use super::members::cache::ListCache;
+use super::members::stored::StoredList;
 use super::missing::Profiles;
 use super::privacy::Privacy;
 use super::publishing;
@@ -95,6 +97,7 @@ pub struct Registers {
     refreshing: tokio::sync::Mutex<()>,
     loaded: Mutex<LinkedHashMap<String, Arc<Register>>>,
     resolved: Mutex<LinkedHashMap<ResolvedKey, Resolved>>,
+    pub(super) lists: ListCache,
 }
 
 /// The group, the language, the groups whose registers were used, each with its time limit, and the renamed partners.
@@ -206,9 +209,19 @@ impl Registers {
             None => Arc::new(Register::empty(profile.generation())),
         };
         let texts = store::texts_after(db, group, earlier.version()).await?;
-        let register = Arc::new(earlier.with(texts, profile.version));
+        let mut register = earlier.with(texts, profile.version);
+        if register.list.version != Some(profile.list_version) {
+            let list = Box::pin(StoredList::load(db, group, profile.list_version));
+            register.list = Arc::new(list.await?);
+        }
+        let register = Arc::new(register);
         insert(&self.loaded, CAPACITY, key, Arc::clone(&register));
         Ok(register)
+    }
+
+    /// Returns the version of a register that was loaded last, if it is still in memory.
+    pub(super) fn latest(&self, group: &str) -> Option<Arc<Register>> {
+        lock(&self.loaded).get(group).cloned()
     }
 
     /// Like [`Self::load`], after publishing the texts that the chain now refers to.

@@ -14,6 +14,7 @@ mod corrections;
 mod drafts;
 mod expiry;
 mod hidden;
+pub mod members;
 mod mentions;
 mod missing;
 mod privacy;

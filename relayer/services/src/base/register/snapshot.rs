@@ -11,6 +11,7 @@ use serde::de::DeserializeOwned;
 
 use super::author::{Author, Reader};
 use super::corrections::{self, Correction};
+use super::members::stored::StoredList;
 use super::private_text::{PrivateText, TextKind};
 
 /// A group's private texts at one version, except for files.
@@ -30,6 +31,7 @@ pub struct Register {
     searched: Arc<Mutex<BTreeMap<String, Arc<Group>>>>,
     /// For a former partner, the Unix time from which texts are hidden.
     until: Option<u64>,
+    pub(super) list: Arc<StoredList>,
 }
 
 #[derive(Clone)]

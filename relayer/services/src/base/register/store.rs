@@ -45,11 +45,13 @@ pub struct Profile {
     pub version: i64,
     /// How many of its versions only added or published texts.
     pub additions: i64,
+    /// Raised when the rows behind its list of members change.
+    pub list_version: i64,
     /// Whether it may have unsigned texts, from an earlier release or an archive, that haven't been hidden yet.
     pub needs_review: bool,
 }
 
-from_row!(Profile { group = "grp", privacy as String, currency, purpose, request_token, version, additions, needs_review as Flag });
+from_row!(Profile { group = "grp", privacy as String, currency, purpose, request_token, version, additions, list_version, needs_review as Flag });
 
 /// Stores texts that members can read at once, such as the founders' names. A text that is already stored is skipped.
 ///

@@ -14,8 +14,9 @@ use super::ledger::{Charge, Ledger};
 use super::line::{Batch, Event, Line};
 use super::period::{Offset, Period};
 use super::rates::{Rates, Stretch};
+use super::types::DuesRate;
 use crate::base::membership::{has_joined, stands_for_coop};
-use crate::base::people::invited;
+use crate::base::register::members::Entry;
 
 /// Each stretch that has begun, with those of its periods that may be uncharged.
 type Schedule<'a> = Vec<(Stretch<'a>, Vec<(Period, i64)>)>;
@@ -30,8 +31,6 @@ pub(super) struct Billing<'a> {
     offset: Offset,
     now: u64,
     standings: Standings,
-    /// Empty unless a rate applies to founding members before they join.
-    founders: BTreeSet<SeatId>,
 }
 
 /// Credits a charge for a day and those after it.
@@ -105,22 +104,6 @@ fn standings(group: &Group) -> Standings {
     all
 }
 
-/// Returns the accounts of the people on the first list of invitations, whether or not they have joined.
-fn founders(group: &Group, rates: &Rates) -> BTreeSet<SeatId> {
-    let is_used = rates.usual().iter().any(|rate| rate.founders_too) && !group.is_federation();
-    let Some(batch) = group.batches().first().filter(|_| is_used) else {
-        return BTreeSet::new();
-    };
-    let claims = group.claims(batch.batch);
-    let account = |place: u32| {
-        claims
-            .get(&place)
-            .copied()
-            .or_else(|| invited::number(batch.batch, place))
-    };
-    (0..batch.spec.count).filter_map(account).collect()
-}
-
 impl<'a> Billing<'a> {
     pub(super) fn new(
         group: &'a Group,
@@ -140,8 +123,21 @@ impl<'a> Billing<'a> {
             offset,
             now,
             standings,
-            founders: founders(group, rates),
         }
+    }
+
+    fn without_seats(&self) -> impl Iterator<Item = SeatId> {
+        let list = &self.ledger.list;
+        list.members.iter().chain(&list.former).copied()
+    }
+
+    fn has_moved(&self, account: SeatId) -> bool {
+        self.ledger.succession.has_moved(account)
+            || self.ledger.list.detached.contains_key(&account)
+    }
+
+    fn entry(&self, account: SeatId) -> Option<Entry<'a>> {
+        self.ledger.list.entry(self.group, account)
     }
 
     /// Returns the members from a number on, and the other accounts that can begin to owe dues during a day.
@@ -152,9 +148,9 @@ impl<'a> Billing<'a> {
         all.extend(self.standings.keys().copied());
         if first == SeatId(0) {
             all.extend(self.rates.with_own());
-            all.extend(&self.founders);
+            all.extend(self.without_seats());
         }
-        all.retain(|account| !self.ledger.succession.has_moved(*account));
+        all.retain(|account| !self.has_moved(*account));
         all
     }
 
@@ -189,8 +185,8 @@ impl<'a> Billing<'a> {
         let mut accounts = BTreeSet::from_iter(only);
         if only.is_none() {
             accounts.extend(self.group.state.seats.iter().map(|seat| seat.seat));
-            accounts.extend(&self.founders);
-            accounts.retain(|account| !self.ledger.succession.has_moved(*account));
+            accounts.extend(self.without_seats());
+            accounts.retain(|account| !self.has_moved(*account));
         }
         for account in accounts {
             let key = self.rates.key(account);
@@ -320,19 +316,59 @@ impl<'a> Billing<'a> {
     /// Returns the Unix time at which a membership or an invitation ends.
     fn left_at(&self, account: SeatId) -> u64 {
         // A co-op stays a member while it waits for its next delegate.
-        if let Some(batch) = self.ledger.succession.invitation(account) {
+        let is_member = self
+            .entry(account)
+            .is_some_and(|entry| entry.is_member() && entry.seat.is_none());
+        if let Some(batch) = self
+            .ledger
+            .succession
+            .invitation(account)
+            .filter(|_| !is_member)
+        {
             return batch.until;
         }
-        if let Some((number, _)) = invited::invitation(account) {
-            let batch = self
-                .group
-                .batches()
-                .iter()
-                .find(|batch| batch.batch == number);
-            return batch.map_or(0, |batch| batch.until);
+        let Some(entry) = self.entry(account) else {
+            return 0;
+        };
+        match entry.has_been_member() {
+            true => entry.left_at.unwrap_or(u64::MAX),
+            false => entry.invited_until(self.group),
         }
-        let seat = self.group.state.seats.get(account);
-        seat.map_or(0, |seat| seat.left_at.unwrap_or(u64::MAX))
+    }
+
+    /// Returns what somebody without a seat would have been charged for past periods, had she been a member since she was
+    /// invited.
+    pub(super) fn missed(&self, account: SeatId) -> i64 {
+        let Some((entry, billed_at)) = self.entry(account).zip(self.ledger.billed_at) else {
+            return 0;
+        };
+        let mut total = 0_i64;
+        for (stretch, periods) in self.schedule(self.rates.key(account), entry.since) {
+            // Her own rate is charged anyway for the time since the last billing.
+            let until = if stretch.is_own { billed_at } else { self.now };
+            let applies =
+                stretch.is_own || stretch.rate.is_some_and(|rate| self.covers(rate, &entry));
+            for (period, amount) in periods.into_iter().filter(|_| applies) {
+                let end = period.end.min(stretch.days.end);
+                let time = self.offset.start_of(period.first)..self.offset.start_of(end);
+                if time.end <= until && !self.has_charge_in(account, &time) {
+                    total = total.saturating_add(amount - period.part_from(end, amount));
+                }
+            }
+        }
+        total
+    }
+
+    /// Whether a usual rate applies to a member without a seat.
+    fn covers(&self, rate: &DuesRate, entry: &Entry<'_>) -> bool {
+        entry.standing.is_core() || !(rate.voters_only || self.group.is_federation())
+    }
+
+    fn has_charge_in(&self, account: SeatId, time: &Range<u64>) -> bool {
+        self.ledger.charges(account).iter().any(|charge| {
+            self.offset.start_of(charge.period.first) < time.end
+                && time.start < self.offset.start_of(charge.period.end)
+        })
     }
 
     /// Somebody who joins during a period owes the whole of it. A member's own rate also applies before they joined.
@@ -343,33 +379,26 @@ impl<'a> Billing<'a> {
         time: Range<u64>,
         was_charged: bool,
     ) -> bool {
+        let Some((entry, rate)) = self.entry(account).zip(stretch.rate) else {
+            return stretch.is_own;
+        };
         if stretch.is_own {
-            return true;
+            let was_away = entry.periods.len() > 1
+                && entry.since < time.end
+                && !entry.was_member_during(&time);
+            return !was_away;
         }
-        let covers_founders = stretch
-            .rate
-            .is_some_and(|rate| rate.founders_too && !rate.voters_only);
-        if covers_founders && self.founders.contains(&account) {
-            return self
-                .group
-                .state
-                .about
-                .group
-                .founded_at
-                .is_some_and(|at| at < time.end);
-        }
-        let Some((seat, rate)) = self.group.state.seats.get(account).zip(stretch.rate) else {
-            return false;
+        // Release 0.1.2 charged founding members before the list had them. A corrected rate replaces those charges.
+        let was_member = entry.was_member_during(&time)
+            || entry.is_from_older_list && self.has_charge_in(account, &time);
+        let Some(seat) = entry.seat else {
+            return was_member && entry.has_been_member() && self.covers(rate, &entry);
         };
         if self.group.is_federation() {
-            let first = self
-                .group
-                .state
-                .seats
-                .get(self.ledger.succession.first(account));
-            return first.unwrap_or(seat).since < time.end && stands_for_coop(self.group, seat);
+            let first = self.entry(self.ledger.succession.first(account));
+            return first.unwrap_or(entry).since < time.end && stands_for_coop(self.group, seat);
         }
-        seat.since < time.end
+        was_member
             && (!seat.holder.is_group() || rate.groups_too && has_joined(seat))
             && (!rate.voters_only || self.has_voted(seat, &time, was_charged))
     }

@@ -1,6 +1,6 @@
 //! Whose each account is.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 use std::sync::OnceLock;
 
 use folkmoot_journal::Group;
@@ -10,13 +10,12 @@ use folkmoot_words::say;
 use super::dues_reference;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::member_names::member_name;
 use crate::base::membership::{group_in_seat, has_joined};
 use crate::base::people::invited;
 use crate::base::people::succession::Succession;
 use crate::base::permissions::Operation;
 use crate::base::query::simplified;
-use crate::base::register::Reference;
+use crate::base::register::members::{self, Entry, MemberList, Status};
 use crate::books::common::access::{belongs_to, denom, has_own_account};
 use crate::books::common::custody::{bank_of, is_same, joint_groups};
 use crate::books::statements::payer::Payers;
@@ -70,7 +69,7 @@ pub(super) fn require_account(
     group: &Group,
     number: SeatId,
 ) -> Result<SeatId, Error> {
-    let account = invited::resolve(group, number);
+    let account = members::account(cx, group, number);
     if !own_accounts(cx, group).contains(&account) {
         cx.require(group, Operation::ReadArrears)?;
     }
@@ -84,17 +83,17 @@ pub(super) fn require_account(
 pub struct Directory<'a> {
     cx: Context<'a>,
     group: &'a Group,
-    invited: OnceLock<BTreeMap<SeatId, String>>,
+    pub(super) list: MemberList<'a>,
     by_name: OnceLock<HashMap<String, Vec<SeatId>>>,
     payers: OnceLock<Payers<'a>>,
 }
 
 impl<'a> Directory<'a> {
-    pub const fn new(cx: Context<'a>, group: &'a Group) -> Self {
+    pub fn new(cx: Context<'a>, group: &'a Group) -> Self {
         Self {
             cx,
             group,
-            invited: OnceLock::new(),
+            list: MemberList::of(cx, group),
             by_name: OnceLock::new(),
             payers: OnceLock::new(),
         }
@@ -104,105 +103,66 @@ impl<'a> Directory<'a> {
         is_same(self.group, group)
     }
 
-    /// Returns the people who haven't used their invitation.
-    fn invited(&self) -> &BTreeMap<SeatId, String> {
-        self.invited.get_or_init(|| {
-            let mut all = BTreeMap::new();
-            let Some(register) = self.cx.readable.get(self.group.address()) else {
-                return all;
-            };
-            for batch in self
-                .group
-                .batches()
-                .iter()
-                .filter(|batch| batch.claimed < batch.spec.count)
-            {
-                let list = Reference::from_bytes(batch.spec.list.as_slice());
-                let names: Option<Vec<String>> = list.and_then(|list| register.record(list));
-                let claims = self.group.claims(batch.batch);
-                for (place, name) in (0..batch.spec.count).zip(names.unwrap_or_default()) {
-                    let name = register.name(&name);
-                    if !name.is_empty() && !claims.contains_key(&place) {
-                        all.extend(
-                            invited::number(batch.batch, place)
-                                .map(|number| (number, name.to_owned())),
-                        );
-                    }
-                }
-            }
-            all
-        })
+    /// Returns the name as the caller may read it.
+    fn name_in<'e>(&self, entry: &Entry<'e>) -> &'e str {
+        match entry.seat {
+            Some(seat) => &seat.name,
+            None if self.cx.readable.contains_key(self.group.address()) => entry.name,
+            None => "",
+        }
     }
 
     /// Returns every account's number and name, in order.
     pub fn all(&self) -> Vec<(SeatId, &str)> {
-        let members = self
-            .group
-            .state
-            .seats
-            .iter()
-            .map(|seat| (seat.seat, seat.name.as_str()));
-        let invited = self
-            .invited()
-            .iter()
-            .map(|(number, name)| (*number, name.as_str()));
+        let entries = self.list.starting_at(SeatId(0));
+        let named = entries.filter(|entry| entry.seat.is_some() || !self.name_in(entry).is_empty());
         let succession = Succession::of(self.group);
-        let mut all = Vec::from_iter(members.chain(invited));
+        let mut all = Vec::from_iter(named.map(|entry| (entry.account, self.name_in(&entry))));
         all.retain(|(number, _)| self.has_own_account(&succession, *number));
         all
     }
 
-    /// False for a co-op's earlier seats, and for the invitation or the offer that will be its next one.
+    /// False for a co-op's earlier seats, and for the offer that will be its next one.
     fn has_own_account(&self, succession: &Succession, number: SeatId) -> bool {
-        let is_next = match invited::invitation(number) {
-            Some((batch, _)) => succession.is_replacement(batch),
-            None => {
-                let mut offers = self.group.seat_offers().iter();
-                offers.any(|(_, offered)| *offered == number) && succession.first(number) == number
-            }
-        };
+        let mut offers = self.group.seat_offers().iter();
+        let is_next =
+            offers.any(|(_, offered)| *offered == number) && succession.first(number) == number;
         !is_next && !succession.has_moved(number)
     }
 
-    /// Returns the name as it was written. It is empty if an invited person's has been deleted.
+    /// Returns the name as it was written. It is empty if it was deleted before the person signed in.
     pub fn plain_name(&self, account: SeatId) -> &str {
-        match self
-            .group
-            .state
-            .seats
-            .get(invited::resolve(self.group, account))
-        {
-            Some(seat) => &seat.name,
-            None => self.invited().get(&account).map_or("", String::as_str),
-        }
+        let entry = self.list.get(self.list.account(account));
+        entry.map_or("", |entry| self.name_in(&entry))
     }
 
     /// Returns the name for a sentence, and marks somebody who isn't a member now.
     pub fn name(&self, account: SeatId) -> String {
         let words = self.cx.words;
-        let account = invited::resolve(self.group, account);
-        let name = member_name(words, self.group, account);
-        match (
-            self.group.state.seats.get(account),
-            self.plain_name(account),
-        ) {
-            (Some(seat), _)
-                if seat.left_at.is_some() && !Succession::of(self.group).is_replaced(account) =>
-            {
+        let account = self.list.account(account);
+        let name = members::name(self.cx, self.group, account);
+        match self
+            .list
+            .get(account)
+            .filter(|entry| !self.name_in(entry).is_empty())
+            .map(|entry| entry.status)
+        {
+            Some(Status::Former) if !Succession::of(self.group).is_replaced(account) => {
                 say!(words, "dues-name-former", name = name)
             }
-            (Some(_), _) | (None, "") => name,
-            (None, invited) => say!(words, "dues-name-invited", name = words.foreign(invited)),
+            Some(Status::Invited | Status::Unconfirmed) => {
+                say!(words, "dues-name-invited", name = name)
+            }
+            _ => name,
         }
     }
 
     /// A current member is preferred to a former or invited namesake, who is usually the same person.
     fn prefer_members(&self, mut accounts: Vec<SeatId>) -> Vec<SeatId> {
-        let seats = &self.group.state.seats;
         let is_member = |account: &SeatId| {
-            seats
+            self.list
                 .get(*account)
-                .is_some_and(|seat| seat.left_at.is_none())
+                .is_some_and(|entry| entry.is_member())
         };
         if accounts.iter().any(is_member) {
             accounts.retain(is_member);

@@ -1,6 +1,6 @@
 //! Keeps the latest reports on dues, so that another view or page of a report reads no movement.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
@@ -31,6 +31,8 @@ pub struct DuesReport {
     /// Contributions that no member made.
     pub from_others: Vec<Movement>,
     payers: HashMap<SeatId, MemberDues>,
+    /// The members who owe dues for the period, but had no seat in it.
+    listed: Arc<BTreeSet<SeatId>>,
     amount: Coin,
     period: Range<u64>,
 }
@@ -65,9 +67,24 @@ impl DuesReport {
             short,
             from_others: payments.from_others.iter().copied().cloned().collect(),
             payers,
+            listed: Arc::default(),
             amount: amount.clone(),
             period: period.clone(),
         }
+    }
+
+    pub(super) fn add_listed(&mut self, accounts: BTreeSet<SeatId>) {
+        let due = self
+            .amount
+            .amount
+            .saturating_mul(Uint256::from(accounts.len() as u64));
+        self.owing += accounts.len();
+        self.short = self.short.saturating_add(due);
+        self.listed = Arc::new(accounts);
+    }
+
+    pub(super) fn is_listed(&self, account: SeatId) -> bool {
+        self.listed.contains(&account)
     }
 
     /// Sets the total that a member who owes dues has paid. `at` is in Unix seconds.
@@ -96,7 +113,17 @@ impl DuesReport {
     pub fn members(&self, seats: &Seats, limit: usize) -> Vec<MemberDues> {
         let unpaid = DuesPayments::new(seats, &[], &self.amount, &self.period);
         let with_payments = |row: MemberDues| self.payers.get(&row.seat).copied().unwrap_or(row);
-        rows(&unpaid).take(limit).map(with_payments).collect()
+        let listed = self.listed.iter().map(|account| MemberDues {
+            seat: *account,
+            paid: Uint256::zero(),
+            short: self.amount.amount,
+            last_paid_at: None,
+        });
+        rows(&unpaid)
+            .chain(listed)
+            .take(limit)
+            .map(with_payments)
+            .collect()
     }
 }
 

@@ -9,6 +9,7 @@ use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 
 use super::dues_cache::RunningReport;
+use super::dues_reference;
 use super::item::{Basis, Item};
 use super::line::{Event, Line};
 use super::period::{Offset, Period};
@@ -16,6 +17,7 @@ use super::rates::Rates;
 use super::types::{AccountAmount, Fund};
 use crate::base::people::invited;
 use crate::base::people::succession::Succession;
+use crate::base::register::members::ListIndex;
 use crate::base::secret::id_of;
 use crate::books::obligations::balance::Balance;
 use crate::books::obligations::transfers::TransferKind;
@@ -65,6 +67,8 @@ pub(super) struct Derived {
 pub(super) struct Ledger {
     pub(super) revision: i64,
     pub(super) lines: Vec<Line>,
+    /// The number of the last row that couldn't be parsed.
+    pub(super) last_unreadable: Option<u32>,
     pub(super) items: Vec<Item>,
     pub(super) accounts: BTreeMap<SeatId, Account>,
     /// The accounts that owe dues, and their total.
@@ -87,10 +91,12 @@ pub(super) struct Ledger {
     pub(super) capital_items: BTreeSet<usize>,
     /// The number after that of the last line that a member wrote.
     pub(super) version: u32,
-    /// The account of each invited person's number that occurs.
+    /// The account of each entry's number or detached seat that occurs.
     pub(super) aliases: BTreeMap<SeatId, SeatId>,
     /// The accounts that have moved to another seat. A change builds the ledger again.
     pub(super) succession: Succession,
+    /// The list of members as it was at the last update.
+    pub(super) list: Arc<ListIndex>,
     shared_lines: Vec<usize>,
     item_by_id: HashMap<String, usize>,
     /// The indices of the lines about each item, which the books may not have at present.
@@ -103,9 +109,9 @@ impl Ledger {
     }
 
     pub(super) fn next_number(&self) -> u32 {
-        self.lines
-            .last()
-            .map_or(0, |line| line.number.saturating_add(1))
+        let last = self.lines.last().map(|line| line.number);
+        last.max(self.last_unreadable)
+            .map_or(0, |number| number.saturating_add(1))
     }
 
     /// Until a group has dues, its members' payments are ordinary income.
@@ -197,6 +203,17 @@ impl Ledger {
         indices.map(|index| &self.lines[*index]).collect()
     }
 
+    /// Whether a treasurer has said whose an item is.
+    pub(super) fn is_answered(&self, item: &Item) -> bool {
+        self.lines_about(item).iter().any(|line| line.by.is_some())
+    }
+
+    /// Returns the account that a line's number stands for now.
+    pub(super) fn account_of(&self, number: SeatId) -> SeatId {
+        self.succession
+            .latest(self.aliases.get(&number).copied().unwrap_or(number))
+    }
+
     /// Returns whose an item is now. The amounts have the item's sign.
     pub(super) fn parts(&self, item: &Item) -> Vec<AccountAmount> {
         self.parts_after(item, &self.lines_about(item))
@@ -212,8 +229,7 @@ impl Ledger {
         let mut sums = BTreeMap::from_iter(item.payer.zip(fund).map(|key| (key, item.amount)));
         for line in lines {
             for number in line.accounts() {
-                let seat = self.aliases.get(&number).copied().unwrap_or(number);
-                let account = self.succession.latest(seat);
+                let account = self.account_of(number);
                 let sum = sums.entry((account, line.fund)).or_default();
                 *sum = sum.saturating_add(line.amount);
             }
@@ -246,15 +262,24 @@ impl Ledger {
             || !lines.is_empty()
     }
 
-    fn resolve(&mut self, group: &Group, number: SeatId) -> SeatId {
-        if number < invited::FIRST {
-            return self.succession.latest(number);
+    /// Returns the reference for an account's transfers. A member who had lines before she signed in keeps hers.
+    pub(crate) fn reference(&self, group: &Group, account: SeatId) -> String {
+        let first = self.succession.first(account);
+        let entry = self.list.entry(group, first);
+        let earlier = entry
+            .filter(|entry| !entry.periods.is_empty() && self.aliases.contains_key(&entry.number));
+        dues_reference::of(group.address(), earlier.map_or(first, |entry| entry.number))
+    }
+
+    fn resolve(&mut self, number: SeatId) -> SeatId {
+        let mut account = number;
+        if number >= invited::FIRST || self.list.detached.contains_key(&number) {
+            account = *self
+                .aliases
+                .entry(number)
+                .or_insert_with(|| self.list.current(number));
         }
-        let seat = *self
-            .aliases
-            .entry(number)
-            .or_insert_with(|| invited::seat_of(group, number));
-        self.succession.latest(seat)
+        self.succession.latest(account)
     }
 
     fn post(&mut self, number: SeatId, fund: Fund, kind: TransferKind, amount: i64) {
@@ -298,13 +323,13 @@ impl Ledger {
         };
     }
 
-    pub(super) fn add_item(&mut self, group: &Group, mut item: Item) {
+    pub(super) fn add_item(&mut self, mut item: Item) {
         let index = self.items.len();
         // Members can confirm one reference twice.
         while self.item_by_id.contains_key(&item.id) {
             item.id = id_of(&item.id);
         }
-        item.payer = item.payer.map(|payer| self.resolve(group, payer));
+        item.payer = item.payer.map(|payer| self.resolve(payer));
         if let Some(payer) = item.payer {
             let earlier = &mut self.accounts.entry(payer).or_default().items;
             if item.amount < 0 && !matches!(item.basis, Basis::Repaid(_)) {
@@ -331,14 +356,15 @@ impl Ledger {
         }
     }
 
-    pub(super) fn add_line(&mut self, group: &Group, line: Line) {
+    pub(super) fn add_line(&mut self, line: Line) {
         self.derived = Arc::default();
         let index = self.lines.len();
         let is_shared = line.accounts().nth(MAX_LISTED).is_some()
             && self.succession.is_empty()
+            && self.list.detached.is_empty()
             && line.accounts().next_back() < Some(invited::FIRST);
         self.shared_lines.extend(is_shared.then_some(index));
-        let accounts = Vec::from_iter(line.accounts().map(|number| self.resolve(group, number)));
+        let accounts = Vec::from_iter(line.accounts().map(|number| self.resolve(number)));
         for number in &accounts {
             let account = self.accounts.entry(*number).or_default();
             account.lines.extend((!is_shared).then_some(index));

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::period::{Offset, Period, day};
 use super::types::{AccountAmount, AccountChange, DuesRate, Fund};
 use crate::books::obligations::balance::carry;
-use crate::books::obligations::transfers::{Transfer, TransferKind};
+use crate::books::obligations::transfers::TransferKind;
 
-/// The ranges are part of the row's key, whose size PostgreSQL limits.
+/// The most that release 0.1.2 accepts in an archive.
 const MAX_RANGES: usize = 80;
 const MAX_RANGE_LENGTH: u32 = 50_000;
 
@@ -125,6 +125,19 @@ impl Line {
         self
     }
 
+    /// Returns `None` if the ranges are reversed or too large.
+    pub(super) fn for_ranges(self, ranges: Vec<(u32, u32)>) -> Option<Self> {
+        let is_bounded = ranges.len() <= MAX_RANGES
+            && ranges
+                .iter()
+                .all(|(first, last)| first <= last && last - first <= MAX_RANGE_LENGTH);
+        is_bounded.then_some(Self { ranges, ..self })
+    }
+
+    pub(super) fn ranges(&self) -> &[(u32, u32)] {
+        &self.ranges
+    }
+
     pub(super) fn accounts(&self) -> impl DoubleEndedIterator<Item = SeatId> {
         self.ranges
             .iter()
@@ -149,6 +162,20 @@ impl Line {
         )
     }
 
+    /// Returns the message that says why the site has drafted some amounts for the treasurer.
+    pub(super) const fn drafted_because(&self) -> Option<&'static str> {
+        match self.event {
+            Event::Requested {
+                is_import: true, ..
+            } => Some("correction-listed"),
+            Event::Requested {
+                change: AccountChange::Add(_),
+                ..
+            } => Some("correction-missed"),
+            _ => None,
+        }
+    }
+
     /// Returns the number of the request that this line discards.
     pub(super) const fn discarded(&self) -> Option<u32> {
         match self.event {
@@ -171,44 +198,6 @@ impl Line {
             _ if self.amount == 0 => TransferKind::Noted,
             _ => TransferKind::Charged,
         }
-    }
-
-    pub(super) fn to_row(&self, payer: &str, number: u32) -> Transfer {
-        let key = serde_json::json!([self.fund, self.ranges]).to_string();
-        Transfer {
-            number,
-            kind: self.kind(),
-            amount: self.amount,
-            reference: self.reason.clone(),
-            source: serde_json::json!(self.event).to_string(),
-            seat: self.by.map_or(0, |seat| seat.0.into()),
-            ..Transfer::mark(payer, &key, false, self.at)
-        }
-    }
-
-    /// Returns `None` for a void or malformed row.
-    pub(super) fn from_row(row: &Transfer) -> Option<Self> {
-        let (fund, ranges): (Fund, Vec<(u32, u32)>) = serde_json::from_str(&row.key).ok()?;
-        let is_bounded = ranges.len() <= MAX_RANGES
-            && ranges
-                .iter()
-                .all(|(first, last)| first <= last && last - first <= MAX_RANGE_LENGTH);
-        if !is_bounded || row.kind == TransferKind::Void {
-            return None;
-        }
-        Some(Self {
-            number: row.number,
-            event: serde_json::from_str(&row.source).ok()?,
-            fund,
-            ranges,
-            amount: row.amount,
-            at: row.at,
-            reason: row.reference.clone(),
-            by: u32::try_from(row.seat)
-                .ok()
-                .filter(|seat| *seat > 0)
-                .map(SeatId),
-        })
     }
 }
 

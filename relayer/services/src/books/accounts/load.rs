@@ -1,6 +1,5 @@
 //! Brings a group's ledger up to date, and writes the lines that have fallen due. It checks no permission.
 
-use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use folkmoot_journal::Group;
@@ -12,26 +11,25 @@ use super::cache::Cached;
 use super::effects::Effects;
 use super::ledger::Ledger;
 use super::line::{Event, Line};
+use super::listed_amounts::due_drafts;
 use super::opening::{self, ReleasedPlan};
-use super::types::Fund;
 use super::{reading, store};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invited;
 use crate::base::people::succession::Succession;
+use crate::base::register::members::{ListIndex, MemberList};
 use crate::base::register::{Reference, Register};
 use crate::books::common::access::denom;
 use crate::books::common::second_member::Endorsements;
 use crate::books::common::store::Setting;
 use crate::books::ledger::movements::{self, positioned};
-use crate::books::obligations::transfers;
 
 /// How often the lines are computed again because another process has written first.
 const MAX_CONFLICTS: usize = 5;
 
 impl Cached {
     /// Whether anything that has been added up has changed since.
-    fn is_outdated(&self, group: &Group, register: &Arc<Register>) -> bool {
+    fn is_outdated(&self, group: &Group, register: &Arc<Register>, list: &Arc<ListIndex>) -> bool {
         let (count, last) = &self.read;
         if movements::get(group, count.wrapping_sub(1)) != last.as_ref() {
             return true;
@@ -42,16 +40,25 @@ impl Cached {
         {
             return true;
         }
-        if self.has_billed_seats(group) {
+        let ledger = &self.ledger;
+        if Arc::ptr_eq(&ledger.list, list) {
             return false;
         }
-        let mut claims = BTreeMap::new();
-        self.ledger.succession != Succession::of(group)
-            || self.ledger.aliases.iter().any(|(number, account)| {
-                let (batch, place) = invited::invitation(*number).unwrap_or_default();
-                let claims = claims.entry(batch).or_insert_with(|| group.claims(batch));
-                claims.get(&place).unwrap_or(number) != account
-            })
+        let mut aliases = ledger.aliases.iter();
+        ledger.succession != Succession::of(group)
+            || ledger.list.detached != list.detached
+            || aliases.any(|(number, account)| list.current(*number) != *account)
+    }
+
+    /// Everybody is billed again if the list has changed in more than its seats.
+    fn follow_list(&mut self, list: Arc<ListIndex>) {
+        if !list.has_same_people(&self.ledger.list) {
+            self.billed = None;
+            Arc::make_mut(&mut self.ledger).derived = Arc::default();
+        }
+        if !Arc::ptr_eq(&self.ledger.list, &list) {
+            Arc::make_mut(&mut self.ledger).list = list;
+        }
     }
 
     fn has_billed_seats(&self, group: &Group) -> bool {
@@ -71,7 +78,7 @@ impl Cached {
                 ledger.reverse(id);
             }
             for item in reading.items {
-                ledger.add_item(group, item);
+                ledger.add_item(item);
             }
         }
         self.read = (count, movements::before(group, count).last().cloned());
@@ -91,30 +98,38 @@ impl Cached {
             Some(register) => Arc::clone(register),
             None => cx.registers.load_settled(cx.db, cx.chain, address).await?,
         };
-        let payer = store::payer(address);
+
         let mut rows = Vec::new();
         if revision > self.ledger.revision {
-            rows =
-                transfers::changed(cx.db.readers(), &payer, self.ledger.revision, revision).await?;
+            rows = store::changed(cx.db.readers(), address, self.ledger.revision, revision).await?;
         }
         let is_rewritten = revision < self.ledger.revision
             || rows
                 .first()
                 .is_some_and(|row| row.number < self.ledger.next_number());
         let is_current = cx.chain.position >= self.position;
-        if is_rewritten || denom != self.denom || is_current && self.is_outdated(group, &register) {
-            rows = transfers::changed(cx.db.readers(), &payer, 0, revision).await?;
+        let list = MemberList::of(cx, group).index;
+        if is_rewritten
+            || denom != self.denom
+            || is_current && self.is_outdated(group, &register, &list)
+        {
+            rows = store::changed(cx.db.readers(), address, 0, revision).await?;
             *self = Self {
                 denom,
                 ..Self::default()
             };
             Arc::make_mut(&mut self.ledger).succession = Succession::of(group);
         }
+        if cx.chain.position >= self.position {
+            self.follow_list(list);
+        }
         if revision != self.ledger.revision {
+            let (lines, last_unreadable) = store::parse(cx.db, address, &rows).await;
             let ledger = Arc::make_mut(&mut self.ledger);
             ledger.revision = revision;
-            for line in rows.iter().filter_map(Line::from_row) {
-                ledger.add_line(group, line);
+            ledger.last_unreadable = ledger.last_unreadable.max(last_unreadable);
+            for line in lines {
+                ledger.add_line(line);
             }
         }
         if cx.chain.position >= self.position {
@@ -162,6 +177,10 @@ impl Cached {
         let mut next_check = u64::MAX;
         for index in ledger.waiting.values() {
             let request = &ledger.lines[*index];
+            // The unreadable line may say that the correction has been applied.
+            if Some(request.number) < ledger.last_unreadable {
+                continue;
+            }
             let endorsements = Endorsements::load(cx, group, &request.subject()).await?;
             if let Event::Requested { change, .. } = &request.event
                 && endorsements.is_agreed()
@@ -182,7 +201,7 @@ impl Cached {
     }
 
     async fn due_lines(&mut self, cx: Context<'_>, group: &Group) -> Result<Vec<Line>, Error> {
-        if !self.ledger.has_dues() {
+        if !self.ledger.has_dues() && self.ledger.last_unreadable.is_none() {
             let plan: Option<ReleasedPlan> = Setting::Dues.load(cx.db, group.address()).await?;
             if let Some(plan) = plan {
                 return Ok(opening::migrate(cx, group, &self.ledger, &plan));
@@ -190,6 +209,12 @@ impl Cached {
         }
         if cx.chain.position < self.position {
             return Ok(Vec::new());
+        }
+        if self.billed.is_none() {
+            let drafts = due_drafts(&self.ledger, cx.now());
+            if !drafts.is_empty() {
+                return Ok(drafts);
+            }
         }
         let charges = self.due_charges(group, cx.now());
         match charges.is_empty() {
@@ -215,12 +240,14 @@ async fn update(cx: Context<'_>, group: &Group, purpose: Purpose) -> Result<Arc<
     if purpose == Purpose::Change {
         cached.next_check = 0;
     }
+    let has_listed_figures = !MemberList::of(cx, group).index.figures().is_empty();
     let mut conflicts = 0;
     while conflicts < MAX_CONFLICTS {
         let known = cached.ledger.revision;
-        let revision = transfers::latest_revision(cx.db, &store::payer(address), known).await?;
+        let revision = store::latest_revision(cx.db, address, known).await?;
         if revision == 0
             && purpose == Purpose::Balances
+            && !has_listed_figures
             && !store::has_released_plan(cx.db, address).await?
         {
             return Ok(Arc::default());
@@ -238,7 +265,7 @@ async fn update(cx: Context<'_>, group: &Group, purpose: Purpose) -> Result<Arc<
                 tracing::warn!(%error, group = address, "dues couldn't be written");
                 let mut unsaved = Ledger::clone(&cached.ledger);
                 for line in lines {
-                    unsaved.add_line(group, line);
+                    unsaved.add_line(line);
                 }
                 return Ok(Arc::new(unsaved));
             }
@@ -253,23 +280,4 @@ pub(super) async fn load(
     purpose: Purpose,
 ) -> Result<Arc<Ledger>, Error> {
     Box::pin(update(cx, group.on_chain(), purpose)).await
-}
-
-/// Returns the share capital in each item of the books, by its movement's index and its place. A repayment is negative.
-pub(in crate::books) async fn capital_in(
-    cx: Context<'_>,
-    group: &Group,
-) -> Result<HashMap<(usize, usize), i64>, Error> {
-    let ledger = load(cx, group, Purpose::Balances).await?;
-    let mut all: HashMap<_, i64> = HashMap::new();
-    for index in &ledger.capital_items {
-        let item = &ledger.items[*index];
-        for part in ledger.parts(item) {
-            if part.fund == Fund::Capital {
-                let sum = all.entry(item.position).or_default();
-                *sum = sum.saturating_add(part.amount);
-            }
-        }
-    }
-    Ok(all)
 }

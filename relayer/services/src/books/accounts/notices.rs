@@ -29,7 +29,7 @@ pub(in crate::books) async fn review_tasks(
     let mut waiting = visible(cx, home, &ledger).await?;
     waiting.retain(|(_, may_confirm)| *may_confirm);
     if let Some((last, _)) = waiting.last() {
-        let (what, about) = match last.is_import() {
+        let (what, about) = match last.is_import() && last.by.is_some() {
             true => ("confirm-opening-accounts", say!(cx.words, "opening-reason")),
             false => (
                 "confirm-correction",
@@ -131,7 +131,11 @@ pub(in crate::books) async fn why_import_was_discarded(
 ) -> Result<Option<String>, Error> {
     let seat = cx.member_of(group)?.seat;
     let ledger = load(cx, group, Purpose::Balances).await?;
-    let Some(import) = ledger.lines.iter().rfind(|line| line.is_import()) else {
+    let Some(import) = ledger
+        .lines
+        .iter()
+        .rfind(|line| line.is_import() && line.by.is_some())
+    else {
         return Ok(None);
     };
     let mut lines = ledger.lines_of(seat).into_iter();

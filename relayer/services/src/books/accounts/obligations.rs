@@ -12,8 +12,8 @@ use super::directory::{accounts_of_group, own_accounts, with_ventures};
 use super::ledger::Ledger;
 use super::line::Event;
 use super::load::{Purpose, load};
+use super::received;
 use super::types::{AccountChange, Fund, MemberAccount, NewCorrection, PaymentCredit};
-use super::{dues_reference, received};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
@@ -85,7 +85,7 @@ fn of_account<'a>(
         account,
         due_from: latest.map(|day| day.to_string()),
         returned: None,
-        reference: dues_reference::of(group.address(), ledger.succession.first(account)),
+        reference: ledger.reference(group, account),
     };
     let mut transfers = Vec::new();
     for item in ledger.items_of(account) {
@@ -142,7 +142,10 @@ fn of_received<'a>(cx: Context<'_>, copy: &'a Group, view: &MemberAccount) -> Ob
 }
 
 /// Returns the dues that the caller's group owes as a member of others.
-async fn of_group<'a>(cx: Context<'a>, member: &Group) -> Result<Vec<Obligation<'a>>, Error> {
+pub(in crate::books) async fn of_group<'a>(
+    cx: Context<'a>,
+    member: &Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
     let mut all = Vec::new();
     for (parent, account) in accounts_of_group(cx, member) {
         let parent = cx.model.group(parent.address()).unwrap_or(parent);

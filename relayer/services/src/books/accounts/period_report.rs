@@ -1,5 +1,6 @@
 //! Compares the members' payments in any period with any amount. It is the only report for dues in coins.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, PoisonError};
 
@@ -17,6 +18,7 @@ use super::types::Fund;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
+use crate::base::register::members::MemberList;
 use crate::books::common::access::denom;
 use crate::books::common::input::date_of;
 use crate::books::ledger::movements;
@@ -55,11 +57,7 @@ pub async fn dues(
 
 /// Unlike an account, the report also counts the payments from before the group had dues.
 fn payers(ledger: &Ledger, item: &Item) -> Vec<(SeatId, i64)> {
-    let is_corrected = ledger
-        .lines_about(item)
-        .iter()
-        .any(|line| line.by.is_some());
-    if is_corrected || item.amount < 0 {
+    if ledger.is_answered(item) || item.amount < 0 {
         let dues = ledger
             .parts(item)
             .into_iter()
@@ -83,6 +81,15 @@ fn membership(group: &Group, account: SeatId, period: &Range<u64>) -> Option<Sea
     Some(held.seat)
 }
 
+/// Returns the accounts of a period's members who hadn't signed in by its end.
+fn without_seat_in(cx: Context<'_>, group: &Group, period: &Range<u64>) -> BTreeSet<SeatId> {
+    let list = MemberList::of(cx, group);
+    let members = list.starting_at(SeatId(0)).filter(|entry| {
+        entry.seat.is_none_or(|seat| seat.since >= period.end) && entry.was_member_during(period)
+    });
+    members.map(|entry| entry.account).collect()
+}
+
 /// Reads only the items that have been added since the same report was last shown.
 fn from_books(
     cx: Context<'_>,
@@ -103,7 +110,11 @@ fn from_books(
         .lock()
         .unwrap_or_else(PoisonError::into_inner);
     cached.take_if(|known| !known.is_for(seats, amount, period) || known.read > ledger.items.len());
-    let running = cached.get_or_insert_with(|| RunningReport::new(seats, amount, period));
+    let running = cached.get_or_insert_with(|| {
+        let mut running = RunningReport::new(seats, amount, period);
+        Arc::make_mut(&mut running.report).add_listed(without_seat_in(cx, group, period));
+        running
+    });
     let report = Arc::make_mut(&mut running.report);
     for item in ledger.items[running.read..]
         .iter()
@@ -117,7 +128,8 @@ fn from_books(
         let at = u64::try_from(midnight.as_second()).unwrap_or_default();
         let mut rest = item.amount;
         for (account, part) in payers(ledger, item) {
-            if let Some(seat) = membership(group, account, period) {
+            let listed = report.is_listed(account).then_some(account);
+            if let Some(seat) = listed.or_else(|| membership(group, account, period)) {
                 let total = running.paid.entry(seat).or_default();
                 *total = total.saturating_add(part);
                 report.set_paid(seat, (*total).max(0).unsigned_abs().into(), at);

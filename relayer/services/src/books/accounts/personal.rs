@@ -10,8 +10,6 @@ use super::types::AccountLine;
 use super::{store, views};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invited;
-use crate::books::obligations::transfers;
 
 pub(crate) async fn export_lines(
     cx: Context<'_>,
@@ -26,23 +24,17 @@ pub(crate) async fn export_lines(
 pub(crate) async fn erase_reasons(
     db: &mut AnyConnection,
     group: &Group,
-    seat: SeatId,
+    own: &[SeatId],
 ) -> Result<(), Error> {
-    let invitation = group.invitation_of(seat);
-    let provisional = invitation.and_then(|(batch, place)| invited::number(batch.batch, place));
-    let payer = store::payer(group.address());
-    let rows = transfers::changed(&mut *db, &payer, 0, i64::MAX).await?;
-    let lines = Vec::from_iter(rows.iter().filter_map(Line::from_row));
-    let numbers = with_reason(&lines, [seat, provisional.unwrap_or(seat)]);
-    for row in &rows {
-        if numbers.contains(&row.number) {
-            transfers::clear_reference(db, row).await?;
-        }
+    let lines = store::lines(&mut *db, group.address()).await?;
+    let numbers = with_reason(&lines, own);
+    for number in numbers {
+        store::clear_reason(db, group.address(), number).await?;
     }
     Ok(())
 }
 
-fn with_reason(lines: &[Line], own: [SeatId; 2]) -> Vec<u32> {
+fn with_reason(lines: &[Line], own: &[SeatId]) -> Vec<u32> {
     let is_own = |line: &Line| match &line.event {
         Event::Requested { concerns, .. } => concerns.iter().any(|account| own.contains(account)),
         _ => line.accounts().nth(1).is_none() && own.iter().any(|account| line.covers(*account)),

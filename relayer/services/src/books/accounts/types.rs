@@ -60,8 +60,8 @@ pub struct DuesRate {
     /// Whether member groups owe it too. A member's own rate ignores it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub groups_too: bool,
-    /// Whether the people on the first list of invitations owe it before they join, for as long as they are invited. It has
-    /// no effect with `voters_only`, or in a federation.
+    /// In a new group's setup, it has the effect of `members_already`. Elsewhere it is ignored, because everybody on the
+    /// list of members owes dues.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub founders_too: bool,
 }
@@ -104,7 +104,7 @@ pub struct DuesTerms {
 /// One member's dues up to today, in the currency's smallest unit.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct DuesAccount {
-    /// The account's number. An invited person's is above 4,000,000,000, and still works after they have joined.
+    /// The account's number. It is above 4,000,000,000 until the person signs in, and that number keeps working.
     pub member: SeatId,
     pub name: String,
     /// For the member to put on a transfer.

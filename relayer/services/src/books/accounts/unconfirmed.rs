@@ -6,7 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
 use crate::base::context::Context;
-use crate::base::people::invited;
+use crate::base::register::members;
 use crate::books::common::amounts::units;
 use crate::books::ledger::records::{Income, payer_of};
 
@@ -15,7 +15,9 @@ pub(super) fn by_account(cx: Context<'_>, group: &Group) -> BTreeMap<SeatId, i64
     let mut totals: BTreeMap<SeatId, i64> = BTreeMap::new();
     let mut add = |payer: Option<SeatId>, amount: i64| {
         if let Some(payer) = payer {
-            let total = totals.entry(invited::resolve(group, payer)).or_default();
+            let total = totals
+                .entry(members::account(cx, group, payer))
+                .or_default();
             *total = total.saturating_add(amount);
         }
     };

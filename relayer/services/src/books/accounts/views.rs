@@ -14,7 +14,7 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::load::{Purpose, load};
 use super::types::{AccountLine, Fund, MemberAccount};
-use super::{dues_reference, received, unconfirmed, wording};
+use super::{received, unconfirmed, wording};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -171,24 +171,25 @@ pub(super) async fn view(
     let (bank_details, bank_warning) = bank_account::for_dues(cx, group).await?;
     let lines = lines(cx, group, ledger, account);
     let today = ledger.offset.day_of(cx.now());
-    let has_left = group
-        .state
-        .seats
-        .get(account)
-        .is_some_and(|seat| seat.left_at.is_some());
+    let entry = ledger.list.entry(group, account);
+    let has_left = entry.is_some_and(|entry| entry.left_at.is_some());
     let next_day = ledger
         .rates
         .next_day(Some(account), today)
         .filter(|_| !has_left);
-    let seat = group.state.seats.get(account);
-    let is_coop =
-        group.is_federation() && !has_left && seat.is_some_and(|seat| stands_for_coop(group, seat));
+    let is_coop = group.is_federation()
+        && !has_left
+        && entry.is_some_and(|entry| {
+            entry
+                .seat
+                .map_or(entry.is_voter(), |seat| stands_for_coop(group, seat))
+        });
     let rate = ledger.rates.current(account, today).filter(|_| is_coop);
     Ok(MemberAccount {
         account,
         name: Directory::new(cx, group).name(account),
         currency: currency(&denom).unwrap_or_default().to_owned(),
-        reference: dues_reference::of(group.address(), ledger.succession.first(account)),
+        reference: ledger.reference(group, account),
         owed: ledger.balance(account).owed(),
         capital: ledger.capital(account),
         unconfirmed: unconfirmed::by_account(cx, group).remove(&account),

@@ -5,16 +5,18 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::{SeatId, Status};
-use folkmoot_words::{Language, Words, say};
+use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
 use crate::base::context::Context;
-use crate::base::member_names::member_name;
-use crate::base::people::invited;
 use crate::base::permissions::Operation;
 use crate::base::register::Reference;
+use crate::base::register::members::{self, MemberList};
 use crate::books::accounts::dues_reference;
 use crate::books::common::types::ReceiptFile;
+
+/// The descriptions by which releases up to 0.1.2 marked an opening balance.
+const RELEASED_OPENINGS: [&str; 2] = ["Opening balance", "Saldo inicial"];
 
 /// A record that is never sent to another site.
 #[derive(Serialize, Deserialize)]
@@ -59,7 +61,7 @@ impl Party {
 
     pub(crate) fn plain_name(&self, cx: Context<'_>, group: &Group) -> String {
         match self {
-            Self::Member(seat) => member_name(cx.words, group, *seat),
+            Self::Member(number) => members::name(cx, group, *number),
             Self::Named(name) => name.clone(),
             Self::PartnerMember { name, .. } => cx
                 .record(group.address(), *name)
@@ -74,7 +76,7 @@ impl Party {
         payer: &'a Group,
     ) -> Option<(&'a Group, &'a SeatView)> {
         let (home, seat) = match self {
-            Self::Member(seat) => (payer, *seat),
+            Self::Member(number) => (payer, MemberList::of(cx, payer).index.current(*number)),
             Self::Named(_) => return None,
             Self::PartnerMember {
                 home,
@@ -157,6 +159,11 @@ impl Payment {
 /// An entry, and an item's place in it.
 pub(crate) type ItemId = (Reference, usize);
 
+/// Returns the ID by which forms and routes name an item.
+pub(crate) fn public_id((entry, place): ItemId) -> String {
+    format!("{}-{place}", entry.hex())
+}
+
 /// What the items of an entry are.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -183,6 +190,9 @@ pub(crate) struct Income {
     pub(crate) reverses: Option<ItemId>,
     #[serde(default, skip_serializing_if = "EntryKind::is_income")]
     pub(crate) kind: EntryKind,
+    /// For an account holder's advance, the charges that it makes room for.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) charges_to_follow: Vec<IncomeItem>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -200,6 +210,12 @@ pub(crate) struct IncomeItem {
     /// by name alone from those that the treasurer chose.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) may_be_dues: bool,
+    /// Whether it is the money with which the books began. Without it, [`RELEASED_OPENINGS`] decides.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) opening: Option<bool>,
+    /// Whether it only brings joint books to the money that is free. Nothing moves at the bank.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_correction: bool,
 }
 
 impl IncomeItem {
@@ -214,7 +230,7 @@ impl IncomeItem {
     pub(crate) fn is_confidential(&self, cx: Context<'_>, group: &Group) -> bool {
         let is_own = || {
             cx.member_of(group).is_ok_and(|own| {
-                Some(own.seat) == self.payer.map(|payer| invited::resolve(group, payer))
+                Some(own.seat) == self.payer.map(|payer| members::account(cx, group, payer))
             })
         };
         self.concerns_member(group) && !is_own() && !cx.may(group, Operation::ReadArrears)
@@ -230,13 +246,19 @@ impl IncomeItem {
 
     /// Whether it brought the money that was in the bank into new books, so that no statement has a row for it.
     pub(crate) fn is_opening_balance(&self) -> bool {
-        Language::ALL.into_iter().any(|language| {
-            let words = Words {
-                language,
-                ..Words::default()
-            };
-            say!(words, "opening-balance").eq_ignore_ascii_case(&self.description)
+        self.opening.unwrap_or_else(|| {
+            RELEASED_OPENINGS
+                .iter()
+                .any(|wording| wording.eq_ignore_ascii_case(&self.description))
         })
+    }
+
+    /// Stores the flag only where it is needed, to keep records short.
+    pub(crate) fn with_opening(mut self, is_opening: bool) -> Self {
+        if is_opening || self.is_opening_balance() {
+            self.opening = Some(is_opening);
+        }
+        self
     }
 
     pub(crate) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
@@ -261,7 +283,7 @@ impl IncomeItem {
         let description = words.foreign(description);
         let parts = [
             Some(words.money(&Coin::new(self.amount, denom))),
-            payer.map(|seat| member_name(words, group, seat)),
+            payer.map(|number| members::name(cx, group, number)),
             Some(description).filter(|text| !text.is_empty()),
             words
                 .read_date(&self.date)
@@ -277,7 +299,12 @@ impl Income {
             items,
             reverses: None,
             kind,
+            charges_to_follow: Vec::new(),
         }
+    }
+
+    pub(crate) fn is_correction(&self) -> bool {
+        self.items.iter().any(|item| item.is_correction)
     }
 
     /// True for a charge and for the reversal of income.

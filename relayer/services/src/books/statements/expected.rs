@@ -13,6 +13,10 @@ use jiff::civil::Date;
 use super::statement::{day_number, short_id};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::balances::advances::recorded_corrections;
+use crate::books::balances::load::balances_of;
+use crate::books::balances::types::{Balances, Outcome};
+use crate::books::bank_account;
 use crate::books::common::amounts::units;
 use crate::books::common::custody::{bank_for, bank_of, is_same, with_held};
 use crate::books::common::input::date_of;
@@ -21,6 +25,8 @@ use crate::books::ledger::index as ledger_index;
 use crate::books::ledger::key::Key;
 use crate::books::ledger::lines::{self, Line, Source};
 use crate::books::ledger::movements::{self, is_payment};
+use crate::books::ledger::opening_entry::OpeningMarks;
+use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem};
 use crate::books::obligations::list as obligations;
 use crate::books::obligations::obligation::Obligation;
@@ -48,6 +54,8 @@ pub(crate) struct Expected {
     /// Negative for money that leaves the account.
     pub(crate) amount: i64,
     pub(crate) item: Option<IncomeItem>,
+    /// Every number that the item's payer has had, because her bank reference may be older than her seat.
+    pub(super) payer_numbers: Vec<SeatId>,
     /// The name of a payment's payee, or of the group that paid.
     pub(crate) party: String,
     pub(crate) description: String,
@@ -59,6 +67,14 @@ pub(crate) struct Expected {
     pub(crate) usual_delay: i32,
     /// Whether its payer and description have been removed, so that it matches a row in any words.
     pub(crate) is_anonymous: bool,
+    /// Whether it is the money with which the account's own books began.
+    pub(crate) is_opening: bool,
+    /// The line of the books that it belongs to.
+    pub(crate) line: Option<LinePosition>,
+    /// Set for a transfer on an obligation.
+    pub(crate) role: Option<Role>,
+    /// For a transfer between groups, the code in its reference and the obligation's ID.
+    pub(crate) code: Option<(String, String)>,
 }
 
 impl Expected {
@@ -72,12 +88,17 @@ impl Expected {
             window: -before..=TOLERANCE,
             amount,
             item: None,
+            payer_numbers: Vec::new(),
             party: String::new(),
             description: String::new(),
             reference: String::new(),
             is_confirmed: true,
             usual_delay: TOLERANCE,
             is_anonymous: false,
+            is_opening: false,
+            line: None,
+            role: None,
+            code: None,
         }
     }
 
@@ -89,6 +110,15 @@ impl Expected {
             item: Some(item),
             ..Self::new(source, date, if is_incoming { amount } else { -amount })
         }
+    }
+
+    /// No later row is the opening balance, even if it has the same amount.
+    fn opening_if(mut self, is_opening: bool) -> Self {
+        if is_opening && self.amount > 0 {
+            self.is_opening = true;
+            self.window = -TOLERANCE..=0;
+        }
+        self
     }
 
     /// A stake counts long after it has arrived, and its owner may record it before the transfer.
@@ -154,6 +184,7 @@ pub(crate) async fn in_account(
         bank,
         denom,
         times,
+        marks: OpeningMarks::load(cx, bank).await?,
         covered: selection.skipped_entries.drain(..).collect(),
     };
     let mut expected = Vec::new();
@@ -166,6 +197,9 @@ pub(crate) async fn in_account(
         }
     }
     for group in with_held(cx.chain, bank) {
+        let balances = balances_of(cx, group).await?;
+        account.covered.extend(recorded_corrections(cx, group));
+        expected.extend(account.costs_after_closing(group, &balances));
         expected.extend(account.expected_of(group, &mut selection));
     }
     expected.sort_by_key(|transaction| (!transaction.is_confirmed, transaction.item.is_none()));
@@ -181,6 +215,7 @@ struct Account<'a> {
     bank: &'a Group,
     denom: &'a str,
     times: Times,
+    marks: OpeningMarks,
     /// The address and the reference of each entry whose money an obligation's transfers account for.
     covered: HashSet<(String, String)>,
 }
@@ -210,6 +245,24 @@ impl Account<'_> {
         }
     }
 
+    /// Closed books have no line for a cost, although it has left the account.
+    fn costs_after_closing(&self, joint: &Group, balances: &Balances) -> Vec<Expected> {
+        let is_held = is_same(bank_of(self.cx.chain, joint), self.bank);
+        let costs = balances
+            .items
+            .iter()
+            .filter(|item| is_held && matches!(item.outcome, Outcome::PaidAfterClosing { .. }));
+        let all = costs.enumerate().map(|(index, cost)| {
+            let source = format!("{} cost {index}", joint.address());
+            Expected {
+                books: joint.address().to_owned(),
+                description: cost.description.clone(),
+                ..Expected::new(source, cost.date.parse().unwrap_or_default(), cost.amount)
+            }
+        });
+        all.collect()
+    }
+
     fn is_covered(&self, group: &Group, reference: &str) -> bool {
         self.covered
             .contains(&(group.address().to_owned(), reference.to_owned()))
@@ -234,7 +287,12 @@ impl Account<'_> {
                 || dated.entry.as_ref().is_some_and(|entry| !entry.is_return);
             if !is_at_bank || dated.times.end() >= self.times.start() {
                 let lines = ledger.lines(cx, group, dated).into_iter();
-                all.extend(lines.filter_map(|line| self.of_line(group, line)));
+                all.extend(lines.filter_map(|line| {
+                    Some(Expected {
+                        line: Some(LinePosition::of(&line)),
+                        ..self.of_line(group, line)?
+                    })
+                }));
             } else if dated.amount != 0 {
                 selection.add_earlier(dated.amount);
             }
@@ -245,6 +303,7 @@ impl Account<'_> {
         if !is_same(group, self.bank) {
             for expected in &mut all {
                 group.address().clone_into(&mut expected.books);
+                expected.is_opening = false;
             }
             // A seat's number means somebody else in the account holder's group.
             for item in all.iter_mut().filter_map(|expected| expected.item.as_mut()) {
@@ -269,20 +328,14 @@ impl Account<'_> {
             }) else {
                 continue;
             };
-            all.extend(
-                record
-                    .items
-                    .into_iter()
-                    .enumerate()
-                    .map(|(place, item)| Expected {
-                        is_confirmed: false,
-                        ..Expected::of_item(
-                            format!("{} {place}", entry.reference),
-                            item,
-                            !entry.reversal,
-                        )
-                    }),
-            );
+            for (place, item) in record.items.into_iter().enumerate() {
+                let is_opening = item.is_opening_balance();
+                let source = format!("{} {place}", entry.reference);
+                all.push(Expected {
+                    is_confirmed: false,
+                    ..Expected::of_item(source, item, !entry.reversal).opening_if(is_opening)
+                });
+            }
         }
         let stakes = group.pending_stakes().iter();
         for pending in stakes.filter(|pending| pending.stake.amount.denom == self.denom) {
@@ -302,6 +355,8 @@ impl Account<'_> {
             description: say!(self.cx.words, "books-stake"),
             is_imported: false,
             may_be_dues: false,
+            opening: None,
+            is_correction: false,
         }
     }
 
@@ -323,11 +378,10 @@ impl Account<'_> {
             ..
         } = line.source
         {
-            return Some(Expected::of_item(
-                format!("{entry} {place}"),
-                item,
-                movement.is_incoming,
-            ));
+            let is_opening = self.marks.is_opening((entry, place), &item);
+            let expected =
+                Expected::of_item(format!("{entry} {place}"), item, movement.is_incoming);
+            return Some(expected.opening_if(is_opening));
         }
         let source = format!("{} {}", group.address(), line.position.index);
         if movement.cause == Movement::STAKE_RECEIVED {
@@ -395,8 +449,13 @@ impl Account<'_> {
             source = format!("{source} {number}");
         }
         let mut expected = Expected::new(source, date_of(cx, at), side.signed(amount));
-        let books = obligation.handover.as_ref().map_or(side.group, |_| payer);
+        let is_joint_money =
+            obligation.handover.is_some() || (obligation.is_balance && !side.enters_transfers);
+        let books = if is_joint_money { payer } else { side.group };
         books.address().clone_into(&mut expected.books);
+        expected.role = Some(side.role);
+        expected.line = line_of(obligation, side);
+        expected.code = bank_account::code(obligation).map(|code| (code, obligation.id()));
         let arose = (date_of(cx, obligation.at) - expected.date)
             .get_days()
             .min(0);
@@ -422,4 +481,14 @@ impl Account<'_> {
         }
         expected
     }
+}
+
+/// Returns the payment or the entry that an obligation has in one side's own books.
+fn line_of(obligation: &Obligation<'_>, side: &Side<'_>) -> Option<LinePosition> {
+    let movement = match side.role {
+        Role::Payer if is_same(side.group, obligation.payer) => obligation.position?.index,
+        Role::Payer => return None,
+        Role::Payee => obligation.between.as_ref()?.confirmation?,
+    };
+    Some(LinePosition { movement, item: 0 })
 }

@@ -1,9 +1,10 @@
 //! Pairs the rows of a bank statement with the transactions that the books expect.
 
 use std::cmp::Reverse;
-use std::collections::{HashMap, HashSet};
+use std::collections::{HashMap, HashSet, VecDeque};
 
 use folkmoot_input::statement::REFERENCE_LABEL;
+use folkmoot_rules::SeatId;
 
 use super::expected::Expected;
 use super::payer::words_in_order;
@@ -36,6 +37,7 @@ struct Fit {
 
 /// The words by which a transaction can be recognised.
 struct Clues {
+    description: Vec<String>,
     party: Vec<String>,
     reference: Vec<String>,
     all: HashSet<String>,
@@ -44,12 +46,12 @@ struct Clues {
 impl Clues {
     fn of(expected: &Expected) -> Self {
         let party = words_in_order(&expected.party);
-        let all = words_in_order(&expected.description)
-            .into_iter()
-            .chain(party.clone());
+        let description = words_in_order(&expected.description);
+        let all = description.iter().chain(&party).cloned();
         Self {
             all: all.filter(|word| word.len() >= MIN_WORD).collect(),
             reference: words_in_order(&expected.reference),
+            description,
             party,
         }
     }
@@ -68,7 +70,9 @@ impl Clues {
 pub(crate) fn has_other_payer(row: &Row, expected: &Expected) -> bool {
     row.payer
         .zip(expected.payer())
-        .is_some_and(|(named, recorded)| named != recorded)
+        .is_some_and(|(named, recorded)| {
+            named != recorded && !expected.payer_numbers.contains(&named)
+        })
 }
 
 /// Release 0.1.1 imported the same row without the references that a file has apart from the description.
@@ -90,13 +94,13 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
         return None;
     } else if expected.is_imported() {
         // Other words can mean a second transfer on a day that two statements share, so the treasurer is asked.
-        if words_in_order(&expected.description) != words && !adds_reference(row, expected) {
+        if clues.description != words && !adds_reference(row, expected) {
             return None;
         }
         Evidence::Reformatted
     } else if clues.has_reference(words) {
         Evidence::SameReference
-    } else if row.payer.is_some() && row.payer == expected.payer()
+    } else if row.payer.is_some() && expected.payer().is_some()
         || !clues.party.is_empty() && clues.party.iter().all(|word| words.contains(word))
     {
         Evidence::SameParty
@@ -116,6 +120,28 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
     })
 }
 
+/// What a row shares with its copy in the books, besides the day and the amount.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Likeness {
+    TextAndPayer,
+    Text,
+    /// Nothing, because the caller may not see the entry's text.
+    Anonymous,
+    /// The payer, and the text without its case and punctuation.
+    Words,
+}
+
+impl Likeness {
+    fn key(self, text: &str, payer: impl FnOnce() -> Option<SeatId>) -> (String, Option<SeatId>) {
+        match self {
+            Self::TextAndPayer => (text.to_owned(), payer()),
+            Self::Text => (text.to_owned(), None),
+            Self::Anonymous => (String::new(), None),
+            Self::Words => (words_in_order(text).join(" "), payer()),
+        }
+    }
+}
+
 /// Which row accounts for which transactions, both by index.
 pub(crate) struct Pairing {
     pub(crate) of_row: Vec<Vec<usize>>,
@@ -132,10 +158,12 @@ impl Pairing {
         let mut pairing = Self {
             of_row: vec![Vec::new(); rows.len()],
             of_expected: vec![None; expected.len()],
-            fits: all_fits(rows, expected),
+            fits: Vec::new(),
             is_movable: vec![false; rows.len()],
         };
         pairing.add_chosen(rows, expected);
+        pairing.add_copies(rows, expected);
+        pairing.fits = all_fits(rows, expected, &pairing);
         let fits = pairing.fits.iter().enumerate();
         let pairs = fits.flat_map(|(row, fits)| {
             fits.iter()
@@ -173,13 +201,51 @@ impl Pairing {
             let by_id =
                 by_id.get_or_insert_with(|| expected.iter().map(Expected::id).zip(0..).collect());
             let indices: Option<Vec<usize>> = ids.iter().map(|id| by_id.get(id).copied()).collect();
-            if let Some(indices) =
-                indices.filter(|all| all.iter().all(|index| self.of_expected[*index].is_none()))
-            {
+            // Several rows can be parts of one batch, or of the opening balance.
+            let is_part = |index: usize| ids.len() == 1 && expected[index].amount != found.amount;
+            let is_free = |index: &usize| self.of_expected[*index].is_none() || is_part(*index);
+            if let Some(indices) = indices.filter(|all| all.iter().all(is_free)) {
                 for index in &indices {
                     self.of_expected[*index] = Some(row);
                 }
                 self.of_row[row] = indices;
+            }
+        }
+    }
+
+    /// Pairs imported entries with the rows that they were copied from. A run of direct debits has too many equal amounts
+    /// to compare every pair.
+    fn add_copies(&mut self, rows: &[&Row], expected: &[Expected]) {
+        for likeness in [
+            Likeness::TextAndPayer,
+            Likeness::Text,
+            Likeness::Anonymous,
+            Likeness::Words,
+        ] {
+            let mut open: HashMap<_, VecDeque<usize>> = HashMap::new();
+            for (index, transaction) in expected.iter().enumerate() {
+                if self.of_expected[index].is_none()
+                    && transaction.is_imported()
+                    && transaction.is_anonymous == (likeness == Likeness::Anonymous)
+                {
+                    let key = likeness.key(&transaction.description, || transaction.payer());
+                    open.entry((transaction.day, transaction.amount, key))
+                        .or_default()
+                        .push_back(index);
+                }
+            }
+            for (place, row) in rows.iter().enumerate() {
+                let is_refused = likeness == Likeness::Words
+                    && matches!(row.choice, Some(Choice::New | Choice::LeftOut));
+                if open.is_empty() || is_refused || !self.of_row[place].is_empty() {
+                    continue;
+                }
+                let key = likeness.key(&row.description, || row.item().payer);
+                let copies = open.get_mut(&(row.day(), row.amount, key));
+                if let Some(index) = copies.and_then(VecDeque::pop_front) {
+                    self.of_row[place] = vec![index];
+                    self.of_expected[index] = Some(place);
+                }
             }
         }
     }
@@ -208,24 +274,30 @@ impl Pairing {
     }
 }
 
-fn all_fits(rows: &[&Row], expected: &[Expected]) -> Vec<Vec<(Fit, usize)>> {
-    let mut by_amount: HashMap<i64, Vec<usize>> = HashMap::new();
+/// Compares the rows and transactions that have no pair yet.
+fn all_fits(rows: &[&Row], expected: &[Expected], pairing: &Pairing) -> Vec<Vec<(Fit, usize)>> {
+    // An imported transaction has the bank's own date, so it fits only a row of that day.
+    let mut open: HashMap<(i64, Option<i32>), Vec<usize>> = HashMap::new();
     for (index, transaction) in expected.iter().enumerate() {
-        by_amount.entry(transaction.amount).or_default().push(index);
+        if pairing.of_expected[index].is_none() {
+            let day = transaction.is_imported().then_some(transaction.day);
+            open.entry((transaction.amount, day))
+                .or_default()
+                .push(index);
+        }
     }
     let mut clues = HashMap::new();
-    let all = rows.iter().map(|row| {
+    let all = rows.iter().zip(&pairing.of_row).map(|(row, paired)| {
+        if !paired.is_empty() {
+            return Vec::new();
+        }
         let day = row.day();
         let words = words_in_order(&row.description);
-        let candidates = by_amount.get(&row.amount).into_iter().flatten();
-        let fits = candidates.filter_map(|index| {
+        let lists = [Some(day), None].map(|day| open.get(&(row.amount, day)));
+        let fits = lists.into_iter().flatten().flatten().filter_map(|index| {
             let transaction = &expected[*index];
             let days = day - transaction.day;
-            let is_near = match transaction.is_imported() {
-                true => days == 0,
-                false => transaction.window.contains(&days),
-            };
-            if !is_near {
+            if !transaction.window.contains(&days) {
                 return None;
             }
             let clues = clues

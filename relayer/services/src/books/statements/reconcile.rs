@@ -1,7 +1,7 @@
 //! Compares a bank statement with the books of every group whose money is in that account.
 
 use std::cell::OnceCell;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -11,19 +11,19 @@ use jiff::civil::Date;
 use super::doubts::{self, price};
 use super::expected::{self, Expectations, Expected, TOLERANCE};
 use super::matching::Pairing;
-use super::statement::{Choice, Row, Statement, parse_day};
+use super::opening_day::OpeningDay;
+use super::payer::words_in_order;
+use super::statement::{Choice, OPENING_BALANCE, Row, Statement, parse_day};
 use super::suggestions::Suggester;
 use super::types::{OpenEntry, RowState};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
+use crate::base::register::members::MemberList;
 use crate::books::common::access::keeper;
 use crate::books::common::types::Reconciliation;
 use crate::books::ledger::index::around;
-use crate::books::ledger::records::IncomeItem;
 
-/// The ID of the row that stands for the opening balance.
-const OPENING_BALANCE: &str = "opening";
 /// How many days after a statement's end an entry can still be matched by hand.
 const MATCHING_MARGIN: i32 = 60;
 
@@ -33,6 +33,35 @@ pub(crate) struct Checked {
     pub(crate) state: RowState,
     /// The indices of the transactions that it is, or may be.
     pub(crate) entries: Vec<usize>,
+    /// The ID of the obligation whose reference a new row quotes.
+    pub(super) obligation: Option<String>,
+}
+
+impl Checked {
+    fn new(
+        row: &Row,
+        matched: &[usize],
+        suggested: Vec<usize>,
+        opening: Option<&OpeningDay>,
+    ) -> Self {
+        let in_opening =
+            opening.and_then(|opening| Some((opening.state_of(row)?, vec![opening.entry])));
+        let (state, entries) = match (&row.choice, in_opening) {
+            _ if !matched.is_empty() => (RowState::Matched, matched.to_vec()),
+            (Some(Choice::New), _) => (RowState::New, Vec::new()),
+            (_, Some(included @ (RowState::Matched, _))) => included,
+            _ if !suggested.is_empty() => (RowState::Question, suggested),
+            (Some(Choice::LeftOut), _) => (RowState::LeftOut, Vec::new()),
+            (_, Some(question)) => question,
+            (_, None) => (RowState::New, Vec::new()),
+        };
+        Self {
+            row: row.clone(),
+            state,
+            entries,
+            obligation: None,
+        }
+    }
 }
 
 pub(crate) struct Comparison<'a> {
@@ -49,6 +78,8 @@ pub(crate) struct Comparison<'a> {
     start: i32,
     covered_from: i32,
     opening_balance: Option<i64>,
+    /// The day of the books' opening entry.
+    opening_day: Option<i32>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -116,6 +147,11 @@ async fn expected_near(
             transaction.anonymise(cx, bank);
         }
     }
+    let list = MemberList::of(cx, bank);
+    for transaction in &mut expected.transactions {
+        let payer = transaction.payer().and_then(|number| list.get(number));
+        transaction.payer_numbers = payer.map(|entry| entry.numbers()).unwrap_or_default();
+    }
     Ok(expected)
 }
 
@@ -130,13 +166,12 @@ impl<'a> Comparison<'a> {
         let Some((first_day, last_day)) = statement.period() else {
             return Ok(None);
         };
-        let Expectations {
-            transactions: expected,
-            earlier,
-        } = expected_near(cx, bank, denom, statement, &first_day).await?;
+        let expectations = expected_near(cx, bank, denom, statement, &first_day).await?;
         let start = parse_day(&first_day);
         let covered_from = statement.covered_from(start);
         let known = statement.known_rows();
+        let opening = OpeningDay::find(&expectations, &known);
+        let expected = expectations.transactions;
         let pairing = Pairing::new(&known, &expected);
         let suggestions = Suggester {
             bank,
@@ -145,23 +180,14 @@ impl<'a> Comparison<'a> {
             expected: &expected,
             pairing: &pairing,
             covered_from,
+            opening_day: opening.as_ref().map(|opening| opening.day),
             continues_previous: statement.continues_previous(start),
         }
         .all();
         let all = known.iter().zip(&pairing.of_row).zip(suggestions);
         let own = all.filter(|((row, _), _)| !row.is_earlier && row.amount != 0);
         let rows = own.map(|((row, matched), suggested)| {
-            let (state, entries) = match row.choice {
-                _ if !matched.is_empty() => (RowState::Matched, matched.clone()),
-                _ if !suggested.is_empty() => (RowState::Question, suggested),
-                Some(Choice::LeftOut) => (RowState::LeftOut, Vec::new()),
-                _ => (RowState::New, Vec::new()),
-            };
-            Checked {
-                row: Row::clone(row),
-                state,
-                entries,
-            }
+            Checked::new(row, matched, suggested, opening.as_ref())
         });
         let seen = pairing.of_expected.iter().map(|row| {
             row.map(|row| match known[row] {
@@ -176,7 +202,8 @@ impl<'a> Comparison<'a> {
             denom,
             rows: rows.collect(),
             seen: seen.collect(),
-            earlier,
+            earlier: expectations.earlier,
+            opening_day: opening.as_ref().map(|opening| opening.day),
             expected,
             last_day,
             start,
@@ -184,7 +211,26 @@ impl<'a> Comparison<'a> {
             opening_balance: statement.opening_balance(),
         };
         comparison.offer_opening_balance();
+        comparison.find_obligations();
         Ok(Some(comparison))
+    }
+
+    /// A part payment has another amount than its obligation, so only its reference identifies it.
+    fn find_obligations(&mut self) {
+        let codes = self
+            .expected
+            .iter()
+            .filter_map(|transaction| transaction.code.as_ref());
+        let by_code: HashMap<_, _> = codes.map(|(code, id)| (code.to_lowercase(), id)).collect();
+        for checked in &mut self.rows {
+            if checked.state == RowState::New && !by_code.is_empty() {
+                let words = words_in_order(&checked.row.description);
+                checked.obligation = words
+                    .iter()
+                    .find_map(|word| by_code.get(word).copied())
+                    .cloned();
+            }
+        }
     }
 
     /// Empty books can begin with the balance before the first row.
@@ -208,6 +254,7 @@ impl<'a> Comparison<'a> {
                 row,
                 state: RowState::OpeningBalance,
                 entries: Vec::new(),
+                obligation: None,
             };
             self.rows.insert(0, opening);
         }
@@ -257,12 +304,29 @@ impl<'a> Comparison<'a> {
     /// No row accounts for the money that was in the bank when the books began.
     fn is_opening(&self, index: usize) -> bool {
         let transaction = &self.expected[index];
-        transaction
-            .item
-            .as_ref()
-            .is_some_and(IncomeItem::is_opening_balance)
+        transaction.is_opening
             || Some(transaction.amount) == self.opening_balance
                 && transaction.day <= self.start + TOLERANCE
+    }
+
+    /// Whether a row is part of the opening balance, or the treasurer is asked about that.
+    pub(super) fn is_in_opening(&self, checked: &Checked) -> bool {
+        matches!(checked.entries[..], [index] if self.expected[index].is_opening)
+    }
+
+    fn ends_before_books(&self) -> bool {
+        Some(parse_day(&self.last_day)) < self.opening_day
+    }
+
+    /// Explains a difference from the bank by the entries that are dated before the opening balance.
+    pub(super) fn counted_twice(&self) -> Option<String> {
+        let opening_day = self.opening_day?;
+        let early = self
+            .expected
+            .iter()
+            .filter(|transaction| transaction.is_confirmed && transaction.day < opening_day);
+        let count = early.count();
+        (count > 0).then(|| say!(self.cx.words, "statement-before-opening", count = count))
     }
 
     fn headings(&self, is_wanted: impl Fn(&Checked) -> bool) -> Vec<String> {
@@ -304,7 +368,8 @@ impl<'a> Comparison<'a> {
             matches!(checked.state, RowState::Matched | RowState::OpeningBalance)
         };
         let is_complete = absent.is_empty() && self.rows.iter().all(is_settled);
-        let bank_balance = self.rows.last().and_then(|checked| checked.row.balance);
+        let last_row = self.rows.last().filter(|_| !self.ends_before_books());
+        let bank_balance = last_row.and_then(|checked| checked.row.balance);
         let is_new =
             |checked: &Checked| matches!(checked.state, RowState::New | RowState::OpeningBalance);
         Reconciliation {
@@ -339,6 +404,9 @@ impl<'a> Comparison<'a> {
                 bank = money(bank),
                 books = money(books)
             ),
+            None if is_complete && self.ends_before_books() => {
+                say!(words, "bank-before-books", day = day)
+            }
             None if is_complete => say!(words, "bank-all-found", day = day),
             None => say!(words, "bank-some-missing", day = day),
         }

@@ -8,13 +8,12 @@ use super::routes::{CoopState, MemberCoop};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::stands_for_coop;
-use crate::base::people::invited;
 use crate::base::people::succession::Succession;
 use crate::base::permissions::{Office, Operation};
 use crate::base::query::simplified;
+use crate::base::register::members::MemberList;
 use crate::books::accounts::{Directory, DuesAccounts};
 use crate::books::denom;
-use crate::governance::invitations::voting_places;
 
 pub(super) fn require_federation(group: &Group) -> Result<(), Error> {
     match group.is_federation() {
@@ -27,21 +26,19 @@ pub(super) fn require_federation(group: &Group) -> Result<(), Error> {
 pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>, Error> {
     cx.require(federation, Operation::ReadPrivateTexts)?;
     require_federation(federation)?;
-    let delegates = voting_places(cx.db, federation).await?;
+    let list = MemberList::of(cx, federation);
     let succession = Succession::of(federation);
     let mut all = Vec::new();
     for (account, name) in Directory::new(cx, federation).all() {
         let seat = federation.state.seats.get(account);
-        let place = invited::invitation(account).filter(|place| delegates.contains(place));
-        let first_batch = place.and_then(|(number, _)| {
-            federation
-                .batches()
-                .iter()
-                .find(|batch| batch.batch == number)
-        });
-        let batch = succession.invitation(account).or(first_batch);
+        let listed = list
+            .get(account)
+            .filter(|entry| seat.is_none() && entry.standing.is_core());
+        let own_batch = listed.and_then(|entry| entry.places.last()?.batch(federation));
+        let batch = succession.invitation(account).or(own_batch);
         let open_batch = batch.filter(|batch| federation.is_open(batch, cx.now()));
         let state = match (open_batch, batch) {
+            _ if listed.is_some_and(|entry| entry.left_at.is_some()) => Some(CoopState::Left),
             (Some(_), _) => Some(CoopState::Invited),
             (None, Some(_)) => Some(CoopState::Expired),
             (None, None) => seat.and_then(|seat| state_of(federation, seat)),
@@ -60,7 +57,11 @@ pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>
     if cx.may(federation, Operation::ReadArrears) && denom(cx, federation).is_some() {
         let accounts = Box::pin(DuesAccounts::of_all(cx, federation)).await?;
         for coop in &mut all {
-            let is_charged = !matches!(coop.state, CoopState::Left | CoopState::Expired);
+            let is_member = list
+                .get(coop.account)
+                .is_some_and(|entry| entry.is_member());
+            let is_charged =
+                is_member || !matches!(coop.state, CoopState::Left | CoopState::Expired);
             coop.rate = accounts.rate(coop.account, cx.now()).filter(|_| is_charged);
             coop.owed = Some(accounts.owed(coop.account)).filter(|owed| *owed > 0);
         }

@@ -11,16 +11,15 @@ use sha2::{Digest, Sha256};
 use sqlx::AnyConnection;
 
 use crate::base::context::Context;
-use crate::base::database::{Database, ROWS_PER_INSERT, insert_rows};
+use crate::base::database::{ROWS_PER_INSERT, insert_rows};
 use crate::base::error::Error;
+use crate::base::register::members::{
+    FOUNDER_LIST, ListKind, ListRecord, ListedFigures, note_change,
+};
 use crate::base::register::{Privacy, PrivateText, Reference, TextKind, add_texts, unsigned};
 use crate::base::secret::random_token;
 
-/// Takes the place of a list's hash in the row with the founder's email address. That row's place is the founder's seat, and
-/// it has no name. It is exported, archived and erased like an invited member's row.
-pub const FOUNDER_LIST: &str = "founder";
-
-/// How long the details of somebody who doesn't join are kept, in seconds. It allows for the vote and for the batch.
+/// How long the details of somebody who is only invited are kept, in seconds. It allows for the vote and for the batch.
 const RETENTION: u64 = 2 * BATCH_SECONDS;
 
 /// When to look first whether a list has been signed. An unsigned list stays for as long as its order could be valid.
@@ -92,6 +91,15 @@ fn shuffle(people: Vec<Person>, secret: &str) -> (Vec<Person>, Vec<u32>) {
     (rows.into_iter().map(|(_, person)| person).collect(), places)
 }
 
+/// What a list says besides names and addresses. Each slice is empty, or has an item for each person.
+#[derive(Clone, Copy, Default)]
+pub struct ListTerms<'a> {
+    pub kind: ListKind,
+    /// The entry that the person has already.
+    pub continued: &'a [Option<SeatId>],
+    pub figures: &'a [ListedFigures],
+}
+
 /// A list that hasn't been stored yet.
 pub struct NewList {
     /// In the order of their places. Each has the name that its seat will have on the chain.
@@ -104,22 +112,38 @@ pub struct NewList {
 }
 
 impl NewList {
-    /// The same people and `secret` give the same list.
-    pub fn new(people: Vec<Person>, privacy: Privacy, secret: &str) -> Self {
+    /// The same arguments give the same list.
+    pub fn new(people: Vec<Person>, terms: ListTerms<'_>, privacy: Privacy, secret: &str) -> Self {
         let (mut people, places) = shuffle(people, secret);
         let mut texts = Vec::new();
-        for (place, person) in people
-            .iter_mut()
-            .enumerate()
-            .filter(|_| privacy.hides_names())
-        {
-            let name = PrivateText::new(TextKind::Name, std::mem::take(&mut person.name));
+        for (place, person) in people.iter_mut().enumerate() {
+            // A public name is stored apart from the list too, so that it can be erased until the chain has it.
+            let name = match privacy.hides_names() {
+                true => PrivateText::new(TextKind::Name, person.name.clone()),
+                false => PrivateText::record(&person.name),
+            };
             let name = name.salted_by(&format!("{secret} invitee {place} {}", person.email));
-            person.name = name.reference().to_string();
+            if privacy.hides_names() {
+                person.name = name.reference().to_string();
+            }
             texts.push(name);
         }
-        let names: Vec<_> = people.iter().map(|person| &person.name).collect();
-        let record = PrivateText::record(&names).salted_by(secret);
+        let entries = places.iter().zip(terms.continued);
+        let mut figures = Vec::from_iter(places.iter().copied().zip(terms.figures.iter().cloned()));
+        figures.retain(|(_, figures)| *figures != ListedFigures::default());
+        figures.sort_by_key(|(place, _)| *place);
+        let record = ListRecord {
+            names: texts
+                .iter()
+                .map(|name| name.reference().to_string())
+                .collect(),
+            kind: Some(terms.kind),
+            figures,
+            entries: entries
+                .filter_map(|(place, entry)| Some((*place, (*entry)?)))
+                .collect(),
+        };
+        let record = PrivateText::record(&record).salted_by(secret);
         let record = record.marked(SHUFFLED_SALT_PREFIX);
         let reference = record.reference();
         texts.push(record);
@@ -193,7 +217,7 @@ impl NewList {
             }
             insert.execute(&mut *db).await?;
         }
-        Ok(())
+        note_change(db, group).await
     }
 
     /// Makes the stored list expire soon, unless a proposal or a batch refers to it by then.
@@ -232,21 +256,7 @@ pub(super) async fn store_founder_email(
     .bind(i64::from(seat.0))
     .bind(random_token())
     .bind(email)
-    .execute(db)
-    .await
-    .map(drop)
-}
-
-/// Returns the founder's seat and email address, if the founder gave an address.
-pub async fn founder_email(
-    db: &Database,
-    group: &str,
-) -> Result<Option<(SeatId, String)>, sqlx::Error> {
-    let row: Option<(i64, String)> =
-        sqlx::query_as("SELECT place, email FROM invitees WHERE grp = $1 AND list = $2")
-            .bind(group)
-            .bind(FOUNDER_LIST)
-            .fetch_optional(db.readers())
-            .await?;
-    Ok(row.and_then(|(seat, email)| Some((SeatId(seat.try_into().ok()?), email))))
+    .execute(&mut *db)
+    .await?;
+    note_change(db, group).await
 }

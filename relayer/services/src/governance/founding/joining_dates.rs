@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_api::msg::SeatView;
 use folkmoot_input::members::days_in;
 use folkmoot_input::statement::DateOrder;
 use folkmoot_journal::Group;
@@ -18,17 +17,16 @@ use sqlx::AnyConnection;
 
 use super::types::JoiningDate;
 use crate::base::context::Context;
-use crate::base::database::Database;
 use crate::base::error::Error;
-use crate::base::people::invited;
 use crate::base::permissions::Operation;
+use crate::base::register::members::{MemberList, note_change};
 use crate::books::{Setting, date_of};
 
 const FIRST_DAY: Date = Date::constant(1900, 1, 1);
 
-/// By the number of each person's account.
+/// By any number of each person's entry. The list of members reads them.
 #[derive(Default, Serialize, Deserialize)]
-pub struct JoiningDates(BTreeMap<u32, String>);
+pub(super) struct JoiningDates(BTreeMap<u32, String>);
 
 /// Reads a day, a month or a year as a list writes it, and returns a day such as `2019-05-01`. The error is a sentence.
 pub fn read_joining_date(cx: Context<'_>, cell: &str, order: DateOrder) -> Result<String, String> {
@@ -59,48 +57,6 @@ fn check_joining_date(cx: Context<'_>, day: &str) -> Result<Date, String> {
 }
 
 impl JoiningDates {
-    /// Returns no dates to somebody who isn't a member.
-    pub async fn visible(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
-        match cx.may(group, Operation::ReadInvitations) {
-            true => Ok(Self::load(cx.db, group).await?),
-            false => Ok(Self::default()),
-        }
-    }
-
-    pub(crate) async fn load(db: &Database, group: &Group) -> sqlx::Result<Self> {
-        let stored: Option<Self> = Setting::JoiningDates.load(db, group.address()).await?;
-        let Some(Self(mut days)) = stored else {
-            return Ok(Self::default());
-        };
-        for batch in group.batches() {
-            for (place, seat) in group.claims(batch.batch) {
-                let day =
-                    invited::number(batch.batch, place).and_then(|number| days.remove(&number.0));
-                days.extend(day.map(|day| (seat.0, day)));
-            }
-        }
-        // The date belongs to the seat's first holder.
-        for seat in group.successions().keys() {
-            days.remove(&seat.0);
-        }
-        Ok(Self(days))
-    }
-
-    /// Returns a day such as `2019-05-01`.
-    pub fn of(&self, seat: SeatId) -> Option<&str> {
-        self.0.get(&seat.0).map(String::as_str)
-    }
-
-    /// Formats the day on which a member joined the organisation, or else the site.
-    pub fn shown(&self, cx: Context<'_>, seat: &SeatView) -> String {
-        let Some(day) = self.of(seat.seat) else {
-            return cx.words.day(seat.since, cx.now());
-        };
-        // A day before 1970 has no Unix time.
-        let at = cx.words.read_date(day);
-        at.map_or_else(|| day.to_owned(), |at| cx.words.full_date(at))
-    }
-
     pub(super) fn insert(
         &mut self,
         cx: Context<'_>,
@@ -114,6 +70,7 @@ impl JoiningDates {
     }
 
     pub(super) async fn save_in(&self, db: &mut AnyConnection, group: &str) -> sqlx::Result<()> {
+        note_change(db, group).await?;
         match self.0.is_empty() {
             true => Setting::JoiningDates.delete(db, group).await,
             false => Setting::JoiningDates.save_in(db, group, json!(self)).await,
@@ -129,15 +86,18 @@ pub async fn set_joining_dates(
 ) -> Result<(), Error> {
     cx.require(group, Operation::DownloadRegister)?;
     cx.require_active(group.address())?;
-    let mut dates = JoiningDates::load(cx.db, group).await?;
+    let stored = Setting::JoiningDates.load(cx.db, group.address()).await?;
+    let mut dates: JoiningDates = stored.unwrap_or_default();
+    let list = MemberList::of(cx, group);
     for JoiningDate { member, day } in changes {
-        if !invited::is_known(group, member) {
-            return Err(Error::missing("no-such-account").because(member));
-        }
-        let account = invited::resolve(group, member);
-        dates.0.remove(&account.0);
+        let entry = list.get(list.account(member));
+        let entry = entry.ok_or_else(|| Error::missing("no-such-account").because(member))?;
+        dates.0.remove(&entry.account.0);
+        dates.0.remove(&entry.number.0);
         if let Some(day) = day {
-            dates.insert(cx, account, &day)?;
+            dates.insert(cx, entry.number, &day)?;
+        } else if list.index.figures().contains_key(&entry.number) {
+            dates.0.insert(entry.number.0, String::new());
         }
     }
     let mut transaction = cx.db.begin_write().await?;

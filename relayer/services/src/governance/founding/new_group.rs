@@ -10,7 +10,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::Denomination;
 
 use super::founders::record_founder;
-use super::invitees::{NewList, Person, check_name, check_people, store_founder_email};
+use super::invitees::{ListTerms, NewList, Person, check_name, check_people, store_founder_email};
 use super::links;
 use super::permission::Permission;
 use super::planned::{Planned, Sponsor};
@@ -19,6 +19,7 @@ use super::types::Setup;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paths;
+use crate::base::register::members::ListKind;
 use crate::base::register::{Privacy, Profile};
 
 /// The founder, and a full list of other members who have keys.
@@ -75,6 +76,16 @@ impl NewGroup {
 
     /// Stores nothing. See [`Planned::new`] for `seed`.
     pub fn seal(self, cx: Context<'_>, sponsor: Sponsor, seed: &str) -> Result<Sealed, Error> {
+        self.seal_list(cx, sponsor, seed, ListKind::Invited)
+    }
+
+    fn seal_list(
+        self,
+        cx: Context<'_>,
+        sponsor: Sponsor,
+        seed: &str,
+        kind: ListKind,
+    ) -> Result<Sealed, Error> {
         self.check()?;
         let wallet = cx.wallet()?;
         let privacy = self.profile.privacy;
@@ -88,8 +99,12 @@ impl NewGroup {
             )));
         }
         let secret = format!("{seed} {}", self.group.name);
+        let terms = ListTerms {
+            kind,
+            ..ListTerms::default()
+        };
         let mut sealed = Sealed {
-            list: invites.then(|| NewList::new(self.invitees, privacy, &secret)),
+            list: invites.then(|| NewList::new(self.invitees, terms, privacy, &secret)),
             planned: Planned::new(cx, sponsor, seed, self.group, self.profile)?,
             bylaws: self.bylaws,
             founder_email: founder_seat.and(self.founder_email),
@@ -112,7 +127,12 @@ impl NewGroup {
     ) -> Result<Sealed, Error> {
         let profile = self.profile.clone();
         let secret = format!("{seed} {} purpose", self.group.name);
-        let mut sealed = self.seal(cx, sponsor, seed)?;
+        let dues = setup.money.dues.as_ref();
+        let kind = match setup.members_already || dues.is_some_and(|rate| rate.founders_too) {
+            true => ListKind::Members,
+            false => ListKind::Invited,
+        };
+        let mut sealed = self.seal_list(cx, sponsor, seed, kind)?;
         let positions = Positions {
             seat_count: sealed.planned.names.len(),
             places: sealed

@@ -10,6 +10,7 @@ use super::types::{FirstOfficers, FirstTerm, WaitingOfficer};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
+use crate::base::register::members::{ListRecord, listed_name};
 use crate::base::register::{Reference, Register};
 
 pub(super) fn reservations(group: &Group, now: u64) -> impl Iterator<Item = &Reservation> {
@@ -59,7 +60,8 @@ impl<'a> Names<'a> {
             group: group.on_chain(),
             register,
             invited: list
-                .and_then(|list| register.record(list))
+                .and_then(|list| register.record::<ListRecord>(list))
+                .map(|record| record.names)
                 .unwrap_or_default(),
         }
     }
@@ -71,14 +73,14 @@ impl<'a> Names<'a> {
                 .state
                 .seats
                 .get(seat)
-                .map(|seat| self.register.name_of(seat)),
+                .map(|seat| self.register.name_of(seat).to_owned()),
             Person::Invited(place) => self
                 .invited
                 .get(place as usize)
-                .map(|name| self.register.name(name)),
+                .map(|name| listed_name(self.register, name)),
             _ => None,
         };
-        name.unwrap_or_default().to_owned()
+        name.unwrap_or_default()
     }
 }
 

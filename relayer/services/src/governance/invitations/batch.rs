@@ -20,6 +20,7 @@ use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::base::people::invitee::{Invitee, Outcome, raise_version};
 use crate::base::permissions::Operation;
 use crate::base::query::{Query, simplified};
+use crate::base::register::members::MemberList;
 
 /// A batch that the caller may read, with the state of its links.
 pub struct BatchView<'a> {
@@ -31,6 +32,8 @@ pub struct BatchView<'a> {
     pub may_send: bool,
     pub(super) progress: Arc<Progress>,
     running: Running,
+    /// The places of the people who are no longer members.
+    ended: Vec<u32>,
 }
 
 /// Returns a page of a group's batches, oldest first.
@@ -94,7 +97,8 @@ pub async fn count_undelivered(
     let running = cx.invitations().mailings.running(cx.db, cx.clock).await?;
     let totals = cx.invitations().totals(cx.db, on_chain, batch).await?;
     let is_open = group.is_open(batch, cx.now());
-    let counts = totals.counts(is_open, cx.now(), &running);
+    let ended = MemberList::of(cx, group).ended_places(batch.batch);
+    let counts = totals.counts(is_open, cx.now(), &running, &ended);
     if counts.sending > 0 {
         // These can fail at any moment.
         cx.next_deadline.note(cx.now());
@@ -121,6 +125,7 @@ impl<'a> BatchView<'a> {
             may_send: false,
             progress: progress.await?,
             running,
+            ended: MemberList::of(cx, group).ended_places(number),
         };
         view.may_send = view.require_inviter().is_ok();
         Ok(view)
@@ -142,7 +147,7 @@ impl<'a> BatchView<'a> {
 
     pub fn counts(&self) -> BatchCounts {
         self.progress
-            .counts(self.is_open, self.cx.now(), &self.running)
+            .counts(self.is_open, self.cx.now(), &self.running, &self.ended)
     }
 
     /// Returns why the batch's mail is waiting. Only the inviter is told.
@@ -159,6 +164,9 @@ impl<'a> BatchView<'a> {
     }
 
     pub(super) fn status(&self, place: u32) -> InvitationStatus {
+        if self.ended.contains(&place) {
+            return InvitationStatus::Revoked;
+        }
         self.unclaimed(place)
             .map_or(InvitationStatus::Joined, |entry| {
                 entry
@@ -197,8 +205,13 @@ impl<'a> BatchView<'a> {
         ))
     }
 
-    /// Somebody who has joined appears under their current name.
+    /// Everybody appears under their current name.
     fn name_of(&self, resolver: &crate::base::register::Resolver, invitee: &Invitee) -> String {
+        let list = MemberList::of(self.cx, self.group);
+        let entry = list.at_place(self.batch.batch, invitee.place);
+        if let Some(entry) = entry.filter(|entry| entry.seat.is_none() && !entry.name.is_empty()) {
+            return entry.name.to_owned();
+        }
         let number = self.progress.claims.get(&invitee.place);
         let number = number.filter(|number| !self.group.successions().contains_key(*number));
         let seat = number.and_then(|number| self.group.state.seats.get(*number));

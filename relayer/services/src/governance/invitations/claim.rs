@@ -12,6 +12,7 @@ use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::people::invitee::{Invitee, Outcome};
+use crate::base::register::members::MemberList;
 
 /// What the holder of a link may know.
 pub struct Opened<'a> {
@@ -47,10 +48,12 @@ pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error>
     let group = cx.chain.group(&invitee.group).ok_or_else(unknown)?;
     let batch = invitee.batch(group).ok_or_else(unknown)?;
     let own_seat = cx.member_of(group).ok().map(|seat| seat.seat);
+    let list = MemberList::load(cx.db, cx.registers, cx.chain, group).await?;
     let usability = match group.claimed_by(batch.batch, invitee.place) {
         Some(seat) if own_seat == Some(seat) => Usability::UsedByCaller,
         Some(_) => Usability::UsedByAnother,
         None if !group.is_open(batch, cx.now()) => Usability::Closed,
+        None if list.has_outlived(batch.batch, invitee.place) => Usability::Closed,
         None => {
             let proofs = cx.invitations().proofs(cx.db, group, batch).await?;
             let found = proofs.and_then(|proofs| proofs.of_place(invitee.place));
@@ -61,7 +64,7 @@ pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error>
             }
         }
     };
-    cx.registers.refresh(cx.db).await?;
+
     let register = cx.registers.load(cx.db, group.address()).await?;
     let inviter = group.state.seats.get(batch.spec.inviter);
     let inviter = inviter.map_or("", |seat| register.name_of(seat));

@@ -1,13 +1,17 @@
 //! Makes, replaces and revokes a batch's links. Nothing takes effect until the inviter has signed the new root.
 
+use std::collections::HashSet;
+
 use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_rules::SeatId;
 
 use super::batch::BatchView;
 use super::keys::{LINK_LIFETIME, Leaf, Leaves, Seed};
 use super::routes::{InvitationStatus, LinkAction, PersonalLink};
 use crate::base::error::Error;
 use crate::base::people::invitee::Invitee;
+use crate::base::register::members::{MemberList, forget_sign_in_requests};
 
 /// How the links of a [`Draft`] reach their people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,6 +77,10 @@ pub async fn choose(
         }
     };
     let mut people = view.invitees(&places).await?;
+    if action != LinkAction::Revoke {
+        let list = MemberList::of(view.cx, view.group);
+        people.retain(|invitee| !list.has_outlived(view.batch.batch, invitee.place));
+    }
     if action == LinkAction::Mail && place.is_none() {
         people.retain(|invitee| !invitee.email.is_empty());
     }
@@ -104,10 +112,24 @@ pub async fn issue(
         });
         leaves.0.insert(invitee.place, leaf);
     }
+    let list = MemberList::of(cx, group);
+    for place in list.ended_places(batch.batch) {
+        leaves.0.insert(place, Leaf::Revoked);
+    }
     let root = leaves.root(&all);
     leaves
         .store(cx.db, group.address(), batch, &root, cx.clock)
         .await?;
+    let asking: HashSet<SeatId> = list.asking().map(|(entry, _)| entry.number).collect();
+    let entries = people
+        .iter()
+        .filter_map(|invitee| list.at_place(batch.batch, invitee.place));
+    let answered = Vec::from_iter(
+        entries
+            .map(|entry| entry.number)
+            .filter(|number| asking.contains(number)),
+    );
+    forget_sign_in_requests(cx.db, group.address(), &answered).await?;
     Ok(Draft {
         message: ExecuteMsg::IssueInvitations {
             batch: batch.batch,

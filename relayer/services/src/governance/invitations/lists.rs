@@ -1,19 +1,26 @@
 //! Stores a list of people, and returns the message that approves it or proposes to.
 
+use std::collections::{BTreeMap, HashSet};
+
 use folkmoot_api::action::Action;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::continuing::{Invitable, Namesakes};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::invitee::Invitee;
 use crate::base::permissions::{Office, Operation, register_passes_to_inviter};
 use crate::base::query::simplified;
 use crate::base::register::Reference;
+use crate::base::register::members::{Entry, ListKind, ListRecord, ListedFigures, MemberList};
 use crate::base::secret::random_token;
-use crate::governance::founding::{NewList, Person, SHUFFLED_SALT_PREFIX};
+use crate::books::accounts::{AccountAmount, Fund};
+use crate::books::ledger::opening::check_part;
+use crate::governance::founding::{ListTerms, NewList, Person, SHUFFLED_SALT_PREFIX, check_length};
 
 pub struct ProposedList {
     pub spec: BatchSpec,
@@ -28,18 +35,105 @@ pub fn is_membership_officer(cx: Context<'_>, group: &Group) -> bool {
         .is_ok_and(|own| officers.contains(&own.seat))
 }
 
-/// Stores a list whose inviter is the caller. It expires unless they sign the message.
+/// Like [`propose_list_of`], for people who are only invited.
 pub async fn propose_list(
     cx: Context<'_>,
     group: &Group,
     people: Vec<Person>,
 ) -> Result<ProposedList, Error> {
+    propose_list_of(cx, group, people, ListKind::Invited, Vec::new()).await
+}
+
+/// Stores a list whose inviter is the caller. It expires unless they sign the message. A person with the name and the
+/// address of an entry without a seat continues that entry, and her figures are left out.
+pub async fn propose_list_of(
+    cx: Context<'_>,
+    group: &Group,
+    people: Vec<Person>,
+    kind: ListKind,
+    mut figures: Vec<ListedFigures>,
+) -> Result<ProposedList, Error> {
     cx.require(group, Operation::ProposeInvitations)?;
+    let list = MemberList::of(cx, group);
+    let namesakes = Namesakes::of(&list);
+    let invitable = Invitable::new(cx, group);
+    let mut taken = HashSet::new();
+    let continued = Vec::from_iter(people.iter().map(|person| {
+        let entry = namesakes.same(&person.name, &person.email)?;
+        (invitable.includes(&entry) && taken.insert(entry.number)).then_some(entry.number)
+    }));
+    for (figures, entry) in figures.iter_mut().zip(&continued) {
+        if entry.is_some() {
+            *figures = ListedFigures::default();
+        }
+        for (fund, amount) in [(Fund::Capital, figures.share), (Fund::Dues, figures.owed)] {
+            check_part(AccountAmount {
+                account: SeatId::default(),
+                fund,
+                amount,
+            })?;
+        }
+    }
+    let terms = ListTerms {
+        kind,
+        continued: &continued,
+        figures: &figures,
+    };
+    store(cx, group, people, terms).await
+}
+
+/// Stores a list that gives members a place with which to sign in.
+pub async fn invite_members(
+    cx: Context<'_>,
+    group: &Group,
+    numbers: &[SeatId],
+) -> Result<ProposedList, Error> {
+    cx.require(group, Operation::ProposeInvitations)?;
+    check_length(numbers.len())?;
+    let list = MemberList::of(cx, group);
+    let invitable = Invitable::new(cx, group);
+    let mut people = BTreeMap::new();
+    for number in numbers {
+        let entry = list
+            .get(*number)
+            .filter(|entry| entry.is_member() && invitable.includes(entry));
+        let entry = entry.ok_or_else(|| {
+            let name = list.label(cx.words, *number);
+            Error::invalid("refused").because(say!(
+                cx.words,
+                "fault-entry-not-invitable",
+                name = name
+            ))
+        })?;
+        people.insert(entry.number, person_of(&entry));
+    }
+    let continued = Vec::from_iter(people.keys().copied().map(Some));
+    let terms = ListTerms {
+        continued: &continued,
+        ..ListTerms::default()
+    };
+    store(cx, group, people.into_values().collect(), terms).await
+}
+
+pub(super) fn person_of(entry: &Entry<'_>) -> Person {
+    Person {
+        name: entry.name.to_owned(),
+        email: entry.email.to_owned(),
+        standing: entry.standing,
+    }
+}
+
+async fn store(
+    cx: Context<'_>,
+    group: &Group,
+    people: Vec<Person>,
+    terms: ListTerms<'_>,
+) -> Result<ProposedList, Error> {
     if people.is_empty() {
         return Err(Error::invalid("nobody-to-invite"));
     }
     let inviter = cx.member_of(group)?.seat;
-    let list = NewList::new(people, cx.profile(group).privacy, &random_token());
+    let list = NewList::new(people, terms, cx.profile(group).privacy, &random_token());
     let mut transaction = cx.db.begin_write().await?;
     let db = transaction.connection();
     list.store_unsigned(cx, db, group.address()).await?;
@@ -67,7 +161,7 @@ pub async fn propose_list(
 /// gets no rows.
 pub async fn own_list(cx: Context<'_>, group: &Group, list: &[u8]) -> Result<Vec<Person>, Error> {
     cx.require(group, Operation::ProposeInvitations)?;
-    let invitees: Vec<Invitee> = sqlx::query_as(
+    let mut invitees: Vec<Invitee> = sqlx::query_as(
         "SELECT * FROM invitees WHERE grp = $1 AND list = $2 AND EXISTS \
          (SELECT 1 FROM invitation_lists WHERE grp = $1 AND list = $2 AND author = $3 AND sign_by > 0)",
     )
@@ -76,6 +170,13 @@ pub async fn own_list(cx: Context<'_>, group: &Group, list: &[u8]) -> Result<Vec
     .bind(i64::from(cx.member_of(group)?.seat.0))
     .fetch_all(cx.db.readers())
     .await?;
+    // The site may have filled in a member's address, which only the list's keeper may read.
+    if !cx.may(group, Operation::DownloadRegister)
+        && let Some(record) = record_of(cx, group.address(), list)
+    {
+        let continued = record.entries_by_place();
+        invitees.retain(|invitee| !continued.contains_key(&invitee.place));
+    }
     let resolver = cx.resolver();
     let person = |invitee: Invitee| Person {
         name: resolver.shown(&invitee.name),
@@ -87,11 +188,32 @@ pub async fn own_list(cx: Context<'_>, group: &Group, list: &[u8]) -> Result<Vec
     Ok(people)
 }
 
+fn record_of(cx: Context<'_>, group: &str, list: &[u8]) -> Option<ListRecord> {
+    cx.record(group, Reference::from_bytes(list)?)
+}
+
+/// Tells a list's approvers whether its people become members at once, and how many continue an account.
+pub fn about_list(cx: Context<'_>, group: &str, list: &[u8]) -> Vec<String> {
+    let Some(record) = record_of(cx, group, list) else {
+        return Vec::new();
+    };
+    let count = record.entries.len();
+    let kind = record
+        .kind
+        .filter(|kind| *kind == ListKind::Members || count < record.names.len());
+    let mut all = Vec::from_iter(kind.map(|kind| cx.words.term("list-kind-about", kind.as_str())));
+    all.extend((count > 0).then(|| say!(cx.words, "list-continues", count = count)));
+    all
+}
+
 /// Returns the names on a list, sorted. Anybody who can read the group's register can read a signed list.
 pub fn names_on_list(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {
-    let names: Vec<String> = cx.record(group, Reference::from_bytes(list)?)?;
+    let record = record_of(cx, group, list)?;
     let resolver = cx.resolver();
-    let mut names = Vec::from_iter(names.iter().map(|name| resolver.shown(name)));
+    let mut names = Vec::from_iter(record.names.iter().map(|name| {
+        let public = Reference::parse(name).and_then(|name| cx.record::<String>(group, name));
+        public.unwrap_or_else(|| resolver.shown(name))
+    }));
     names.sort_by_cached_key(|name| simplified(name));
     Some(names)
 }

@@ -1,11 +1,11 @@
 //! Connects the rows of lists to the members who joined through them.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 
-use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
+use super::continuing::proposed_batches;
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::people::invitee::Invitee;
@@ -30,45 +30,14 @@ impl Invitee {
     }
 }
 
-/// Returns the seat of each invitee who has joined and of the founder, by the token of their row.
-pub(super) fn seat_of(
-    cx: Context<'_>,
-    group: &Group,
-    invitees: &[Invitee],
-) -> HashMap<String, SeatId> {
-    let Some(group) = cx.chain.groups.get(group.address()) else {
-        return HashMap::new();
-    };
-    let mut claims = BTreeMap::new();
-    let seats = invitees.iter().filter_map(|invitee| {
-        let seat = match invitee.list.as_str() {
-            FOUNDER_LIST => SeatId(invitee.place),
-            list => {
-                let claimed = claims
-                    .entry(list)
-                    .or_insert_with(|| Some(cx.invitations().claims(group, invitee.batch(group)?)));
-                *claimed.as_ref()?.get(&invitee.place)?
-            }
-        };
-        Some((invitee.token.clone(), seat))
-    });
-    seats.collect()
-}
-
 /// Keeps the invitees who are members, can still join, or are the subject of a vote.
 pub(super) fn retain_invited(cx: Context<'_>, group: &Group, invitees: &mut Vec<Invitee>) {
     let Some(group) = cx.chain.groups.get(group.address()) else {
         return;
     };
-    let mut proposed = HashSet::new();
-    for action in group
-        .unfinished()
-        .flat_map(|proposal| &proposal.content.actions)
-    {
-        if let Action::Invite(spec) = action {
-            proposed.insert(spec.list.to_hex());
-        }
-    }
+    let proposed: HashSet<String> = proposed_batches(group)
+        .map(|spec| spec.list.to_hex())
+        .collect();
     let mut batches = BTreeMap::new();
     invitees.retain(|invitee| {
         let found = batches.entry(invitee.list.clone()).or_insert_with(|| {
@@ -83,22 +52,4 @@ pub(super) fn retain_invited(cx: Context<'_>, group: &Group, invitees: &mut Vec<
             None => group.is_open(batch, cx.now()),
         }
     });
-}
-
-/// Returns the batch and the place of each invitation with a vote, in the batches that aren't used up.
-pub(crate) async fn voting_places(
-    db: &Database,
-    group: &Group,
-) -> Result<HashSet<(u32, u32)>, sqlx::Error> {
-    let mut places = HashSet::new();
-    for batch in group.batches() {
-        if batch.spec.voting && batch.claimed < batch.spec.count {
-            let invitees = Invitee::of_list(db, group.address(), &batch.spec.list.to_hex()).await?;
-            let voters = invitees
-                .iter()
-                .filter(|invitee| invitee.standing().is_core());
-            places.extend(voters.map(|invitee| (batch.batch, invitee.place)));
-        }
-    }
-    Ok(places)
 }

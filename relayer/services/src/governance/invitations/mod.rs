@@ -8,6 +8,7 @@ mod absent;
 mod batch;
 mod cache;
 mod claim;
+mod continuing;
 mod issuing;
 mod keys;
 mod lists;
@@ -24,14 +25,14 @@ pub(crate) use absent::{count_expired, yet_to_join};
 pub use batch::{BatchView, batches, cancel, count_undelivered};
 pub use cache::InvitationCache;
 pub use claim::{Opened, Usability, is_usable, open};
+pub use continuing::Invitable;
 pub use issuing::{Draft, Medium, choose, issue};
 pub use keys::Seed;
 pub use lists::{
-    ProposedList, hands_over_register, is_membership_officer, names_on_list,
-    order_may_reveal_names, own_list, propose_list,
+    ProposedList, about_list, hands_over_register, invite_members, is_membership_officer,
+    names_on_list, order_may_reveal_names, own_list, propose_list, propose_list_of,
 };
 pub use mailings::{Mailings, Registration};
-pub(crate) use members::voting_places;
 pub use retention::forget_unclaimed;
 pub use review::{leave_out_invited, review_list};
 pub use roster::SIGNING_TIMEOUT;

@@ -1,11 +1,15 @@
 //! Requests to join, which anybody with a group's link can make. Members turn them into invitations.
 
-use std::collections::HashSet;
+use std::cell::LazyCell;
+use std::collections::{HashMap, HashSet};
 
 use folkmoot_api::msg::Standing;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
 
-use super::lists::{ProposedList, propose_list};
+use super::continuing::{Invitable, name_key};
+use super::lists::{ProposedList, invite_members, person_of, propose_list_of};
 use super::members::retain_invited;
 use super::routes::JoinRequest;
 use crate::base::context::Context;
@@ -14,11 +18,16 @@ use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::base::people::invitee::Invitee;
 use crate::base::permissions::Operation;
 use crate::base::register::add_texts;
+use crate::base::register::members::{
+    ListKind, MemberList, ask_to_sign_in, forget_sign_in_requests,
+};
 use crate::base::secret::random_token;
 use crate::governance::founding::Person;
 
 /// The most requests that wait in one group.
 const MAX_WAITING: usize = 500;
+/// Starts the ID of a member's request to sign in. Her entry's number follows.
+const MEMBER_PREFIX: &str = "member-";
 
 /// Returns the group, as the chain has it, whose link for asking to join has this token.
 pub async fn group_of_link<'a>(cx: Context<'a>, token: &str) -> Result<&'a Group, Error> {
@@ -34,8 +43,16 @@ pub async fn group_of_link<'a>(cx: Context<'a>, token: &str) -> Result<&'a Group
 pub async fn ask(cx: Context<'_>, token: &str, name: &str, email: &str) -> Result<(), Error> {
     let group = group_of_link(cx, token).await?;
     cx.require_active(group.address())?;
+    let list = MemberList::load(cx.db, cx.registers, cx.chain, group).await?;
     if load(cx, group).await?.len() >= MAX_WAITING {
         return Err(Error::new(429, "too-many-join-requests"));
+    }
+    let key = name_key(name);
+    let member = list
+        .without_seats()
+        .find(|entry| entry.email.eq_ignore_ascii_case(email) && name_key(entry.name) == key);
+    if let Some(member) = member {
+        return Ok(ask_to_sign_in(cx.db, group.address(), member.number, cx.now()).await?);
     }
     sqlx::query(
         "INSERT INTO join_requests (grp, id, name, email, at) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
@@ -68,23 +85,77 @@ async fn load(cx: Context<'_>, group: &Group) -> Result<Vec<JoinRequest>, Error>
     .fetch_all(cx.db.readers())
     .await?;
     retain_invited(cx, group, &mut invited);
-    let invited = invited.iter().map(|invitee| invitee.email.to_lowercase());
-    let invited: HashSet<String> = invited.collect();
-    let requests = rows.into_iter().map(|(id, name, email, at)| JoinRequest {
-        id,
-        name,
-        email,
-        asked_at: at.cast_unsigned(),
+    let list = MemberList::of(cx, group);
+    let register = cx.registers.load(cx.db, group.address()).await?;
+    let mut names_at: HashMap<String, Vec<String>> = HashMap::new();
+    for invitee in &invited {
+        let names = names_at.entry(invitee.email.to_lowercase()).or_default();
+        names.push(name_key(register.name(&invitee.name)));
+    }
+    let mut requests = Vec::new();
+    for (id, name, email, at) in rows {
+        let key = name_key(&name);
+        let sharing = names_at.get(&email.to_lowercase());
+        let namesakes = list.named(&name);
+        let is_listed = namesakes
+            .iter()
+            .any(|entry| entry.email.eq_ignore_ascii_case(&email));
+        if is_listed || sharing.is_some_and(|names| names.contains(&key)) {
+            continue;
+        }
+        let note = match namesakes.first() {
+            Some(member) => Some(say!(
+                cx.words,
+                "request-from-namesake",
+                name = cx.words.foreign(member.name)
+            )),
+            None => sharing.map(|_| say!(cx.words, "review-address-known")),
+        };
+        requests.push(JoinRequest {
+            id,
+            name,
+            email,
+            asked_at: at.cast_unsigned(),
+            note,
+        });
+    }
+    Ok(requests)
+}
+
+/// Returns the requests of the members who need a place with which to sign in.
+fn from_members(cx: Context<'_>, group: &Group) -> Vec<JoinRequest> {
+    let list = MemberList::of(cx, group);
+    let invitable = LazyCell::new(|| Invitable::new(cx, group));
+    let is_keeper = cx.may(group, Operation::DownloadRegister);
+    let asking = list.asking().filter(|(entry, _)| invitable.includes(entry));
+    let requests = asking.map(|(entry, asked_at)| JoinRequest {
+        id: format!("{MEMBER_PREFIX}{}", entry.number),
+        name: entry.name.to_owned(),
+        email: if is_keeper { entry.email } else { "" }.to_owned(),
+        asked_at,
+        note: Some(say!(cx.words, "request-from-member")),
     });
-    Ok(Vec::from_iter(requests.filter(|request| {
-        !invited.contains(&request.email.to_lowercase())
-    })))
+    requests.collect()
+}
+
+impl JoinRequest {
+    /// Whether admitting the person could give a member a second entry.
+    pub fn is_doubtful(&self) -> bool {
+        self.note.is_some() && member_in(self).is_none()
+    }
+}
+
+fn member_in(request: &JoinRequest) -> Option<SeatId> {
+    request.id.strip_prefix(MEMBER_PREFIX)?.parse().ok()
 }
 
 /// Returns the requests of people who aren't on a list that the group has approved or is voting on, oldest first.
 pub async fn waiting(cx: Context<'_>, group: &Group) -> Result<Vec<JoinRequest>, Error> {
     cx.require(group, Operation::ManageJoinRequests)?;
-    load(cx, group).await
+    let mut requests = load(cx, group).await?;
+    requests.extend(from_members(cx, group));
+    requests.sort_by_key(|request| request.asked_at);
+    Ok(requests)
 }
 
 /// Returns a page of the [`waiting`] requests. A cursor stays valid after its request has been handled.
@@ -108,24 +179,35 @@ async fn chosen(cx: Context<'_>, group: &Group, ids: &[String]) -> Result<Vec<Jo
     Ok(requests)
 }
 
-/// Stores a list of the people who made some requests. An ID that isn't waiting is skipped.
+/// Stores a list of the people who made some requests. Its approval makes them members. An ID that isn't waiting is skipped.
 pub async fn approve(
     cx: Context<'_>,
     group: &Group,
     ids: &[String],
 ) -> Result<ProposedList, Error> {
-    let person = |request: JoinRequest| Person {
-        name: request.name,
-        email: request.email,
-        standing: Standing::Core,
-    };
-    let people = chosen(cx, group, ids).await?.into_iter().map(person);
-    propose_list(cx, group, people.collect()).await
+    let requests = chosen(cx, group, ids).await?;
+    if let Some(members) = requests.iter().map(member_in).collect::<Option<Vec<_>>>() {
+        return invite_members(cx, group, &members).await;
+    }
+    let list = MemberList::of(cx, group);
+    let person =
+        |request: JoinRequest| match member_in(&request).and_then(|number| list.get(number)) {
+            Some(entry) => person_of(&entry),
+            None => Person {
+                name: request.name,
+                email: request.email,
+                standing: Standing::Core,
+            },
+        };
+    let people = requests.into_iter().map(person).collect();
+    propose_list_of(cx, group, people, ListKind::Members, Vec::new()).await
 }
 
 /// Deletes requests. An ID that isn't waiting is skipped.
 pub async fn decline(cx: Context<'_>, group: &Group, ids: &[String]) -> Result<(), Error> {
     let requests = chosen(cx, group, ids).await?;
+    let members = Vec::from_iter(requests.iter().filter_map(member_in));
+    forget_sign_in_requests(cx.db, group.address(), &members).await?;
     let mut transaction = cx.db.begin_write().await?;
     for request in &requests {
         sqlx::query("DELETE FROM join_requests WHERE grp = $1 AND id = $2")

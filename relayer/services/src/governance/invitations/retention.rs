@@ -1,17 +1,18 @@
-//! Deletes lists that were never signed, people who never joined, and old requests to join.
+//! Deletes lists that were never signed, people who were only invited, and old requests to join.
 
 use std::collections::{BTreeSet, HashMap};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::BATCH_SECONDS;
 use folkmoot_journal::{Group, Model};
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use sqlx::AnyConnection;
 
 use crate::base::database::{Database, ROWS_PER_INSERT};
 use crate::base::membership::with_partners_at;
 use crate::base::people::invited;
 use crate::base::people::invitee::{Invitee, raise_version};
+use crate::base::register::members::{MemberList, Status};
 use crate::base::register::{Reference, Registers, add_texts};
 use crate::books::accounts;
 
@@ -26,11 +27,14 @@ pub async fn forget_unclaimed(
     forget_unsigned_lists(db, model).await?;
     forget_absent_people(db, registers, model).await?;
     let before = model.now.at.saturating_sub(BATCH_SECONDS);
-    sqlx::query("DELETE FROM join_requests WHERE at < $1")
-        .bind(before.cast_signed())
-        .execute(db.writer())
-        .await
-        .map(drop)
+    for delete in [
+        "DELETE FROM join_requests WHERE at < $1",
+        "DELETE FROM member_change_mail WHERE at < $1",
+    ] {
+        let delete = sqlx::query(delete).bind(before.cast_signed());
+        delete.execute(db.writer()).await?;
+    }
+    Ok(())
 }
 
 /// Without the group's whole history, a member could be mistaken for somebody who never joined.
@@ -133,18 +137,21 @@ async fn delete_list(
         let delete = sqlx::query(delete).bind(group).bind(list);
         delete.execute(&mut *db).await?;
     }
-    delete_names(db, group, invitees, now).await
+    let names = Vec::from_iter(
+        invitees
+            .iter()
+            .filter_map(|invitee| Reference::parse(&invitee.name)),
+    );
+    delete_names(db, group, &names, now).await
 }
 
-/// Deletes the private names of some invitees from the register.
-pub(super) async fn delete_names(
+async fn delete_names(
     db: &mut AnyConnection,
     group: &str,
-    invitees: &[Invitee],
+    names: &[Reference],
     now: u64,
 ) -> Result<(), sqlx::Error> {
-    let references = (invitees.iter()).filter_map(|invitee| Reference::parse(&invitee.name));
-    let hashes = Vec::from_iter(references.map(|reference| format!("'{}'", reference.hex())));
+    let hashes = Vec::from_iter(names.iter().map(|name| format!("'{}'", name.hex())));
     for chunk in hashes.chunks(ROWS_PER_INSERT) {
         let hashes = chunk.join(", ");
         let delete = format!("DELETE FROM private_texts WHERE grp = $1 AND hash IN ({hashes})");
@@ -156,7 +163,59 @@ pub(super) async fn delete_names(
     add_texts(db, group, &[], now).await
 }
 
-/// Spares the people on a founding list, who were members before the group came here, and those in the accounts.
+/// Decides which of one group's rows are still needed.
+struct Needs<'a> {
+    group: &'a Group,
+    list: MemberList<'a>,
+    /// Without the name, nobody would know whose payment, share or debt such an account has.
+    with_lines: BTreeSet<SeatId>,
+}
+
+impl<'a> Needs<'a> {
+    async fn load(
+        db: &Database,
+        registers: &Registers,
+        model: &Model,
+        group: &'a Group,
+    ) -> sqlx::Result<Self> {
+        let list = MemberList::load(db, registers, model, group).await?;
+        let register = registers.load(db, group.address()).await?;
+        let numbers = accounts::invited_with_lines(db, group, &register).await?;
+        let with_lines = numbers
+            .into_iter()
+            .map(|number| list.index.lasting(number))
+            .collect();
+        Ok(Self {
+            group,
+            list,
+            with_lines,
+        })
+    }
+
+    /// Returns the Unix time at which to look at a row again, 0 to keep it permanently, or `None` to delete it.
+    fn keep_until(&self, invitee: &Invitee, now: u64) -> Option<u64> {
+        let batch = invitee.batch(self.group)?;
+        if self.group.claimed_by(batch.batch, invitee.place).is_some() {
+            return Some(0);
+        }
+        if batch.until > now {
+            return Some(batch.until);
+        }
+        let entry = self.list.at_place(batch.batch, invitee.place)?;
+        let is_needed = !entry.periods.is_empty()
+            || entry.status == Status::Unconfirmed
+            || self.with_lines.contains(&entry.number);
+        (is_needed && !entry.name.is_empty()).then_some(now + BATCH_SECONDS)
+    }
+
+    /// A public group's row has the name itself, so only the list knows its text in the register.
+    fn name_of(&self, invitee: &Invitee) -> Option<Reference> {
+        let number = invited::number(invitee.batch(self.group)?.batch, invitee.place)?;
+        let mut places = self.list.get(number)?.places.iter();
+        places.find(|place| place.number == number)?.name
+    }
+}
+
 async fn forget_absent_people(
     db: &Database,
     registers: &Registers,
@@ -169,35 +228,19 @@ async fn forget_absent_people(
     .bind(now.cast_signed())
     .fetch_all(db.readers())
     .await?;
-    let mut claims = HashMap::new();
-    let mut with_lines = HashMap::new();
-    let addresses = BTreeSet::from_iter(due.iter().map(|invitee| invitee.group.clone()));
-    for address in addresses {
+    let mut by_group = HashMap::new();
+    for address in BTreeSet::from_iter(due.iter().map(|invitee| invitee.group.clone())) {
         if let Some(group) = model.group(&address) {
-            let register = registers.load_settled(db, model, &address).await?;
-            let numbers = accounts::invited_with_lines(db, group, &register).await?;
-            with_lines.insert(address, numbers);
+            by_group.insert(address, Needs::load(db, registers, model, group).await?);
         }
     }
     for invitee in due {
-        let group = model.group(&invitee.group);
-        let batch = group.and_then(|group| invitee.batch(group));
-        let has_joined = group.zip(batch).is_some_and(|(group, batch)| {
-            let claims = claims
-                .entry((invitee.group.clone(), batch.batch))
-                .or_insert_with(|| group.claims(batch.batch));
-            claims.contains_key(&invitee.place)
-        });
-        let open_until = batch.map(|batch| batch.until).filter(|until| *until > now);
-        let is_founder = batch.is_some_and(|batch| batch.wait_until.is_some());
-        // Without the name, nobody would know whose payment, share or debt it is.
-        let account = batch.and_then(|batch| invited::number(batch.batch, invitee.place));
-        let has_line = account.is_some_and(|account| with_lines[&invitee.group].contains(&account));
-        let is_kept = is_founder || has_line || is_incomplete(model, &invitee.group);
-        let ask_again = is_kept.then_some(now + BATCH_SECONDS);
+        let needs = by_group.get(&invitee.group);
+        let needed_until = needs.and_then(|needs| needs.keep_until(&invitee, now));
+        let ask_again = is_incomplete(model, &invitee.group).then_some(now + BATCH_SECONDS);
         let mut transaction = db.begin_write().await?;
         let connection = transaction.connection();
-        if let Some(until) = has_joined.then_some(0).or(open_until).or(ask_again) {
+        if let Some(until) = needed_until.or(ask_again) {
             sqlx::query("UPDATE invitees SET keep_until = $1 WHERE token = $2")
                 .bind(until.cast_signed())
                 .bind(&invitee.token)
@@ -209,8 +252,8 @@ async fn forget_absent_people(
                 .execute(&mut *connection)
                 .await?;
             raise_version(connection, &invitee.group, &invitee.list).await?;
-            let deleted = std::slice::from_ref(&invitee);
-            delete_names(connection, &invitee.group, deleted, now).await?;
+            let name = Reference::parse(&invitee.name).or_else(|| needs?.name_of(&invitee));
+            delete_names(connection, &invitee.group, name.as_slice(), now).await?;
         }
         transaction.commit().await?;
     }

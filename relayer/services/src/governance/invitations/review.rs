@@ -4,15 +4,17 @@ use std::collections::{HashMap, HashSet};
 
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::members::{retain_invited, seat_of};
+use super::continuing::{Invitable, name_words};
+use super::members::retain_invited;
 use super::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::invitee::Invitee;
 use crate::base::permissions::Operation;
-use crate::base::query::simplified;
+use crate::base::register::members::{EntryChange, ListChange, MemberList};
 use crate::governance::founding::{Person, check_length, check_name};
 
 /// The most people with one address or name that a row is compared with. An office's address may be on every row.
@@ -33,16 +35,20 @@ struct Entry {
     words: Vec<String>,
     /// In lower case. Empty if it isn't known.
     email: String,
+    /// The number of a member who hasn't signed in.
+    unseated: Option<SeatId>,
+    /// Whether that member also lacks an invitation.
+    is_invitable: bool,
 }
 
 impl Entry {
     fn new(source: Source, name: &str, email: &str) -> Self {
-        let plain = simplified(name).replace(['\'', '’'], "");
-        let words = plain.split(|one: char| one.is_whitespace() || ",.-".contains(one));
         Self {
             source,
             name: name.to_owned(),
-            words: (words.filter(|word| !word.is_empty()).map(str::to_owned)).collect(),
+            words: name_words(name),
+            unseated: None,
+            is_invitable: false,
             email: email.to_lowercase(),
         }
     }
@@ -122,29 +128,30 @@ async fn known_people(cx: Context<'_>, group: &Group) -> Result<Index, Error> {
         .bind(group.address())
         .fetch_all(cx.db.readers())
         .await?;
-    let seats = seat_of(cx, group, &invitees);
-    let mut emails = HashMap::new();
-    invitees.retain(|invitee| match seats.get(&invitee.token) {
-        Some(seat) => {
-            // A seat that has passed to somebody else no longer has this address.
-            if !group.successions().contains_key(seat) {
-                emails.insert(*seat, invitee.email.clone());
-            }
-            false
-        }
-        None => true,
+    let list = MemberList::of(cx, group);
+    let mut batches = HashMap::new();
+    invitees.retain(|invitee| {
+        let batch = batches
+            .entry(invitee.list.clone())
+            .or_insert_with(|| invitee.batch(group));
+        let entry = batch.and_then(|batch| list.at_place(batch.batch, invitee.place));
+        entry.is_none_or(|entry| !entry.is_member() && entry.open_place(group, cx.now()).is_some())
     });
     retain_invited(cx, group, &mut invitees);
     let resolver = cx.resolver();
+    let invitable = Invitable::new(cx, group);
     let mut index = Index::default();
-    let people = group.state.seats.held();
-    for seat in people.filter(|seat| matches!(seat.holder, Holder::Keys { .. })) {
-        let email = emails.get(&seat.seat).map_or("", String::as_str);
-        index.add(Entry::new(
-            Source::Member,
-            &resolver.shown(&seat.name),
-            email,
-        ));
+    for member in list.members() {
+        if member
+            .seat
+            .is_none_or(|seat| matches!(seat.holder, Holder::Keys { .. }))
+        {
+            index.add(Entry {
+                unseated: member.seat.is_none().then_some(member.number),
+                is_invitable: invitable.includes(&member),
+                ..Entry::new(Source::Member, member.name, member.email)
+            });
+        }
     }
     for invitee in invitees {
         let name = resolver.shown(&invitee.name);
@@ -158,6 +165,8 @@ struct Reviewer<'a> {
     index: Index,
     /// The entries that some row names.
     listed: HashSet<usize>,
+    /// The entries that a row matches exactly, or has drafted a change to.
+    settled: HashSet<usize>,
     /// Only the keeper of the register learns whose an address is.
     may_see_addresses: bool,
 }
@@ -172,6 +181,11 @@ impl Reviewer<'_> {
                     Finding::LapsedMember,
                     say!(words, "review-lapsed-member", cell = cell),
                 );
+            }
+            (Some(Source::Member), None)
+                if self.same(row).is_some_and(|known| known.is_invitable) =>
+            {
+                return (Finding::Repeated, say!(words, "review-without-seat"));
             }
             (Some(Source::Member), None) => return (Finding::Member, say!(words, "review-member")),
             (Some(Source::Invited), _) => return (Finding::Invited, say!(words, "review-invited")),
@@ -197,6 +211,59 @@ impl Reviewer<'_> {
             Some(at) => (Finding::SharedAddress, self.about_address(at)),
             None => (Finding::New, String::new()),
         }
+    }
+
+    fn same(&self, row: &Entry) -> Option<&Entry> {
+        self.index.same(row).map(|at| &self.index.entries[at])
+    }
+
+    /// Suggests a change to a member who hasn't signed in. An empty cell removes nothing, and an address alone identifies
+    /// nobody.
+    fn draft(&mut self, row: &Entry, person: &PersonToReview) -> Option<ListChange> {
+        if person.lapsed.is_some() || self.same(row).is_some() {
+            let member = self
+                .same(row)?
+                .unseated
+                .filter(|_| person.lapsed.is_some())?;
+            return Some(ListChange {
+                member,
+                change: EntryChange::End,
+            });
+        }
+        let entries = &self.index.entries;
+        let namesakes = self
+            .index
+            .by_name
+            .get(&row.name_key())
+            .into_iter()
+            .flatten()
+            .take(MAX_COMPARED)
+            .copied();
+        let namesakes = namesakes
+            .filter(|at| !row.email.is_empty() && entries[*at].name_key() == row.name_key());
+        let renamed = self
+            .index
+            .sharing(row)
+            .filter(|at| entries[*at].resembles(row));
+        let found = Vec::from_iter(
+            namesakes
+                .chain(renamed)
+                .filter(|at| !self.settled.contains(at)),
+        );
+        let [at] = found[..] else {
+            return None;
+        };
+        self.settled.insert(at);
+        let is_renamed = entries[at].email == row.email;
+        let change = EntryChange::Edit {
+            name: is_renamed.then(|| person.name.clone()),
+            email: person.email.clone().filter(|_| !is_renamed),
+            standing: None,
+        };
+        Some(ListChange {
+            member: entries[at].unseated?,
+            change,
+        })
     }
 
     fn about_name(&self, at: usize) -> String {
@@ -255,6 +322,7 @@ pub async fn review_list(
     };
     let mut reviewer = Reviewer {
         cx,
+        settled: rows.iter().filter_map(|(_, row)| index.same(row)).collect(),
         index,
         listed,
         may_see_addresses: cx.may(group, Operation::DownloadRegister),
@@ -266,6 +334,10 @@ pub async fn review_list(
             name: person.name.clone(),
             finding,
             note,
+            member: reviewer.same(&entry).and_then(|known| known.unseated),
+            draft: reviewer
+                .draft(&entry, person)
+                .filter(|_| reviewer.may_see_addresses),
         });
         if finding.is_invited_by_default() {
             reviewer.listed.insert(reviewer.index.entries.len());

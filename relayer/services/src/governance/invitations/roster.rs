@@ -203,9 +203,25 @@ impl Progress {
         }
     }
 
-    pub(super) fn counts(&self, is_batch_open: bool, now: u64, running: &Running) -> BatchCounts {
+    /// The people at the `ended` places need no link.
+    pub(super) fn counts(
+        &self,
+        is_batch_open: bool,
+        now: u64,
+        running: &Running,
+        ended: &[u32],
+    ) -> BatchCounts {
+        let mut unclaimed = self.unclaimed.clone();
+        for place in ended
+            .iter()
+            .filter(|place| !self.claims.contains_key(place))
+        {
+            if let Some(entry) = self.roster.entries.get(place) {
+                unclaimed.entry(*entry).and_modify(|count| *count -= 1);
+            }
+        }
         let mut counts = BatchCounts::default();
-        for (entry, count) in &self.unclaimed {
+        for (entry, count) in &unclaimed {
             let status = entry.link.status(is_batch_open, now, running);
             if status.needs_link() {
                 counts.need_link += count;

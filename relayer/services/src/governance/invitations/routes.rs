@@ -9,6 +9,7 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::base::register::members::{ListChange, ListKind};
 use crate::signing::preflight::routes::PreparedAct;
 
 pub const PROPOSE_LIST: Route<PeopleToInvite, PreparedList> = Route::post(
@@ -99,6 +100,9 @@ pub const SWITCH_REQUEST_LINK: Route<JoinRequestSwitch, JoinRequestLink> = Route
 pub struct PeopleToInvite {
     /// From 1 to 10,000. The site gives them their places in a secret random order.
     pub people: Vec<PersonToInvite>,
+    /// The default is `invited`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<ListKind>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
@@ -148,6 +152,12 @@ pub struct ReviewedPerson {
     pub finding: Finding,
     /// The finding as a sentence in your language. Empty for a new person.
     pub note: String,
+    /// Set if the row has the name and the address of a member who hasn't signed in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member: Option<SeatId>,
+    /// A change that the row suggests to a member who hasn't signed in. Only the list's keeper gets it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub draft: Option<ListChange>,
 }
 
 /// How a row compares with the members, the invited people and the earlier rows. Case and accents don't matter.
@@ -369,6 +379,9 @@ pub struct JoinRequest {
     pub email: String,
     /// In Unix seconds.
     pub asked_at: u64,
+    /// Says in your language that the person is, or may be, a member already.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

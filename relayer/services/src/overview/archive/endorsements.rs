@@ -18,9 +18,10 @@ pub(super) struct EndorsementRow {
 from_row!(EndorsementRow { subject, seat as i64, objects as Flag, at, suffices_at });
 
 impl EndorsementRow {
-    /// An answer that directs money stays behind, because the member who carries the file could forge it.
+    /// An answer that directs money or changes the list stays behind, because the member who carries the file could forge it.
     fn moves(&self) -> bool {
-        !self.subject.starts_with("payment/") && !self.subject.starts_with("account/")
+        let mut staying = ["payment/", "account/", "list/"].into_iter();
+        !staying.any(|prefix| self.subject.starts_with(prefix))
     }
 
     pub(super) async fn read(db: &Database, group: &str) -> sqlx::Result<Vec<Self>> {

@@ -11,6 +11,7 @@ use super::references;
 use super::staged::StagedFiles;
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::register::members::ListRecord;
 use crate::base::register::{Privacy, Reference, TextKind};
 use crate::books::{self, Payment};
 use crate::governance::founding::FOUNDER_LIST;
@@ -91,15 +92,34 @@ pub(super) fn is_intact(text: &TextRow) -> bool {
 
 /// Finds an invitee who isn't at their place in the list that their batch names by its hash.
 fn first_unlisted(archive: &Archive) -> Option<&InviteeRow> {
-    let lists: HashMap<&String, Vec<String>> = (archive.texts.iter())
+    let lists: HashMap<&String, ListRecord> = (archive.texts.iter())
         .filter_map(|text| Some((&text.hash, serde_json::from_str(&text.body).ok()?)))
         .collect();
+    let public_names: HashMap<Reference, String> = (archive.texts.iter())
+        .filter(|text| text.kind == TextKind::Record.as_str())
+        .filter_map(|text| {
+            Some((
+                Reference::from_hex(&text.hash)?,
+                serde_json::from_str(&text.body).ok()?,
+            ))
+        })
+        .collect();
+    let is_public = !Privacy::from(archive.privacy.clone()).hides_names();
     archive.invitees.iter().find(|invitee| {
         if invitee.list == FOUNDER_LIST {
             return !invitee.name.is_empty();
         }
-        let names = lists.get(&invitee.list);
-        names.and_then(|names| names.get(invitee.place as usize)) != Some(&invitee.name)
+        let list = lists.get(&invitee.list);
+        let Some(listed) = list.and_then(|list| list.names.get(invitee.place as usize)) else {
+            return true;
+        };
+        match Reference::parse(listed).filter(|_| is_public) {
+            // An erased name can't be compared.
+            Some(name) => public_names
+                .get(&name)
+                .is_some_and(|name| *name != invitee.name),
+            None => *listed != invitee.name,
+        }
     })
 }
 

@@ -2,6 +2,7 @@
 
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::SeatView;
+use folkmoot_api::special_rules::Topic;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -9,11 +10,13 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::Notice;
 use crate::base::paths;
-use crate::base::permissions::Operation;
+use crate::base::permissions::{Office, Operation, Role};
+use crate::base::register::members::MemberList;
 use crate::governance::invitations::{count_undelivered, requests};
+use crate::signing::deciding::offices;
 
-/// Returns the batches that the member has yet to send. The latest inviter also gets requests to join, and the purpose
-/// that the group couldn't vote on while it waited for its founding members.
+/// Returns the batches that the member has yet to send, and the requests that they can act on. The latest inviter also
+/// gets the purpose that the group couldn't vote on while it waited for its founding members.
 pub(super) async fn notices(
     cx: Context<'_>,
     group: &Group,
@@ -48,13 +51,13 @@ pub(super) async fn notices(
         let label = cx.words.foreign(&cx.profile(group).purpose);
         all.push(Notice::need(cx, group, "purpose", "", label, path));
     }
-    let officers = group.membership_officers(cx.now());
-    let is_asked = match officers.is_empty() {
-        true => inviter.is_none_or(|inviter| inviter == seat.seat) && seat.standing.is_core(),
-        false => officers.contains(&seat.seat),
-    };
-    let may_answer = cx.may(group, Operation::ManageJoinRequests);
-    if is_asked && may_answer && !cx.profile(group).request_token.is_empty() {
+    all.extend(link_requests(cx, group, seat));
+    let has_requests = !cx.profile(group).request_token.is_empty()
+        || MemberList::of(cx, group).asking().next().is_some();
+    if has_requests
+        && cx.may(group, Operation::ManageJoinRequests)
+        && answers_requests(cx, group, seat)
+    {
         let waiting = requests::waiting(cx, group).await?;
         let about = people(waiting.len());
         let path = paths::below(group.address(), "invitations");
@@ -64,6 +67,45 @@ pub(super) async fn notices(
         );
     }
     Ok(all)
+}
+
+/// The list's keeper and the officers who admit members do. If none of them can act, every voter does.
+fn answers_requests(cx: Context<'_>, group: &Group, seat: &SeatView) -> bool {
+    let now = cx.now();
+    let mut asked = Office::Secretary.holders(group, now);
+    for (rule, office) in offices::all(group) {
+        if office.can_act && rule.has(&Topic::Admit) {
+            asked.extend(group.holders_of(&office.office, now));
+        }
+    }
+    asked.retain(|number| {
+        let holder = group.state.seats.get(*number);
+        holder.is_some_and(|holder| Role::of_seat(group, holder, None, now) == Role::Member)
+    });
+    asked.is_empty() || asked.contains(&seat.seat)
+}
+
+/// Asks an inviter for a new link, for each member who wants to sign in and still has a place.
+fn link_requests(cx: Context<'_>, group: &Group, seat: &SeatView) -> Vec<Notice> {
+    let list = MemberList::of(cx, group);
+    let tasks = list.asking().filter_map(|(entry, at)| {
+        let (batch, _) = entry.open_place(group, cx.now())?;
+        let path = paths::below(group.address(), &format!("invitations/{}", batch.batch));
+        let id = format!("{}/{at}", entry.number);
+        // A batch without links is a task already.
+        let is_asked = batch.spec.inviter == seat.seat && batch.revision > 0;
+        is_asked.then(|| {
+            Notice::need(
+                cx,
+                group,
+                "send-link",
+                &id,
+                cx.words.foreign(entry.name),
+                path,
+            )
+        })
+    });
+    tasks.collect()
 }
 
 /// Returns the form that proposes the purpose which the founder typed, until somebody has proposed one.

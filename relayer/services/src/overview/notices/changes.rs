@@ -34,6 +34,7 @@ impl Snapshot {
     pub async fn take(cx: Context<'_>) -> Result<Self, Error> {
         let select = sqlx::query_as(
             "SELECT proxy, last_cursor FROM link_cursors UNION ALL SELECT grp, id FROM join_requests \
+             UNION ALL SELECT grp, CAST(list_version AS TEXT) FROM registers \
              UNION ALL SELECT grp, cause FROM suspended_groups",
         );
         let mut facts: Vec<(String, String)> = select.fetch_all(cx.db.readers()).await?;

@@ -80,6 +80,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(representatives::vacancy(cx, group, seat));
     all.extend(money(cx, funding::notices(cx, group, seat)));
     all.extend(admissions::notices(cx, group, seat).await?);
+    all.extend(Box::pin(crate::governance::members::notices(cx, group)).await?);
     all.extend(Box::pin(crate::governance::founding::notices(cx, group)).await?);
     all.extend(Box::pin(books::ledger::opening::task(cx, group)).await?);
     all.extend(crate::governance::delegations::notices(cx, group, seat));

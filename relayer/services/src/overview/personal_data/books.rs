@@ -142,6 +142,6 @@ pub(super) async fn erase(db: &mut AnyConnection, subject: Subject<'_>) -> Resul
         .bind(subject.number())
         .execute(&mut *db)
         .await?;
-    accounts::erase_reasons(db, subject.group, subject.seat.seat).await?;
+    accounts::erase_reasons(db, subject.group, &[subject.seat.seat]).await?;
     erase_payee_names(db, subject.address(), subject.seat.seat, subject.since()).await
 }

@@ -12,6 +12,7 @@ use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::people::invitee::{Invitee, raise_version};
 use crate::base::register::Reference;
+use crate::base::register::members::{MemberList, Status};
 use crate::governance::founding::FOUNDER_LIST;
 
 /// Returns the member's unused rows on other lists, such as a list that was corrected and sent again.
@@ -41,11 +42,14 @@ pub(super) async fn unused_invitations(
         }
     }
     let pending = pending_lists(cx.db, subject, own_list).await?;
-    rows.retain(|row| match state(subject.group, row, &pending, cx.now()) {
-        State::Used => false,
-        State::Open => namesakes.contains(&row.name) && row.email.eq_ignore_ascii_case(email),
-        State::Void => true,
-    });
+    let list = MemberList::of(cx, subject.group);
+    rows.retain(
+        |row| match state(subject.group, &list, row, &pending, cx.now()) {
+            State::Used => false,
+            State::Open => namesakes.contains(&row.name) && row.email.eq_ignore_ascii_case(email),
+            State::Void => true,
+        },
+    );
     Ok(rows)
 }
 
@@ -78,7 +82,7 @@ async fn named(db: &Database, subject: Subject<'_>, name: &str) -> sqlx::Result<
 }
 
 enum State {
-    /// Somebody has joined with the invitation, or may have.
+    /// Somebody has joined with the invitation, or may have, or it is a listed member's.
     Used,
     /// The list awaits a signature or a vote, or its invitations are valid.
     Open,
@@ -86,14 +90,24 @@ enum State {
     Void,
 }
 
-fn state(group: &Group, row: &Invitee, pending: &[String], now: u64) -> State {
+fn state(
+    group: &Group,
+    list: &MemberList<'_>,
+    row: &Invitee,
+    pending: &[String],
+    now: u64,
+) -> State {
     let mut batches = Vec::from_iter(group.batches());
     batches.retain(|batch| batch.spec.list.to_hex() == row.list);
     // Without the group's whole history, a claim may be unknown.
     let is_uncertain = group.history.missing_to.is_some() && !batches.is_empty();
     let is_claimed =
         (batches.iter()).any(|batch| group.claimed_by(batch.batch, row.place).is_some());
-    if row.list == FOUNDER_LIST || is_claimed || is_uncertain {
+    let entry = batches
+        .first()
+        .and_then(|batch| list.at_place(batch.batch, row.place));
+    let is_listed = entry.is_some_and(|entry| !entry.periods.is_empty());
+    if row.list == FOUNDER_LIST || is_claimed || is_uncertain || is_listed {
         return State::Used;
     }
     let mut proposed = group
@@ -101,7 +115,8 @@ fn state(group: &Group, row: &Invitee, pending: &[String], now: u64) -> State {
         .flat_map(|proposal| &proposal.content.actions);
     let is_proposed = proposed
         .any(|action| matches!(action, Action::Invite(spec) if spec.list.to_hex() == row.list));
-    let is_pending = is_proposed || pending.contains(&row.list);
+    let is_unconfirmed = entry.is_some_and(|entry| entry.status == Status::Unconfirmed);
+    let is_pending = is_proposed || is_unconfirmed || pending.contains(&row.list);
     match is_pending || batches.iter().any(|batch| group.is_open(batch, now)) {
         true => State::Open,
         false => State::Void,

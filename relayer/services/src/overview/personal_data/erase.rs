@@ -9,10 +9,11 @@ use super::{books, contact, notifications, posts, texts, tokens};
 use crate::base::api_tokens;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invitee::Invitee;
 use crate::base::permissions::Operation;
+use crate::base::register::members::MemberList;
 use crate::base::register::{Reference, TextKind, Withdrawal, add_texts, unsigned};
 use crate::forum::discussion::documents;
+use crate::governance::members::erase_entry;
 
 /// Erases the data of all the caller's memberships of a group, including those that have ended. After an error it is
 /// safe to call again.
@@ -87,7 +88,8 @@ async fn erase_membership(
     subject: Subject<'_>,
     browser: Option<&str>,
 ) -> Result<(), Error> {
-    let invitation = Invitee::of_seat(cx.db, subject.group, subject.seat.seat).await?;
+    let list = MemberList::load(cx.db, cx.registers, cx.chain, subject.group).await?;
+    let invitation = subject.invitation(cx.db, &list).await?;
     let invited_as = invitation.as_ref().map_or("", |row| &row.name);
     let email = invitation.as_ref().map_or("", |row| &row.email).to_owned();
     let own_texts = texts::find(cx, subject, invited_as).await?;
@@ -129,6 +131,9 @@ async fn erase_membership(
     }
     notifications::erase(db, subject).await?;
     books::erase(db, subject).await?;
+    if let Some(entry) = subject.entry(&list) {
+        erase_entry(db, subject.group, &list, &entry, cx.now()).await?;
+    }
     // Raises the register's version, so that cached copies are dropped.
     add_texts(db, subject.address(), &[], cx.now()).await?;
     Ok(transaction.commit().await?)

@@ -10,12 +10,11 @@ use super::{books, contact, notifications, posts, texts, tokens};
 use crate::base::api_tokens;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invitee::Invitee;
 use crate::base::posts::post::Post;
+use crate::base::register::members::MemberList;
 use crate::base::register::{Reference, is_erased, unsigned};
 use crate::books::accounts;
 use crate::books::ledger::opening;
-use crate::governance::founding::JoiningDates;
 use crate::overview::archive::awaits_import;
 
 /// The caller's latest seat in a group, which may have ended.
@@ -101,7 +100,8 @@ async fn membership(
     origin: &str,
 ) -> Result<MembershipData, Error> {
     let db = cx.db;
-    let (invited_as, email) = match Invitee::of_seat(db, subject.group, subject.seat.seat).await? {
+    let list = MemberList::load(cx.db, cx.registers, cx.chain, subject.group).await?;
+    let (invited_as, email) = match subject.invitation(db, &list).await? {
         Some(invitation) => (invitation.name, Some(invitation.email)),
         None => (String::new(), None),
     };
@@ -117,14 +117,16 @@ async fn membership(
     let join_requests = contact::join_requests(db, subject, email.as_deref().unwrap_or_default());
     let join_requests = join_requests.await?;
     let stakes = subject.group.state.treasury.stakes.get(&subject.seat.seat);
-    let dates = JoiningDates::load(db, subject.group).await?;
+    let entry = subject.entry(&list);
     Ok(MembershipData {
         group: subject.group.name().to_owned(),
         address: subject.address().to_owned(),
         member_number: subject.seat.seat.0,
         name_on_chain: subject.seat.name.clone(),
         joined: rfc3339(subject.seat.since),
-        member_since: dates.of(subject.seat.seat).map(str::to_owned),
+        member_since: entry
+            .and_then(|entry| entry.member_since)
+            .map(str::to_owned),
         left: subject.seat.left_at.map(rfc3339),
         names,
         email,
@@ -138,6 +140,9 @@ async fn membership(
         stakes: stakes.map(|stakes| stakes.to_vec()).unwrap_or_default(),
         account: accounts::export_lines(cx, subject.group, subject.seat.seat).await?,
         account_drafts: opening::of_member(cx, subject.group, subject.seat.seat).await?,
+        list_changes: entry
+            .map(|entry| list.changes_to(&entry))
+            .unwrap_or_default(),
         join_requests,
         founder_links: contact::founder_links(db, subject).await?,
         subscriptions: notifications::subscriptions(db, subject, cx.wallet()?).await?,

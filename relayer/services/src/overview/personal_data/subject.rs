@@ -5,6 +5,10 @@ use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Succession};
 use serde_json::json;
 
+use crate::base::database::Database;
+use crate::base::people::invitee::Invitee;
+use crate::base::register::members::{Entry, MemberList};
+
 /// One person's time in one seat.
 #[derive(Clone, Copy)]
 pub(super) struct Subject<'a> {
@@ -59,5 +63,21 @@ impl<'a> Subject<'a> {
     /// Returns the keys as a parameter for `Dialect::json_strings`.
     pub(super) fn keys_json(self) -> String {
         json!(self.keys()).to_string()
+    }
+
+    /// Returns the person's own entry. A successor has none, and neither has somebody who used another's invitation.
+    pub(super) fn entry<'l>(self, list: &'l MemberList<'_>) -> Option<Entry<'l>> {
+        list.get(self.seat.seat)
+            .filter(|_| self.succession.is_none() && !list.is_wrong_person(self.seat.seat))
+    }
+
+    /// Returns the person's own invitation, or the founder's row.
+    pub(super) async fn invitation(
+        self,
+        db: &Database,
+        list: &MemberList<'_>,
+    ) -> sqlx::Result<Option<Invitee>> {
+        let row = Invitee::of_seat(db, self.group, self.seat.seat).await?;
+        Ok(row.filter(|_| !list.is_wrong_person(self.seat.seat)))
     }
 }

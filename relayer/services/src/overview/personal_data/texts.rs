@@ -20,6 +20,7 @@ use super::subject::Subject;
 use super::types::OwnProposal;
 use crate::base::context::Context;
 use crate::base::database::Database;
+use crate::base::register::members::MemberList;
 use crate::base::register::{Reference, TextKind, add_texts};
 use crate::overview::archive::references::shown_in;
 
@@ -51,7 +52,9 @@ pub(super) async fn find(
     invited_as: &str,
 ) -> sqlx::Result<Vec<OwnText>> {
     let mut found = Vec::new();
-    for name in [invited_as, &subject.seat.name] {
+    // The wrong person's seat has the name of the member who was invited.
+    let is_own = !MemberList::of(cx, subject.group).is_wrong_person(subject.seat.seat);
+    for name in [invited_as, if is_own { &subject.seat.name } else { "" }] {
         found.extend(load(cx.db, subject.address(), name, TextKind::Name).await?);
     }
     for name in proposed_names(subject) {

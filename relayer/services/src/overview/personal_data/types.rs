@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::base::api_tokens::routes::ApiToken;
+use crate::base::register::members::ListChange;
 use crate::base::register::unsigned::UnsignedText;
 use crate::books::accounts::{AccountAmount, AccountLine};
 use crate::books::funding::OwnMoney;
@@ -70,6 +71,9 @@ pub struct MembershipData {
     /// The share and the arrears in the founder's list, until the treasurer has entered them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub account_drafts: Vec<AccountAmount>,
+    /// The changes that officers made to the member's entry before they signed in.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub list_changes: Vec<ListChange>,
     /// The names under which the member's address has asked to join.
     pub join_requests: Vec<String>,
     /// The host's labels of the links with which the member created the group.

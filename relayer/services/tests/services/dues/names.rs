@@ -25,13 +25,13 @@ impl Club {
         self.decide(json!({ "invite": list.spec })).await;
     }
 
-    async fn account_named(&self, name: &str) -> Option<SeatId> {
+    pub(super) async fn account_named(&self, name: &str) -> Option<SeatId> {
         let visit = self.site.visit(self.voters[0]).await;
         let (cx, group) = visit.in_group(&self.address);
         Directory::new(cx, group).find(name).ok()
     }
 
-    async fn forget_after_181_days(&self) {
+    pub(super) async fn forget_after_181_days(&self) {
         self.site.wait(181 * 86_400).await;
         let visit = self.site.visit(self.voters[0]).await;
         let cx = visit.context();

@@ -64,6 +64,58 @@ fn people_who_never_signed_in_keep_their_accounts_with_or_without_a_name() {
 }
 
 #[test]
+fn two_officers_say_who_is_a_member_and_the_treasurer_adds_the_missed_dues() {
+    let (site, _mailbox) = start(Release::named("80006bb4"));
+    let [ada, bo] = ["Ada", "Bo"].map(|name| Member::signed_in(&site, name));
+    assert!(bo.inbox().to_string().contains("Check who is a member"));
+    assert_eq!(
+        bo.lines("riverside", "people?status=unconfirmed", &["name"]),
+        ["Nora Weiss", "Una Petrov"]
+    );
+    let mut changes = Vec::new();
+    for account in ada.items("riverside", "books/accounts") {
+        let change = match account["name"].as_str().unwrap() {
+            "Nora Weiss" => json!({ "confirm": {} }),
+            "Una Petrov" => json!("dismiss"),
+            "" if account["paid"] == "10000" => json!({ "confirm": { "name": "Pia Santos" } }),
+            "" => json!("erase"),
+            _ => continue,
+        };
+        changes.push(json!({ "member": account["member"], "change": change }));
+    }
+    bo.post(
+        "riverside",
+        "member-list/changes",
+        &json!({ "changes": changes }),
+    );
+    let request = &ada.get("riverside", "member-list/waiting")["requests"][0];
+    ada.post(
+        "riverside",
+        "member-list/answer",
+        &json!({ "id": request["id"], "confirm": true }),
+    );
+    let draft = &ada.items("riverside", "books/corrections")[0];
+    ada.post(
+        "riverside",
+        "books/corrections/answer",
+        &json!({ "id": draft["id"], "confirm": true }),
+    );
+
+    // Seven months cost $140. Nora also owed $40 at the start.
+    let accounts = ada.lines("riverside", "books/accounts", &["name", "due"]);
+    for expected in [
+        ", 6000",
+        "Nora Weiss, 18000",
+        "Pia Santos, 14000",
+        "Una Petrov, 0",
+    ] {
+        assert!(accounts.contains(&expected.to_owned()), "{accounts:?}");
+    }
+    assert_eq!(bo.items("riverside", "register").len(), 7);
+    assert!(!bo.inbox().to_string().contains("Check who is a member"));
+}
+
+#[test]
 fn the_board_and_the_federation_finish_their_open_votes() {
     for release in Release::all_with("organisations") {
         let (site, _mailbox) = start(release);

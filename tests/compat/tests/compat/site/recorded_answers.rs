@@ -45,8 +45,36 @@ fn correct_venture_report(report: &mut Value) {
     }
 }
 
+/// Removes the claims of release 0.1.2, and the figures that replace them. `organisations/claims.rs` checks those.
+fn remove_late_money(answer: &mut Value) {
+    let is_late = |item: &Value| item["kind"] == "claim" || item["is_balance"] == true;
+    if let Some(Value::Array(items)) = answer.get_mut("items") {
+        items.retain(|item| !is_late(item));
+    }
+    for (parent, names) in [
+        ("", &["differences", "to_pay", "debts", "held"][..]),
+        ("/joint", &["partners", "periods"]),
+    ] {
+        if let Some(Value::Object(fields)) = answer.pointer_mut(parent) {
+            fields.retain(|name, _| !names.contains(&name.as_str()));
+        }
+    }
+}
+
+fn has_late_money(site: &Hosted, path: &str) -> bool {
+    let is_about = |name: &str| path.contains(&format!("{}/books", site.group(name)));
+    site.read("answers.jsonl").contains("Council grant")
+        && ["summer", "hikers", "swimmers", "paddlers"]
+            .into_iter()
+            .any(is_about)
+}
+
 pub fn assert_same_answers(site: &Hosted) {
-    for line in site.read("answers.jsonl").lines() {
+    // Release 0.1.2 had other words for an account whose name it had deleted.
+    let answers = site
+        .read("answers.jsonl")
+        .replace("An invited person", "Name lost");
+    for line in answers.lines() {
         let Answer {
             path,
             token,
@@ -58,10 +86,17 @@ pub fn assert_same_answers(site: &Hosted) {
         {
             correct_venture_report(&mut answer);
         }
+        let has_late_money = has_late_money(site, &path);
+        if has_late_money {
+            remove_late_money(&mut answer);
+        }
         until_ok(|| {
             let request = site.request(Method::GET, &path).bearer_auth(&token);
             let body = fetch(request).map_err(|error| format!("{path}: {error}"))?;
-            let today = serde_json::from_str(&body).unwrap();
+            let mut today = serde_json::from_str(&body).unwrap();
+            if has_late_money {
+                remove_late_money(&mut today);
+            }
             let differences = Compare::Values.differences(&path, &answer, &today);
             differences
                 .is_empty()

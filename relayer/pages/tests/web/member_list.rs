@@ -1,0 +1,316 @@
+//! The pages and routes of the list of members. Cy and Walt never sign in, and Walt has no email address.
+
+use serde_json::json;
+
+use super::books::upload;
+use super::coop::Coop;
+use super::transfer::{IMPORT, new_host};
+use super::{Browser, DAY, between, ethereum};
+
+const LIST: &str = "Name;Email;Office\nEvelyn Oakes;evelyn@example.org;secretary, treasurer\nAda Quill;ada@example.org;\n\
+    Bo Marsh;bo@example.org;chair\nCy Núñez;cy@example.org;\nWalt Jensen;;";
+
+/// Also returns the browsers of Ada and Bo.
+async fn with_absent_members(privacy: &str) -> (Coop, [Browser; 2]) {
+    let mut coop = Coop::create(privacy, LIST).await;
+    let links = coop.mail_invitations(1, &[], 3).await;
+    let mut members = [
+        coop.join(&links[0], "Ada").await,
+        coop.join(&links[1], "Bo").await,
+    ];
+    coop.club.confirm_officers(&coop.group, &mut members).await;
+    (coop, members)
+}
+
+async fn page_of(coop: &Coop, name: &str) -> String {
+    let (_, found) = coop
+        .eve
+        .api_get(&coop.api(&format!("people?search={name}")))
+        .await;
+    coop.at(&format!("people/{}", found["items"][0]["number"]))
+}
+
+pub(super) async fn confirm(coop: &Coop, member: &mut Browser, sentence: &str) {
+    member
+        .open(&coop.at("member-list"))
+        .await
+        .shows(200, sentence);
+    let request = between(&member.html, "name=\"request\" value=\"", "\"").to_owned();
+    let answer = [("request", request.as_str()), ("button", "confirm")];
+    member
+        .send("answer-list", &answer)
+        .await
+        .shows(200, "Earlier changes")
+        .lacks("has asked for");
+}
+
+#[tokio::test]
+async fn only_members_see_those_who_have_not_signed_in_and_which_total_a_quorum_counts() {
+    let (coop, [mut ada, _]) = Box::pin(with_absent_members("public")).await;
+    let cy = page_of(&coop, "Cy").await;
+    ada.open(&coop.at("seats"))
+        .await
+        .shows(200, "5 members, of whom 3 use the site")
+        .shows(200, "Gets notices by email")
+        .shows(200, "Gets notices on paper");
+    ada.open(&cy)
+        .await
+        .shows(200, "Cy Núñez")
+        .lacks("cy@example.org")
+        .lacks("Make a change");
+    ada.send("change-entry-end", &[]).await.shows(403, "");
+    coop.act(
+        &mut ada,
+        "propose/statement",
+        "review",
+        &[("title", "Open on Sundays")],
+    )
+    .await;
+    for page in ["charter", "proposals/1"] {
+        ada.open(&coop.at(page))
+            .await
+            .shows(200, "Today that is 3 of 5");
+    }
+
+    let mut stranger = coop.club.member("Mallory").await;
+    for page in [
+        "seats",
+        "seats?search=nunez",
+        "seats?table=seats&format=csv",
+    ] {
+        ada.open(&coop.at(page)).await.shows(200, "Núñez");
+        stranger
+            .open(&coop.at(page))
+            .await
+            .shows(200, "")
+            .lacks("Núñez")
+            .lacks("5 members");
+    }
+    for page in [cy, coop.at("member-list")] {
+        stranger.open(&page).await.shows(403, "").lacks("Núñez");
+    }
+    assert_eq!(stranger.api_get(&coop.api("people")).await.0, 403);
+}
+
+#[tokio::test]
+async fn an_edit_reaches_the_old_address_and_moves_with_the_archive() {
+    let (mut coop, [mut ada, mut bo]) = Box::pin(with_absent_members("members")).await;
+    let cy = page_of(&coop, "Cy").await;
+    let edit = |email| {
+        [
+            ("name", "Cy <b>Ruiz"),
+            ("email", email),
+            ("standing", "core"),
+        ]
+    };
+    coop.eve
+        .open(&cy)
+        .await
+        .send("change-entry-edit", &edit("ruiz@"))
+        .await
+        .shows(422, "ruiz@");
+    coop.eve
+        .send("change-entry-edit", &edit("ruiz@example.net"))
+        .await
+        .shows(200, "Waiting for a second member");
+    confirm(&coop, &mut bo, "ruiz@example.net").await;
+    let mail = coop.club.mail_for("Cy").await;
+    assert!(
+        mail.contains("Your membership of Corner Shop") && !mail.contains("ruiz@"),
+        "{mail}"
+    );
+    assert_eq!(coop.club.mail_for("Cy").await, "");
+    ada.open(&coop.at("member-list"))
+        .await
+        .shows(200, "name and email address changed")
+        .lacks("ruiz@")
+        .lacks("<b>");
+
+    let download = coop.at("move?download=archive");
+    let archive = coop.eve.open(&download).await.html.clone();
+    let (_relay, mut moved) = new_host(&coop, &ethereum("Eve").address()).await;
+    upload(&mut moved, &IMPORT, &archive)
+        .await
+        .shows(200, "have been imported");
+    for (route, count) in [("people", 5), ("member-list/log", 1)] {
+        let (_, before) = coop.eve.api_get(&coop.api(route)).await;
+        assert_eq!(before["items"].as_array().unwrap().len(), count);
+        assert_eq!(moved.api_get(&coop.api(route)).await.1, before);
+    }
+}
+
+#[tokio::test]
+async fn a_later_list_offers_drafts_and_ends_nobody_by_omission() {
+    let (mut coop, [_, mut bo]) = Box::pin(with_absent_members("members")).await;
+    let page = coop.at("invitations");
+    let list = (
+        "members",
+        "Walt Jensen,walt@example.net\nAda Quill,other@example.net",
+    );
+    coop.eve
+        .open(&page)
+        .await
+        .send("invite", &[list])
+        .await
+        .shows(200, "Change the email address of Walt Jensen")
+        .lacks("Change the email address of Ada");
+    let seen = between(&coop.eve.html, "name=\"members-notices\" value=\"", "\"").to_owned();
+    let fields = [
+        list,
+        ("members-notices", &seen),
+        ("list-drafts-0", "yes"),
+        ("invite-anyway-0", "yes"),
+    ];
+    coop.eve
+        .send("invite", &fields)
+        .await
+        .shows(422, "but not both");
+    coop.eve
+        .send("invite", &fields[..3])
+        .await
+        .shows(200, "Waiting for a second member");
+    confirm(&coop, &mut bo, "walt@example.net").await;
+    bo.open(&coop.at("seats"))
+        .await
+        .shows(200, "5 members")
+        .lacks("on paper");
+}
+
+#[tokio::test]
+async fn a_member_is_invited_from_her_page_after_her_first_invitation_has_ended() {
+    let (mut coop, mut members) = Box::pin(with_absent_members("members")).await;
+    let cy = page_of(&coop, "Cy").await;
+    let leave = coop.at("do/leave");
+    coop.eve
+        .open(&leave)
+        .await
+        .shows(200, "2 of your invitations are unused");
+    coop.eve.open(&cy).await.shows(200, "Open the invitation");
+    coop.wait(91 * DAY).await;
+    let switch = json!({ "is_on": true });
+    let (_, link) = coop
+        .eve
+        .api_post(&coop.api("join-requests/switch-link"), &switch)
+        .await;
+    let form = format!(
+        "/ask-to-join/{}",
+        between(&link.to_string(), "/ask-to-join/", "\"")
+    );
+    let mut visitor = Browser::of(&coop.club.relay, "Cy").await;
+    let details = [("name", "Cy Nunez"), ("email", "cy@example.org")];
+    visitor
+        .open(&form)
+        .await
+        .send("ask-to-join", &details)
+        .await
+        .shows(200, "Thank you");
+    let invitations = coop.at("invitations");
+    coop.eve
+        .open(&invitations)
+        .await
+        .shows(200, "would like to sign in");
+    members[0]
+        .open(&invitations)
+        .await
+        .shows(200, "Cy Núñez")
+        .lacks("cy@example.org");
+    coop.eve
+        .open(&cy)
+        .await
+        .send("invite-member", &[])
+        .await
+        .shows(200, "keeps their account");
+    coop.club.while_polling(coop.eve.sign()).await;
+    coop.eve.open(&cy).await.shows(200, "waiting for approval");
+    coop.passes(&mut members, "").await;
+    coop.club.mail().await;
+    let links = coop.mail_invitations(2, &[], 1).await;
+    let mut signed_in = coop.join(&links[0], "Cy").await;
+    signed_in
+        .open(&coop.at("seats"))
+        .await
+        .shows(200, "5 members, of whom 4 use");
+    assert_eq!(signed_in.open(&cy).await.path, coop.at("seats/4"));
+
+    let wrong_person = coop.at("people/4/wrong-person");
+    coop.eve
+        .open(&wrong_person)
+        .await
+        .send("change-entry-detach", &[])
+        .await
+        .shows(200, "Undo an invitation");
+    confirm(&coop, &mut members[1], "The wrong person signed in as Cy").await;
+}
+
+#[tokio::test]
+async fn the_rest_api_pages_through_the_list_and_changes_it() {
+    let (coop, [_, bo]) = Box::pin(with_absent_members("members")).await;
+    let eve = &coop.eve;
+    let (_, first) = eve.api_get(&coop.api("people?limit=4")).await;
+    let rest = format!("people?cursor={}", first["next"].as_str().unwrap());
+    let (_, last) = eve.api_get(&coop.api(&rest)).await;
+    assert_eq!(last["items"].as_array().unwrap().len(), 1);
+    let number = &last["items"][0]["number"];
+
+    let changes = coop.api("member-list/changes");
+    let end = json!({ "member": number, "change": "end" });
+    for (wanted, status) in [
+        (json!([]), 400),
+        (json!([end, end]), 400),
+        (json!([{ "member": 77, "change": "end" }]), 404),
+        (
+            json!([{ "member": number, "change": { "edit": { "email": "nobody" } } }]),
+            400,
+        ),
+        (
+            json!([{ "member": number, "change": { "edit": { "name": " " } } }]),
+            400,
+        ),
+        (
+            json!([{ "member": number, "change": { "join": { "account": number } } }]),
+            400,
+        ),
+        (
+            json!([{ "member": number, "change": { "join": { "account": 1 } } }]),
+            400,
+        ),
+        (json!([end]), 200),
+    ] {
+        let (found, answer) = eve.api_post(&changes, &json!({ "changes": wanted })).await;
+        assert_eq!(found, status, "{wanted}: {answer}");
+    }
+    let (_, waiting) = bo.api_get(&coop.api("member-list/waiting")).await;
+    let answer = json!({ "id": waiting["requests"][0]["id"], "confirm": true });
+    assert_eq!(
+        bo.api_post(&coop.api("member-list/answer"), &answer)
+            .await
+            .1["is_waiting"],
+        false
+    );
+    assert_eq!(
+        bo.api_get(&coop.api("member-list/counts")).await.1["members"],
+        4
+    );
+    let data = coop.api(&format!("people/{number}/data"));
+    assert_eq!(eve.api_get(&data).await.1["entry"]["status"], "former");
+    assert_eq!(bo.api_get(&data).await.0, 403);
+}
+
+#[tokio::test]
+async fn the_treasurer_records_cash_from_a_member_who_has_not_signed_in() {
+    let (mut coop, [_, mut bo]) = Box::pin(with_absent_members("members")).await;
+    let walt = page_of(&coop, "Walt").await;
+    let (_, number) = walt.rsplit_once('/').unwrap();
+    let rate = json!({ "rate": { "amount": 3000, "every": "year", "first_day": "2026-01-01" } });
+    let (status, answer) = coop.eve.api_post(&coop.api("books/dues"), &rate).await;
+    assert_eq!(status, 200, "{answer}");
+    coop.eve.open(&walt).await.shows(200, "Owes €30");
+    let mut income = Vec::from(super::books::DUES);
+    income.retain(|(field, _)| *field != "payer");
+    income.push(("payer", number));
+    coop.record_income(&income).await;
+    super::books::confirm(&coop, &mut bo).await;
+    coop.eve.open(&walt).await.shows(200, "Has paid");
+    let (_, ledger) = coop.eve.api_get(&coop.api("books/ledger")).await;
+    assert_eq!(ledger["items"][0]["party"], "Walt Jensen");
+}

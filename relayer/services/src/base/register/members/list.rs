@@ -1,0 +1,260 @@
+//! Reads a group's list.
+
+use std::sync::{Arc, LazyLock};
+
+use folkmoot_journal::{Group, Model};
+use folkmoot_protocol::reference::Reference;
+use folkmoot_rules::SeatId;
+use folkmoot_words::{Words, say};
+
+use super::change::{ChangeRow, ListChange};
+use super::entry::Entry;
+use super::index::{Counts, ListIndex};
+use crate::base::context::Context;
+use crate::base::database::Database;
+use crate::base::member_names;
+use crate::base::people::invited;
+use crate::base::query::{Query, simplified};
+use crate::base::register::cache::Registers;
+use crate::base::register::snapshot::Register;
+
+/// A group without a register lists only its seats.
+static NO_REGISTER: LazyLock<Arc<Register>> = LazyLock::new(Arc::default);
+
+/// Only a group's own members may be shown the entries without seats, and only the list's keeper the addresses.
+#[derive(Clone)]
+pub struct MemberList<'a> {
+    group: &'a Group,
+    register: Arc<Register>,
+    pub(crate) index: Arc<ListIndex>,
+}
+
+/// Returns the current key of the account that any number belongs to.
+pub(crate) fn account(cx: Context<'_>, group: &Group, number: SeatId) -> SeatId {
+    MemberList::of(cx, group).account(number)
+}
+
+/// Returns the name of the person that any number belongs to, as the caller may read it.
+pub(crate) fn name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
+    let list = MemberList::of(cx, group);
+    let current = list.index.current(number);
+    let lacks_seat = list.get(current).is_some_and(|entry| entry.seat.is_none());
+    match lacks_seat && cx.readable.contains_key(group.address()) {
+        true => list.label(cx.words, current),
+        false => member_names::member_name(cx.words, group, current),
+    }
+}
+
+impl<'a> MemberList<'a> {
+    /// Makes no query. If the caller can't read the group's register, the list may have only the seats.
+    pub fn of(cx: Context<'_>, group: &'a Group) -> Self {
+        let address = group.address();
+        let register = cx.registers.latest(address);
+        let register = register.or_else(|| cx.readable.get(address).cloned());
+        Self::new(
+            cx.registers,
+            group,
+            register.unwrap_or_else(|| Arc::clone(&NO_REGISTER)),
+        )
+    }
+
+    /// Returns the whole and latest list, for a task without a caller or after a change.
+    pub async fn load(
+        db: &Database,
+        registers: &Registers,
+        chain: &Model,
+        group: &'a Group,
+    ) -> sqlx::Result<Self> {
+        registers.refresh(db).await?;
+        let register = Box::pin(registers.load_settled(db, chain, group.address())).await?;
+        Ok(Self::new(registers, group, register))
+    }
+
+    fn new(registers: &Registers, group: &'a Group, register: Arc<Register>) -> Self {
+        Self {
+            group,
+            index: registers.lists.index(group, &register),
+            register,
+        }
+    }
+
+    pub fn counts(&self) -> Counts {
+        self.index.counts
+    }
+
+    /// A co-op's account also follows the co-op to its next seat.
+    pub fn account(&self, number: SeatId) -> SeatId {
+        self.index.succession.latest(self.index.current(number))
+    }
+
+    /// Finds an entry by any number that it has had.
+    pub fn get(&self, number: SeatId) -> Option<Entry<'_>> {
+        let mut entry = self.index.entry(self.group, number)?;
+        if let Some(seat) = entry
+            .seat
+            .filter(|seat| Reference::parse(&seat.name).is_some())
+        {
+            entry.name = self.register.name_of(seat);
+        }
+        Some(entry)
+    }
+
+    /// Finds the entry that an invitation belongs to.
+    pub(crate) fn at_place(&self, batch: u32, index: u32) -> Option<Entry<'_>> {
+        self.get(invited::number(batch, index)?)
+    }
+
+    /// Whether an invitation's entry has a seat already, or has ended since the invitation was approved.
+    pub(crate) fn has_outlived(&self, batch: u32, index: u32) -> bool {
+        self.at_place(batch, index).is_some_and(|entry| {
+            let mut places = entry.places.iter();
+            places.any(|place| {
+                Some(place.number) == invited::number(batch, index) && entry.has_outlived(place)
+            })
+        })
+    }
+
+    /// Returns the places in a batch whose members have left without signing in.
+    pub(crate) fn ended_places(&self, batch: u32) -> Vec<u32> {
+        let former = self.entries(self.index.former.iter().copied());
+        let places = former.flat_map(|entry| {
+            entry
+                .places
+                .iter()
+                .filter(move |place| entry.has_outlived(place))
+        });
+        let invitations = places.filter_map(|place| invited::invitation(place.number));
+        invitations
+            .filter_map(|(number, index)| (number == batch).then_some(index))
+            .collect()
+    }
+
+    /// Whether a seat has been removed and detached from the entry whose invitation created it.
+    pub(crate) fn is_wrong_person(&self, seat: SeatId) -> bool {
+        self.index.detached.contains_key(&seat)
+    }
+
+    fn entries(&self, numbers: impl Iterator<Item = SeatId>) -> impl Iterator<Item = Entry<'_>> {
+        numbers.filter_map(|number| self.get(number))
+    }
+
+    /// Returns the accounts of the current members: the seats in order, and then the others by name.
+    pub fn numbers(&self) -> impl Iterator<Item = SeatId> + Clone {
+        let seats = self.group.state.seats.held().map(|seat| seat.seat);
+        seats.chain(self.index.members.iter().copied())
+    }
+
+    /// Returns the current members, in the order of [`Self::numbers`].
+    pub fn members(&self) -> impl Iterator<Item = Entry<'_>> {
+        self.entries(self.numbers())
+    }
+
+    pub fn page(&self, skip: usize, take: usize) -> Vec<Entry<'_>> {
+        self.entries(self.numbers().skip(skip).take(take)).collect()
+    }
+
+    /// Returns the current members who haven't signed in, by name.
+    pub fn without_seats(&self) -> impl Iterator<Item = Entry<'_>> {
+        self.entries(self.index.members.iter().copied())
+    }
+
+    /// Like [`Self::numbers`], for the former members.
+    pub fn former_numbers(&self) -> Vec<SeatId> {
+        let ended = self.group.state.seats.ended_since(0).map(|seat| seat.seat);
+        let mut numbers =
+            Vec::from_iter(ended.filter(|seat| !self.index.detached.contains_key(seat)));
+        numbers.sort_unstable();
+        numbers.extend(&self.index.former);
+        numbers
+    }
+
+    pub fn former(&self) -> impl Iterator<Item = Entry<'_>> {
+        self.entries(self.former_numbers().into_iter())
+    }
+
+    /// Returns the invited and unconfirmed people, by name.
+    pub fn candidates(&self) -> impl Iterator<Item = Entry<'_>> {
+        self.entries(self.index.candidates.iter().copied())
+    }
+
+    /// Returns the entries of every status from an account on, in the order of their accounts.
+    pub fn starting_at(&self, first: SeatId) -> impl Iterator<Item = Entry<'_>> {
+        let seats = self
+            .group
+            .state
+            .seats
+            .starting_at(first)
+            .map(|seat| seat.seat);
+        let seats = seats.filter(|seat| !self.index.detached.contains_key(seat));
+        let others = self
+            .index
+            .admitted
+            .people
+            .range(first..)
+            .map(|(number, _)| *number);
+        self.entries(seats.chain(others.filter(|number| self.index.lacks_seat(*number))))
+    }
+
+    /// Returns the current and former members whose names match.
+    pub fn search(&self, query: &Query) -> Vec<Entry<'_>> {
+        self.entries(self.search_numbers(query).into_iter())
+            .collect()
+    }
+
+    /// Like [`Self::search`], with only their accounts.
+    pub fn search_numbers(&self, query: &Query) -> Vec<SeatId> {
+        let seats = member_names::search(self.group, query).map(|seat| seat.seat);
+        let seats = seats.filter(|seat| !self.index.detached.contains_key(seat));
+        let others = self.index.admitted.by_name.iter().filter(|(name, number)| {
+            query.words().iter().all(|word| name.contains(word)) && self.index.lacks_seat(*number)
+        });
+        let others = self
+            .entries(others.map(|(_, number)| *number))
+            .filter(Entry::has_been_member);
+        seats.chain(others.map(|entry| entry.account)).collect()
+    }
+
+    /// Returns the members without seats who have this name, apart from case and accents.
+    pub(crate) fn named(&self, name: &str) -> Vec<Entry<'_>> {
+        let wanted = simplified(name);
+        let all = &self.index.admitted.by_name;
+        let later = all[all.partition_point(|(name, _)| *name < wanted)..].iter();
+        let numbers = later
+            .take_while(|(name, _)| *name == wanted)
+            .map(|(_, number)| *number);
+        self.entries(numbers)
+            .filter(|entry| entry.is_member() && entry.seat.is_none())
+            .collect()
+    }
+
+    /// Returns the members who have asked to sign in, each with the Unix time of her request.
+    pub(crate) fn asking(&self) -> impl Iterator<Item = (Entry<'_>, u64)> {
+        let asked = self.register.list.asked_at.iter();
+        let entries = asked.filter_map(|(number, at)| Some((self.get(*number)?, *at)));
+        entries.filter(|(entry, _)| entry.is_member() && entry.seat.is_none())
+    }
+
+    /// Returns the waiting changes and the applied ones, each oldest first.
+    pub(crate) fn changes(&self) -> (&[ChangeRow], &[ChangeRow]) {
+        let all = &self.register.list.changes;
+        all.split_at(all.partition_point(ChangeRow::is_waiting))
+    }
+
+    /// Returns the applied changes to one entry, with their names and addresses.
+    pub(crate) fn changes_to(&self, entry: &Entry<'_>) -> Vec<ListChange> {
+        let (_, applied) = self.changes();
+        let own = applied
+            .iter()
+            .filter(|row| self.index.lasting(SeatId(row.number)) == entry.number);
+        own.filter_map(ChangeRow::parsed).collect()
+    }
+
+    /// Returns an entry's name for a sentence, or says why it has none.
+    pub fn label(&self, words: &Words, number: SeatId) -> String {
+        match self.get(number) {
+            Some(entry) if entry.has_lost_name() => say!(words, "people-name-lost"),
+            Some(entry) if !entry.name.is_empty() => words.foreign(entry.name),
+            _ => say!(words, "member-number", seat = number.to_string()),
+        }
+    }
+}

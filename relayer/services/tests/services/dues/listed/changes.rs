@@ -1,0 +1,175 @@
+//! Editing, ending, restoring and erasing an entry.
+
+use folkmoot_rules::SeatId;
+use folkmoot_services::invitations::{self, BatchView, Usability};
+use folkmoot_services::members::mail::ChangeMail;
+use folkmoot_services::{members, personal_data};
+use serde_json::json;
+
+use super::Club;
+use crate::default_site::input;
+
+const TASK: &str = "Confirm changes to the list";
+
+impl Club {
+    /// Counts the rows of the list's tables that contain a word.
+    pub(super) async fn traces_of(&self, word: &str) -> i64 {
+        let visit = self.site.visit("Hana").await;
+        let count = sqlx::query_scalar(
+            "SELECT count(*) FROM (SELECT body AS text FROM private_texts UNION ALL SELECT name || email FROM invitees \
+             UNION ALL SELECT change FROM member_changes UNION ALL SELECT name || email FROM member_change_mail) \
+             WHERE text LIKE '%' || $1 || '%'",
+        );
+        count
+            .bind(word)
+            .fetch_one(visit.context().db.readers())
+            .await
+            .unwrap()
+    }
+}
+
+#[tokio::test]
+async fn an_edit_needs_the_keeper_and_a_second_member_and_is_logged_and_reported() {
+    let (club, nora) = Club::with_absent_members().await;
+    let edit = json!({ "edit": { "name": "Nora Quinn", "email": "quinn@example.net" } });
+    assert_eq!(
+        club.ask("Hugo", nora, edit.clone())
+            .await
+            .unwrap_err()
+            .status,
+        403
+    );
+    for _ in 0..2 {
+        assert!(club.ask("Hana", nora, edit.clone()).await.unwrap());
+    }
+    assert_eq!(club.list_requests("Hedy").await.len(), 1);
+    assert!(club.list_requests("Hugo").await.is_empty());
+    assert!(club.has_task("Hedy", TASK).await);
+    assert_eq!(
+        club.answer_list("Hana", true).await.unwrap_err().status,
+        403
+    );
+    assert_eq!(club.names().await, "Hana, Hugo, Hedy, Nora, Walt");
+
+    club.answer_list("Hedy", true).await.unwrap();
+    assert_eq!(club.names().await, "Hana, Hugo, Hedy, Nora Quinn, Walt");
+    assert!(!club.has_task("Hedy", TASK).await);
+    let visit = club.site.visit("Hugo").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let log = members::log_page(cx, group, &input(json!({})))
+        .unwrap()
+        .items;
+    assert_eq!(
+        (log[0].author, log[0].confirmed_by),
+        (SeatId(1), Some(SeatId(3)))
+    );
+    assert!(!json!(log).to_string().contains('@'), "{log:?}");
+    assert_eq!(members::person(cx, group, nora).unwrap().email, None);
+    let mail = ChangeMail::unsent(cx.db).await.unwrap();
+    assert_eq!(
+        (&*mail[0].email, &*mail[0].topic),
+        ("nora@example.org", "address")
+    );
+}
+
+#[tokio::test]
+async fn a_change_lapses_when_it_is_discarded_or_its_member_signs_in() {
+    let (club, nora) = Club::with_absent_members().await;
+    club.ask("Hana", nora, json!("end")).await.unwrap();
+    club.answer_list("Hedy", false).await.unwrap();
+    let edit = json!({ "edit": { "email": "thief@example.net" } });
+    club.ask("Hana", nora, edit.clone()).await.unwrap();
+    club.site.join_late("Hana", &club.address, "Nora").await;
+    assert!(club.list_requests("Hedy").await.is_empty());
+    assert_eq!(club.traces_of("thief").await, 0);
+    for change in [edit, json!("end"), json!("erase")] {
+        let refusal = club.ask("Hana", nora, change).await.unwrap_err();
+        assert!(refusal.detail.contains("has signed in"), "{refusal:?}");
+    }
+    club.leave("Nora").await;
+    assert_eq!(club.names().await, "Hana, Hugo, Hedy, Walt");
+    assert!(club.ask("Hana", nora, json!("restore")).await.is_err());
+}
+
+#[tokio::test]
+async fn ending_stops_the_dues_and_keeps_the_debt_and_restoring_skips_the_gap() {
+    let (club, nora) = Club::with_absent_members().await;
+    club.wait_until("2026-03-10").await;
+    let links = club.site.issue_links("Hana", &club.address).await;
+    club.change(nora, json!("end")).await;
+    let visit = club.site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club.address);
+    assert_eq!(
+        BatchView::load(cx, group, 1)
+            .await
+            .unwrap()
+            .counts()
+            .need_link,
+        1
+    );
+    let token = links[0].link.split(['/', '#']).nth_back(1).unwrap();
+    let opened = invitations::open(cx, token).await.unwrap();
+    assert!(
+        matches!(opened.usability, Usability::Closed),
+        "{}",
+        opened.name
+    );
+
+    club.forget_after_181_days().await;
+    assert_eq!(club.names().await, "Hana, Hugo, Hedy, Walt");
+    assert_eq!(club.debt(nora).await, 10_000);
+    club.change(nora, json!("restore")).await;
+    assert_eq!(club.debt(nora).await, 15_000);
+    assert_eq!(club.names().await, "Hana, Hugo, Hedy, Nora, Walt");
+}
+
+#[tokio::test]
+async fn where_only_two_have_signed_in_silence_confirms_after_two_weeks() {
+    let (club, nora) = Club::with_absent_members().await;
+    club.leave("Hugo").await;
+    assert!(club.ask("Hana", nora, json!("end")).await.unwrap());
+    club.site.wait(14 * 86_400).await;
+    assert!(!club.has_task("Hedy", TASK).await);
+    assert_eq!(club.names().await, "Hana, Hedy, Walt");
+}
+
+#[tokio::test]
+async fn the_keeper_exports_and_erases_her_data_and_the_amounts_stay() {
+    for privacy in ["members", "public"] {
+        let club = Club::founded_by(super::founders().with(&[("privacy", privacy)])).await;
+        let nora = club.account_named("Nora").await.unwrap();
+        club.change(nora, json!({ "edit": { "name": "Nora Quinn" } }))
+            .await;
+        let visit = club.site.visit("Hana").await;
+        let (cx, group) = visit.in_group(&club.address);
+        let data = members::export(cx, group, nora).await.unwrap();
+        assert_eq!(data.entry.email.as_deref(), Some("nora@example.org"));
+        assert_eq!((data.changes.len(), data.account.len()), (1, 1));
+        assert!(members::export(cx, group, SeatId(2)).await.is_err());
+
+        club.ask("Hana", nora, json!("erase")).await.unwrap();
+        let shown = club.list_requests("Hedy").await[0].details.concat();
+        assert!(shown.contains("Owes") && shown.contains("50"), "{shown}");
+        club.answer_list("Hedy", true).await.unwrap();
+        // The other links of a public group's open batch depend on her row.
+        assert_eq!(club.traces_of("Nora").await, i64::from(privacy == "public"));
+        club.site.join_late("Hana", &club.address, "Walt").await;
+        club.forget_after_181_days().await;
+        assert_eq!(club.traces_of("Nora").await, 0);
+        assert_eq!(club.debt(nora).await, 5_000);
+        assert_eq!(club.names().await, "Hana, Hugo, Hedy, Walt");
+    }
+}
+
+#[tokio::test]
+async fn a_members_erasure_spares_the_entry_that_shares_his_address() {
+    let (club, nora) = Club::with_absent_members().await;
+    club.change(nora, json!({ "edit": { "email": "hugo@example.org" } }))
+        .await;
+    club.forget_after_181_days().await;
+    let visit = club.site.visit("Hugo").await;
+    personal_data::erase(visit.context(), &club.address, None, None)
+        .await
+        .unwrap();
+    assert_eq!(club.account_named("Nora").await, Some(nora));
+}

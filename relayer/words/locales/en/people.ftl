@@ -1,0 +1,140 @@
+## The list of members
+
+people-heading = { $members }, of whom { $count ->
+    [one] { $count } uses
+   *[other] { $count } use
+} the site
+people-name-lost = Name lost
+people-no-email = none
+people-by-email = Gets notices by email
+people-on-paper = Gets notices on paper
+people-votes-at-meetings = Votes at meetings
+people-invite = Invite to the site
+people-print-invitation = Print an invitation
+people-check-list = People from an earlier list haven't been confirmed as members. They get no notices and no new dues until you check them.
+people-quorum = A quorum on the site counts only voting members who have signed in. Today that is { $count } of { $all }.
+people-quorum-ahead = A quorum on the site counts only the members who have signed in. These figures assume that everybody has.
+
+## Lists of people to admit
+
+field-list-kind = The people on this list are
+hint-list-kind = Members owe dues and get notices even if they never sign in. Invited people become members when they sign in.
+list-kind-members = Members already
+list-kind-invited = Only invited
+list-kind-about-members = They owe any dues and get notices, even if they never sign in.
+list-kind-about-invited = They become members only if they sign in.
+list-continues = { $count ->
+    [one] One person is on the list already, and keeps their account.
+   *[other] { $count } people are on the list already, and keep their accounts.
+}
+review-without-seat = Already a member, but hasn't signed in. An invitation keeps their account.
+review-figures = Dates and amounts are kept only for new people. Their amounts go to the treasurer as a draft once the list is approved.
+review-draft-email = Change the email address of { $name } to { $details }.
+review-draft-name = Rename { $name } to { $details }.
+review-draft-end = End the membership of { $name }. The list says { $details }.
+field-list-drafts = Changes to members who haven't signed in
+hint-list-drafts = A second member confirms the changes that you select.
+fault-draft-and-invite = Row { $row } can change an existing member or add a new one, but not both.
+request-from-member = Already a member, and would like to sign in.
+request-from-namesake = A member called { $name } hasn't signed in yet. If this is that member, invite them from People instead, so that they keep their account.
+need-send-link = A member has asked for a link to sign in
+leave-ends-invitations = { $count ->
+    [one] One of your invitations is unused, and stops
+   *[other] { $count } of your invitations are unused, and stop
+} working when you leave. Members stay on the list, and somebody else can invite them again.
+
+## One person's page
+
+entry-status-member = This member hasn't signed in, so they can't vote on the site.
+entry-status-invited = This person has been invited, and becomes a member by signing in.
+entry-status-unconfirmed = This person was on an earlier list, and hasn't been confirmed as a member.
+entry-status-former = This person is no longer a member.
+entry-erased = This person's name and email address have been erased.
+entry-reference = Bank reference: { $reference }.
+entry-paid = Has paid { $amount }.
+entry-owes = Owes { $amount }.
+entry-in-credit = Is { $amount } in credit.
+entry-capital = Has { $amount } of share capital.
+entry-open-account = See their account
+entry-download = Download their data
+entry-invite-about = An invitation needs the group's usual approval. You then send or print the link, and they keep their account and bank reference.
+entry-invite-waits = Their invitation is waiting for approval.
+entry-invite-open = Their invitation has been approved. { $name } can send or print the link.
+entry-open-invitation = Open the invitation
+submit-invite-member = Invite to the site
+entry-changes = Make a change
+entry-changes-about = A second member confirms each change, and all members can see that it was made.
+entry-edit = Edit details
+entry-about-edit = We report the change to their current email address. Without an address, their notices are printed.
+entry-confirm = Confirm as a member
+entry-about-confirm = They then owe any dues, and get notices.
+entry-end = End the membership
+entry-about-end = Their dues and notices stop. They still owe any debt.
+entry-restore = Restore the membership
+entry-about-restore = Their dues start again with the current period.
+entry-join = Join to another account
+entry-about-join = Use this if one person has two accounts. The other account gets these charges and payments, and both bank references keep working. This can't be undone.
+entry-erase = Erase personal data
+entry-about-erase = This ends the membership, and deletes their name and email address. The account keeps its number and amounts. This can't be undone.
+entry-detach = Wrong person?
+entry-about-detach = If somebody else used this invitation, propose to remove them. Once a second member has confirmed the mistake, the right person stays on the list with their account, and can be invited again.
+submit-change-entry = Ask for this change
+field-other-account = The other account
+hint-other-account = Enter its name, number or bank reference.
+fault-entry-state = This change doesn't apply to { $name } now. Check whether they are a member.
+fault-entry-signed-in = { $name } has signed in, so only they or a vote can change their membership.
+fault-entry-unchanged = The details of { $name } are the same as before.
+fault-entry-join = Choose another account for { $name }. A member's two accounts must have the same name, so edit the name first if they differ.
+fault-entry-twice = { $name } is listed twice. Ask for one change for each person.
+fault-entry-not-invitable = { $name } has signed in, has an invitation already, or isn't a member.
+
+## Changes and their log
+
+page-member-list = Changes to the list
+need-confirm-list-changes = Confirm changes to the list of members
+need-check-member-list = Check who is a member
+list-asked-by = { $name } has asked for these changes
+list-waits = Waiting for a second member.
+submit-confirm-list = Confirm
+submit-discard-list = Discard
+list-unconfirmed = Who is a member?
+field-listed-members = People who haven't signed in
+hint-listed-members = Select each person who is a member. They will get notices and owe dues, and the treasurer gets a draft of any dues that they missed. The others count as only invited.
+list-more-unconfirmed = { $count } more will appear after these.
+submit-check-members = Ask a second member to confirm
+list-lost = Accounts without a name
+list-lost-about = These names were deleted when their invitations expired. Open each account to type its name again, or to join it to the same person's other account. If nobody knows whose it is, erase it. Its amounts stay.
+list-invite = Invite members to the site
+field-members-to-invite = Members without an invitation
+hint-members-to-invite = Select those who want to sign in. The group approves them as it does any invitation.
+submit-invite-members = Invite to the site
+list-candidates = Invited people who aren't members yet
+list-log = Earlier changes
+list-log-empty = Nobody has changed the list yet.
+list-asked-edit = Change the details of { $name }.
+list-asked-confirm = Confirm as a member: { $name }.
+list-asked-dismiss = Count as only invited: { $name }.
+list-asked-end = End the membership of { $name }.
+list-asked-restore = Restore the membership of { $name }.
+list-asked-detach = The wrong person signed in as { $name }. Keep { $name } on the list when that person is removed.
+list-asked-join = Join this account to that of { $details }: { $name }.
+list-asked-erase = Permanently erase the personal data of { $name }.
+list-logged-edit = { $name }: { $details } changed
+list-logged-confirm = { $name }: confirmed as a member
+list-logged-dismiss = { $name }: counted as only invited
+list-logged-end = { $name }: membership ended
+list-logged-restore = { $name }: membership restored
+list-logged-detach = { $name }: the wrong person signed in
+list-logged-join = { $name }: two accounts joined
+list-logged-erase = { $name }: personal data erased
+correction-listed = From a list of new members
+correction-missed = Dues from before these members were confirmed
+
+## Mail to the address that an entry had before a change
+
+mail-entry-subject = Your membership of { $group }
+mail-entry-address = The email address for { $name } has been changed on the list of members. Notices will no longer come to this address.
+mail-entry-edit = The name or membership type of { $name } has been changed on the list of members.
+mail-entry-end = The membership of { $name } has ended.
+mail-entry-restore = The membership of { $name } has been restored.
+mail-entry-mistake = If you didn't expect this, contact the group's secretary.

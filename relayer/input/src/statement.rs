@@ -23,6 +23,7 @@ mod rows;
 mod selection;
 mod settled;
 mod signs;
+mod size;
 mod table;
 mod tabular;
 mod vocabulary;

@@ -85,6 +85,10 @@ export async function foundWithMoney(name, members, link) {
   await found(name, members, link);
   await founder.follows(name, /^Money$/, 'Bookkeeping');
   await founder.types({ Amount: '1000', 'What is it for?': 'Opening balance' });
+  // With yesterday's balance, today's rows of a statement are new.
+  const date = founder.page.locator('#record-income-date');
+  await date.fill(new Date(Date.parse(await date.inputValue()) - 86_400_000).toISOString().slice(0, 10));
+  await founder.page.getByLabel('This is the opening balance').check();
   await founder.follows('Record income');
   await founder.signs();
   await confirmEntry(second);

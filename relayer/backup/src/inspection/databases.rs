@@ -100,6 +100,8 @@ const fn counters(item: Item) -> &'static [(&'static str, &'static str)] {
             ("registers", "SELECT sum(version) FROM registers"),
             ("posts", "SELECT max(id) FROM posts"),
             ("payments", "SELECT count(*) FROM payments_made"),
+            // Release 0.1.2 counted these rows as payments, and a total must never fall.
+            ("payments", "SELECT count(*) FROM account_lines"),
             ("restores", "SELECT count(*) FROM restores"),
         ],
         Item::Commons => &[("events", "SELECT max(position) FROM log")],
@@ -194,7 +196,7 @@ async fn read(
             continue;
         }
         if let Some(total) = number(db, query).await? {
-            seen.counters.insert((*name).to_owned(), total);
+            *seen.counters.entry((*name).to_owned()).or_default() += total;
         }
     }
     seen.chain_id = chain_id(db, item).await?;

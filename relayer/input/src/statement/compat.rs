@@ -52,6 +52,7 @@ impl Statement {
             decimals,
             today: Date::MAX,
             is_correction: true,
+            max_rows: None,
         };
         let table = Table::of_text(text).ok_or(StatementError::Headings)?;
         let mut layout = Layout::default();

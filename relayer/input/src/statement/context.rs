@@ -16,6 +16,8 @@ pub struct Books<'a> {
     pub today: Date,
     /// Whether the layout was chosen for this very file, instead of being remembered from another.
     pub is_correction: bool,
+    /// The most transactions that the caller accepts.
+    pub max_rows: Option<usize>,
 }
 
 impl Books<'_> {

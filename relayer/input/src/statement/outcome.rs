@@ -344,6 +344,8 @@ pub enum ReadError {
     InArchive { name: String, error: Box<Self> },
     #[error("no row has a date and an amount")]
     NotAStatement,
+    #[error("it has at least {count} rows, and a statement can have {limit}")]
+    TooManyRows { count: usize, limit: usize },
     #[error("it has no transactions")]
     Empty,
     #[error("it has amounts in {found}, but the books are in another currency")]

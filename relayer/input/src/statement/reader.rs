@@ -8,7 +8,7 @@ use super::context::{Books, Stop, layout_id};
 use super::layout::Layout;
 use super::outcome::{Column, Doubt, Format, Outcome, Question, ReadError, Reading, Settled};
 use super::table::Table;
-use super::{camt, mt940, ofx, selection, zipped};
+use super::{camt, mt940, ofx, selection, size, zipped};
 use crate::clean;
 use crate::file::{DecodeError, decode};
 use crate::fold::is_listed;
@@ -84,6 +84,7 @@ impl<'a> Reader<'a> {
             decimals,
             today,
             is_correction: false,
+            max_rows: None,
         };
         Self { books }
     }
@@ -92,6 +93,13 @@ impl<'a> Reader<'a> {
     #[must_use]
     pub const fn correcting(mut self) -> Self {
         self.books.is_correction = true;
+        self
+    }
+
+    /// Refuses a file that clearly has more transactions, without reading them. The caller checks the exact number.
+    #[must_use]
+    pub const fn at_most(mut self, rows: usize) -> Self {
+        self.books.max_rows = Some(rows);
         self
     }
 
@@ -110,7 +118,10 @@ impl<'a> Reader<'a> {
         let result = match is_zip(file) {
             true if is_plain_zip(file) => self.read_archive(file, &mut progress),
             true => self.read_workbook(file, &mut progress),
-            false => self.read_text(&self.decode(file)?, &mut progress),
+            false => {
+                size::check_files([file], self.books)?;
+                self.read_text(&self.decode(file)?, &mut progress)
+            }
         };
         match result {
             Ok(reading) => Ok(Outcome::Read(Reading {
@@ -180,7 +191,12 @@ impl<'a> Reader<'a> {
     }
 
     fn read_archive(self, file: &[u8], progress: &mut Progress<'_>) -> Result<Reading, Stop> {
-        match zipped::files(file)?.as_slice() {
+        let files = zipped::files(file)?;
+        size::check_files(
+            files.iter().map(|(_, content)| content.as_slice()),
+            self.books,
+        )?;
+        match files.as_slice() {
             [(_, only)] if !is_zip(only) => {
                 self.read_text(&self.decode(only).map_err(ReadError::from)?, progress)
             }
@@ -190,6 +206,7 @@ impl<'a> Reader<'a> {
 
     /// If several sheets look like statements, the treasurer chooses one.
     fn read_workbook(self, file: &[u8], progress: &mut Progress<'_>) -> Result<Reading, Stop> {
+        size::check_workbook(file, self.books)?;
         let sheets = workbook::sheets(file).map_err(ReadError::from)?;
         let tables = sheets
             .into_iter()

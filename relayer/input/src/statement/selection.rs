@@ -5,7 +5,7 @@ use super::context::{Books, Stop};
 use super::layout::{Layout, Role};
 use super::outcome::{Doubt, Format, ReadError, Reading, Settled};
 use super::table::Table;
-use super::{columns, pending, settled, tabular};
+use super::{columns, pending, settled, size, tabular};
 
 /// Completes `layout` with what it works out, and lists the answers that it uses, even if it then has to ask.
 pub fn read(
@@ -74,6 +74,7 @@ fn read_account(
     layout: &mut Layout,
     answers: &mut Vec<Settled>,
 ) -> Result<Reading, Stop> {
+    size::check_account(table, books)?;
     let given = layout.clone();
     let by_status = tabular::read(table, format, books, layout);
     if !by_status

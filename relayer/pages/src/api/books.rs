@@ -1,9 +1,11 @@
 //! The books of a group or a joint venture.
 
 use folkmoot_protocol::site_api::Done;
+use folkmoot_services::books::balances::{self, VentureBalances};
 use folkmoot_services::books::bank_ledger::{self, BankLedgerRow};
 use folkmoot_services::books::former::{self, FormerLine};
 use folkmoot_services::books::funding::{self, FundingSummary, OwnMoney};
+use folkmoot_services::books::opening_entry::{self, OpeningEntry};
 use folkmoot_services::books::routes::{
     self, BankDetailsForm, BankDetailsSignature, BooksItemId, BooksProposal, BooksStep,
     EntryToDiscard, FileContent, MissingSignatures, NewBankDetails, OwnBankDetails, PaymentMade,
@@ -33,6 +35,9 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::LEDGER, ledger),
         operation!(bank_ledger::LIST, bank_rows),
         operation!(former::LEDGER, former_ledger),
+        operation!(balances::routes::VIEW, venture_balances),
+        operation!(balances::routes::CORRECT, correct_books),
+        operation!(balances::routes::CONFIRM_DEBT, confirm_debt),
         operation!(routes::RECORD_INCOME, record_income),
         operation!(routes::REVERSIBLE, reversible),
         operation!(routes::REVERSE, reverse),
@@ -63,6 +68,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::ARREARS, arrears),
         operation!(routes::REPORT, report),
         operation!(routes::SET_FINANCIAL_YEAR, set_financial_year),
+        operation!(routes::MARK_OPENING_ENTRY, mark_opening_entry),
         operation!(routes::PROPOSE, propose),
         operation!(routes::FUNDING, funding_summary),
         operation!(routes::OWN_MONEY, own_money),
@@ -106,6 +112,20 @@ async fn former_ledger(
     )?)
 }
 
+async fn venture_balances(req: &RequestContext, (): ()) -> Result<VentureBalances, Refusal> {
+    Ok(balances::view(req.services(), req.group()?, req.segment("id")).await?)
+}
+
+async fn correct_books(req: &RequestContext, _: Done) -> Prepared {
+    let draft = balances::correct_books(req.services(), req.group()?, &random_token()).await?;
+    prepare_entry(req, draft).await
+}
+
+async fn confirm_debt(req: &RequestContext, partner: BooksItemId) -> Result<Done, Refusal> {
+    balances::confirm_debt(req.services(), req.group()?, req.segment("id"), &partner.id).await?;
+    Ok(Done {})
+}
+
 async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {
     let draft = books::record_income(req.services(), req.group()?, income, &random_token()).await?;
     prepare_entry(req, draft).await
@@ -146,7 +166,10 @@ async fn discard(req: &RequestContext, step: EntryToDiscard) -> Prepared {
 }
 
 async fn record_debt(req: &RequestContext, step: BooksStep) -> Prepared {
-    let order = books::record_debt(req.services(), req.group()?, &step.id).await?;
+    let order = match step.dry_run {
+        true => books::preview_debt(req.services(), req.group()?, &step.id).await?,
+        false => books::record_debt(req.services(), req.group()?, &step.id).await?,
+    };
     prepare(req, order, mode(step.dry_run)).await
 }
 
@@ -284,6 +307,14 @@ async fn arrears(req: &RequestContext, query: PageQuery) -> Result<Paged<DuesAcc
 
 async fn report(req: &RequestContext, query: ReportQuery) -> Result<YearReport, Refusal> {
     Ok(books::year_report(req.services(), req.group()?, &query).await?)
+}
+
+async fn mark_opening_entry(
+    req: &RequestContext,
+    chosen: OpeningEntry,
+) -> Result<YearReport, Refusal> {
+    opening_entry::mark(req.services(), req.group()?, &chosen).await?;
+    report(req, ReportQuery::default()).await
 }
 
 async fn set_financial_year(

@@ -3,7 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_services::books::bank_ledger::{self, BankLedgerRow};
-use folkmoot_services::books::{self, LEDGER_COLUMNS, LedgerRow};
+use folkmoot_services::books::{self, Category, LEDGER_COLUMNS, LedgerRow};
 
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, Text};
@@ -24,17 +24,41 @@ const BANK_COLUMNS: [&str; 9] = [
 pub(super) async fn ledger(req: &RequestContext, group: &Group) -> Reply {
     let rows = books::ledger(req.services(), group).await?;
     let mut page = Page::named(req, "books");
-    page.export("books", LEDGER_COLUMNS, rows, |row| cells(req, group, row));
+    let rows = rows.into_iter().flat_map(LedgerRow::split);
+    page.export("books", LEDGER_COLUMNS, rows, |(row, category)| {
+        with_category(cells(req, group, row), category)
+    });
     page.finish()
 }
 
 pub(super) async fn bank_account(req: &RequestContext, group: &Group) -> Reply {
     let rows = bank_ledger::rows(req.services(), group).await?;
     let mut page = Page::named(req, "books");
-    page.export("bank", BANK_COLUMNS, rows, |row| {
-        bank_cells(req, group, row)
+    let rows = rows.into_iter().flat_map(split);
+    page.export("bank", BANK_COLUMNS, rows, |(row, category)| {
+        with_category(bank_cells(req, group, row), Some(category))
     });
     page.finish()
+}
+
+fn split(mut whole: BankLedgerRow) -> impl Iterator<Item = (BankLedgerRow, Category)> {
+    std::mem::take(&mut whole.parts)
+        .into_iter()
+        .map(move |part| {
+            let mut row = whole.clone();
+            row.money.amount = part.amount.into();
+            row.party = part.member.unwrap_or(row.party);
+            (row, part.category)
+        })
+}
+
+/// The category comes last, so that every released column keeps its place.
+fn with_category<const N: usize>(mut cells: [Text; N], category: Option<Category>) -> [Text; N] {
+    if let Some(last) = cells.last_mut() {
+        *last =
+            std::mem::take(last).exported(Text::CATEGORY, category.map_or("", Category::as_str));
+    }
+    cells
 }
 
 fn in_and_out(req: &RequestContext, coin: &Coin, is_incoming: bool) -> [Text; 2] {

@@ -1,6 +1,7 @@
 //! A year's income and spending, on one page that can be printed for the annual meeting.
 
 use askama::Template;
+use folkmoot_services::books::opening_entry::{self, OpeningEntry};
 use folkmoot_services::books::{self, FinancialYear, ReportQuery, ReportRow, YearReport};
 use folkmoot_words::say;
 
@@ -29,6 +30,9 @@ struct Screen<'a> {
     /// The heading, the rows and the total of the income and of the spending.
     tables: [Breakdown; 2],
     bank: Option<Bank>,
+    position: Option<Position>,
+    /// The treasurer's choice of the opening entry.
+    opening: Option<Form<'a>>,
 }
 
 /// The steps from the closing balance to the bank's balance.
@@ -37,6 +41,12 @@ struct Bank {
     summary: String,
     /// The summary's CSS class.
     tone: &'static str,
+}
+
+/// What the group has, is owed and owes.
+struct Position {
+    heading: String,
+    tables: Vec<Breakdown>,
 }
 
 struct Month {
@@ -119,6 +129,95 @@ fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
     })
 }
 
+fn breakdown(
+    req: &RequestContext,
+    report: &YearReport,
+    key: &str,
+    rows: &[ReportRow],
+) -> Breakdown {
+    let price = |amount: i64| req.price(amount, &report.currency);
+    Breakdown {
+        heading: req.t(key),
+        rows: rows
+            .iter()
+            .map(|row| (row.label.clone(), price(row.amount)))
+            .collect(),
+        total: price(
+            rows.iter()
+                .map(|row| row.amount)
+                .fold(0, i64::saturating_add),
+        ),
+    }
+}
+
+fn position(req: &RequestContext, report: &YearReport) -> Option<Position> {
+    let position = report.position.as_ref()?;
+    let reserves = position.net.saturating_sub(position.share_capital);
+    let rest = if reserves < 0 {
+        "position-shortfall"
+    } else {
+        "position-reserves"
+    };
+    let net: Vec<_> = [
+        ("position-capital", position.share_capital),
+        (rest, reserves),
+    ]
+    .into_iter()
+    .filter(|(_, amount)| *amount != 0)
+    .map(|(key, amount)| ReportRow {
+        label: req.t(key),
+        amount,
+    })
+    .collect();
+    let tables = [
+        ("position-has", &position.has),
+        ("position-is-owed", &position.is_owed),
+        ("position-owes", &position.owes),
+        ("position-net", &net),
+    ];
+    Some(Position {
+        heading: say!(
+            req.words,
+            "position-heading",
+            day = req.full_day(&position.day)
+        ),
+        tables: tables
+            .map(|(key, rows)| breakdown(req, report, key, rows))
+            .into(),
+    })
+}
+
+/// Returns `None` unless the visitor keeps the books, and they have income to choose from.
+async fn choose_opening<'a>(page: &mut Page<'a>) -> Result<Option<Form<'a>>, Refusal> {
+    const NONE: &str = "none";
+    let req = page.req;
+    let group = req.group()?;
+    if books::require_statement(req.services(), group).is_err() {
+        return Ok(None);
+    }
+    let candidates = opening_entry::candidates(req.services(), group).await?;
+    if candidates.is_empty() {
+        return Ok(None);
+    }
+    let mut form = Form::new(req, "mark-opening");
+    let current = candidates.iter().find(|candidate| candidate.is_opening);
+    form.preset(
+        "opening-entry",
+        current.map_or(NONE, |candidate| &candidate.id),
+    );
+    let mut options = vec![(None, NONE.to_owned(), req.t("opening-entry-none"))];
+    for candidate in candidates {
+        options.push((Some(candidate.id.clone()), candidate.id, candidate.heading));
+    }
+    let chosen = form.choice("opening-entry", options);
+    page.check(&form);
+    if let Some(id) = form.submitted(chosen) {
+        let marked = opening_entry::mark(req.services(), group, &OpeningEntry { id }).await;
+        page.redirect_after(marked.map(|()| req.uri.path()));
+    }
+    Ok(Some(form))
+}
+
 fn notes(req: &RequestContext, report: &YearReport) -> Vec<String> {
     let capital = report.share_capital.unwrap_or_default();
     let own_money = match req.group().is_ok_and(|group| group.joint_books().is_some()) {
@@ -174,15 +273,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let report = books::year_report(cx, group, &query).await?;
     let mut page = Page::named(req, "report");
     page.check(&filter);
+    let opening = Box::pin(choose_opening(&mut page)).await?;
+    if let Some(warning) = &report.unreadable {
+        page.warning(warning.clone());
+    }
     let price = |amount: i64| req.price(amount, &report.currency);
-    let table = |key: &str, rows: &[ReportRow], total: i64| Breakdown {
-        heading: req.t(key),
-        rows: rows
-            .iter()
-            .map(|row| (row.label.clone(), price(row.amount)))
-            .collect(),
-        total: price(total),
-    };
+
     let totals = [
         ("opening-balance", report.opening_balance),
         ("income", report.income),
@@ -211,13 +307,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         bank: bank(req, &report),
         highest: price(highest),
         months: months(req, &report, highest.max(1)),
+        position: position(req, &report),
+        opening,
         tables: [
-            table("income", &report.income_by_source, report.income),
-            table(
-                "report-spending",
-                &report.spending_by_payee,
-                report.spending,
-            ),
+            breakdown(req, &report, "income", &report.income_by_source),
+            breakdown(req, &report, "report-spending", &report.spending_by_payee),
         ],
     });
     page.finish()

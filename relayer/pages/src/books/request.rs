@@ -63,7 +63,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let request = read(&mut form, &own, &denom, kind);
     add_meeting_field(&mut form, group).await;
     if let Some(request) = form.submitted(request) {
-        threads::note_proposal(req, group, &request.description).await?;
+        threads::note_proposal(req, group, &request.description, None).await?;
         page.attempt(submit(req, group, &denom, request).await);
     }
     if books::allowances(req.services(), group).is_empty() {

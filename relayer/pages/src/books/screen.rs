@@ -26,6 +26,7 @@ struct Screen<'a> {
     /// A sentence for each joint group whose money is in this account.
     held: Vec<String>,
     bank: Option<Bank>,
+    unreadable: Option<String>,
     /// `None` unless the visitor keeps the books.
     forms: Option<Forms<'a>>,
 }
@@ -59,6 +60,7 @@ struct Forms<'a> {
     charge: Form<'a>,
     reverse: Option<Form<'a>>,
     reverse_pager: Pager,
+    figures_checked: Form<'a>,
 }
 
 impl<'a> Forms<'a> {
@@ -83,6 +85,7 @@ impl<'a> Forms<'a> {
             charge,
             reverse,
             reverse_pager,
+            figures_checked: Form::new(req, forms::FIGURES_CHECKED),
         }
     }
 }
@@ -121,6 +124,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         forms: status
             .may_record
             .then(|| Forms::new(&mut page, group, file_error)),
+        unreadable: status.unreadable.clone(),
         bank: status.bank.map(|report| Bank::new(&page, report)),
     };
     page.screen(&screen);

@@ -51,6 +51,7 @@ struct Screen<'a> {
     payments: Rows,
     left_out: Rows,
     matched: Rows,
+    in_opening: Rows,
     absent: (Vec<String>, Pager),
     unseen: (Vec<String>, Pager),
     import: Form<'a>,
@@ -75,8 +76,10 @@ struct Row {
     can_change: bool,
     /// The value and the label of the button that credits it to the member whom it names.
     suggestion: Option<(String, String)>,
-    /// False for a row that seems to be a joint group's.
+    /// False for a row that seems to be a joint group's, or a transfer between groups.
     is_own: bool,
+    /// The key of the question about its entries.
+    question: &'static str,
 }
 
 fn description(req: &RequestContext, text: &str) -> String {
@@ -84,6 +87,48 @@ fn description(req: &RequestContext, text: &str) -> String {
         true => req.t("statement-no-description"),
         false => req.words.foreign(text),
     }
+}
+
+const fn is_own(row: &StatementRow) -> bool {
+    row.venture.is_none() && row.obligation.is_none()
+}
+
+fn question(row: &StatementRow) -> &'static str {
+    match row.entries.as_slice() {
+        _ if row.is_in_opening => "statement-is-in-opening",
+        [batch] if batch.amount != row.amount => "statement-is-in-batch",
+        _ => "statement-is-it",
+    }
+}
+
+fn details(req: &RequestContext, directory: &Directory<'_>, row: &StatementRow) -> String {
+    let payer = row
+        .payer
+        .filter(|_| row.is_credited)
+        .map(|seat| directory.name(seat));
+    let key = if row.amount > 0 {
+        "statement-dues-from"
+    } else {
+        "statement-returned-to"
+    };
+    let payer = payer.map(|name| say!(req.words, key, name = name));
+    let venture = row.venture.as_ref().map(|venture| {
+        say!(
+            req.words,
+            "statement-names-venture",
+            group = req.words.quoted(&venture.name)
+        )
+    });
+    let details = [req.full_day(&row.date)]
+        .into_iter()
+        .chain(payer)
+        .chain(venture)
+        .chain(
+            row.obligation
+                .as_ref()
+                .map(|_| req.t("statement-quotes-reference")),
+        );
+    Vec::from_iter(details).join(" · ")
 }
 
 impl Rows {
@@ -100,33 +145,12 @@ impl Rows {
         let (shown, pager) = page.paginate(id, all);
         let directory = Directory::new(req.services(), group);
         let shown = shown.into_iter().map(|row| {
-            let payer = row
-                .payer
-                .filter(|_| row.is_credited)
-                .map(|seat| directory.name(seat));
-            let key = if row.amount > 0 {
-                "statement-dues-from"
-            } else {
-                "statement-returned-to"
-            };
-            let payer = payer.map(|name| say!(req.words, key, name = name));
-            let venture = row.venture.as_ref().map(|venture| {
-                say!(
-                    req.words,
-                    "statement-names-venture",
-                    group = req.words.quoted(&venture.name)
-                )
-            });
-            let details = [req.full_day(&row.date)]
-                .into_iter()
-                .chain(payer)
-                .chain(venture);
             let sign = if row.amount > 0 { '+' } else { '−' };
             Row {
                 id: row.id.clone(),
                 heading: row.heading.clone(),
                 description: description(req, &row.description),
-                details: Vec::from_iter(details).join(" · "),
+                details: details(req, &directory, row),
                 amount: format!(
                     "{sign}{}",
                     req.price(row.amount.saturating_abs(), &view.currency)
@@ -144,7 +168,8 @@ impl Rows {
                     );
                     (format!("{} {seat}", row.id), label)
                 }),
-                is_own: row.venture.is_none(),
+                is_own: is_own(row),
+                question: question(row),
                 can_change: row.state != RowState::OpeningBalance,
             }
         });
@@ -249,22 +274,19 @@ fn rows_where_ticked(req: &RequestContext, is_ticked: bool) -> Vec<String> {
     rows.map(str::to_owned).collect()
 }
 
-/// Returns the new income without the unticked rows that name a joint group. Returns `None` if the account holds none.
+/// Returns the new income without the unticked rows that seem to be another group's.
 async fn own_income(
     req: &RequestContext,
     group: &Group,
-) -> Result<Option<Vec<String>>, folkmoot_services::Error> {
-    if books::held_ventures(req.services(), group).is_empty() {
-        return Ok(None);
-    }
+) -> Result<Vec<String>, folkmoot_services::Error> {
     let ticked = rows_where_ticked(req, true);
     let mut rows = books::statement_view(req.services(), group).await?.rows;
     rows.retain(|row| {
         row.amount > 0
             && matches!(row.state, RowState::New | RowState::OpeningBalance)
-            && (row.venture.is_none() || ticked.contains(&row.id))
+            && (is_own(row) || ticked.contains(&row.id))
     });
-    Ok(Some(rows.into_iter().map(|row| row.id).collect()))
+    Ok(rows.into_iter().map(|row| row.id).collect())
 }
 
 fn correction(req: &RequestContext) -> Correction {
@@ -290,7 +312,7 @@ async fn handle(req: &RequestContext, group: &Group) -> Outcome {
         forms::IMPORT_STATEMENT => return actions::import_statement(req, group).await,
         forms::RECORD_MISSING => {
             selection.except = rows_where_ticked(req, false);
-            selection.rows = own_income(req, group).await?;
+            selection.rows = Some(own_income(req, group).await?);
             return actions::record_rows(req, group, &selection).await;
         }
         "record-charges" => {
@@ -371,7 +393,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             is_new(row) && row.amount < 0
         }),
         left_out: rows("left-out", RowState::LeftOut),
-        matched: rows("matched", RowState::Matched),
+        matched: Rows::new(&page, "matched", group, &view, |row| {
+            row.state == RowState::Matched && !row.is_in_opening
+        }),
+        in_opening: Rows::new(&page, "in-opening", group, &view, |row| {
+            row.state == RowState::Matched && row.is_in_opening
+        }),
         absent: page.paginate("absent", comparison.absent),
         unseen: page.paginate("unseen", comparison.unseen),
         import,

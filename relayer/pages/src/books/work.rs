@@ -30,6 +30,7 @@ pub(crate) struct Work<'a> {
     requests: Vec<Card<'a>>,
     debts: Vec<Card<'a>>,
     differences: Vec<Card<'a>>,
+    balances: Vec<Card<'a>>,
 }
 
 #[derive(Default, Template)]
@@ -78,12 +79,10 @@ impl<'a> Work<'a> {
                 .collect(),
             requests: Vec::new(),
             debts: Vec::new(),
-            differences: status
-                .differences
-                .iter()
-                .map(|view| difference_card(req, group, view))
-                .collect(),
+            differences: difference_cards(req, group, status, false),
+            balances: difference_cards(req, group, status, true),
         };
+
         for entry in &status.to_confirm {
             let mut card = entry_card(req, entry);
             card.transfers = entry
@@ -248,6 +247,9 @@ fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a
         (true, true) if !debt.progress.is_empty() => ("submit-mark-paid", None),
         (true, true) => ("submit-mark-paid", Some("books-transfer-to")),
         (true, false) => ("submit-pay-share", Some("books-same-account")),
+        (false, true) if debt.is_written_off => {
+            ("adjustment-close-debt", Some("adjustment-close-debt-about"))
+        }
         (false, true) => ("submit-record-received", None),
         (false, false) => ("books-record-own", Some("books-same-account")),
     };
@@ -314,4 +316,19 @@ fn request_card<'a>(req: &RequestContext, request: &RequestToPayIn) -> Card<'a> 
         buttons: Buttons::new(links.into_iter().flatten()),
         ..Card::default()
     }
+}
+
+fn difference_cards<'a>(
+    req: &'a RequestContext,
+    group: &Group,
+    status: &Status,
+    are_balances: bool,
+) -> Vec<Card<'a>> {
+    let views = status
+        .differences
+        .iter()
+        .filter(|view| view.is_balance == are_balances);
+    views
+        .map(|view| difference_card(req, group, view))
+        .collect()
 }

@@ -159,8 +159,49 @@ fn with_voters(words: &Words, group: &Group, proposal: &Proposal) -> Option<Stri
     Some(say!(words, format!("titled-{kind}"), names = names))
 }
 
+/// The titles that released forms have stored, by kind. They stay recognised if a catalog is reworded.
+const RELEASED_TITLES: [(&str, &[&str]); 8] = [
+    (
+        "change",
+        &[
+            "Change a member's details",
+            "Cambiar los datos de un miembro",
+        ],
+    ),
+    ("remove", &["Remove a member", "Dar de baja a un miembro"]),
+    ("appoint", &["Appoint to a role", "Nombrar para un cargo"]),
+    (
+        "apprentice",
+        &[
+            "Appoint an apprentice",
+            "Appoint a trainee",
+            "Nombrar a un aprendiz",
+        ],
+    ),
+    (
+        "representative",
+        &["Appoint a representative", "Nombrar a un representante"],
+    ),
+    ("release", &["Remove from a role", "Cesar en un cargo"]),
+    (
+        "suspend",
+        &["Suspend voting rights", "Suspender el derecho de voto"],
+    ),
+    (
+        "restore-vote",
+        &["Give voting rights", "Dar el derecho de voto"],
+    ),
+];
+
 /// Whether a proposal has the title that this kind of form writes, in any language.
 fn is_written_by(kind: &str, proposal: &Proposal) -> bool {
+    let title = proposal.view.title.as_str();
+    if RELEASED_TITLES
+        .iter()
+        .any(|(form, titles)| *form == kind && titles.contains(&title))
+    {
+        return true;
+    }
     Language::ALL.into_iter().any(|language| {
         let words = Words {
             language,

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_services::deletion::delete_post;
 use folkmoot_services::discussion::comments::readers_of;
@@ -9,6 +10,7 @@ use folkmoot_services::discussion::threads::routes::NewThread;
 use folkmoot_services::discussion::threads::{self, Activity, MAX_TEXT, Thread};
 use folkmoot_services::discussion::{is_own, topics};
 use folkmoot_services::member_names::is_member_name;
+use folkmoot_services::proposal_content;
 use folkmoot_services::subscriptions::reach;
 use folkmoot_words::say;
 
@@ -278,10 +280,12 @@ pub(crate) async fn note_proposal(
     req: &RequestContext,
     group: &Group,
     title: &str,
+    spec: Option<&ProposalSpec>,
 ) -> Result<(), Refusal> {
     if let Ok(id) = req.query_param(PARAMETER).parse() {
         let is_draft = req.form_value("button") == "draft";
-        threads::note_proposal(req.services(), group, id, title, is_draft).await?;
+        let hash = spec.and_then(proposal_content::of_spec);
+        threads::note_proposal(req.services(), group, id, title, hash, is_draft).await?;
     }
     Ok(())
 }

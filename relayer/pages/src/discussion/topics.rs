@@ -7,6 +7,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::topics::{self, Draft, Submitter};
 use folkmoot_services::discussion::{Kind, Post};
 use folkmoot_services::membership::has_partners;
+use folkmoot_services::proposal_content;
 use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
@@ -137,7 +138,7 @@ pub(crate) async fn latest(
         let newest = Vec::from_iter(all.iter().take(limit));
         let names = Names::of(req, group, &newest).await?;
         for topic in newest {
-            if topic.kind == Kind::Draft && has_been_proposed(group, topic) {
+            if topic.kind == Kind::Draft && has_been_proposed(req, group, topic).await? {
                 continue;
             }
             let mut card = card(req, group, &names, topic);
@@ -148,12 +149,26 @@ pub(crate) async fn latest(
     Ok(cards)
 }
 
-/// Nothing links a draft to its proposal, so this looks for a later proposal with the same title.
-fn has_been_proposed(group: &Group, draft: &Post) -> bool {
-    let newest_first = group.proposals().rev();
-    newest_first
-        .take_while(|proposal| proposal.view.opened_at >= draft.at)
-        .any(|proposal| proposal.view.title == draft.text)
+/// Nothing links a draft to its proposal, so this looks for a later proposal with the same content.
+async fn has_been_proposed(
+    req: &RequestContext,
+    group: &Group,
+    draft: &Post,
+) -> Result<bool, Refusal> {
+    let exists = |hash: Option<&cosmwasm_std::HexBinary>| {
+        let newest_first = group.proposals().rev();
+        newest_first
+            .take_while(|proposal| proposal.view.opened_at >= draft.at)
+            .any(|proposal| proposal_content::was_prepared(proposal, &draft.text, hash))
+    };
+    // A listed draft has only its title, so its content is read once that title has been proposed.
+    if !exists(None) {
+        return Ok(false);
+    }
+    let whole = topics::read(req.services(), group, draft.id).await?;
+    let hash =
+        Draft::<Submission>::of(&whole).and_then(|shared| proposal_content::of_spec(&shared.spec));
+    Ok(exists(hash.as_ref()))
 }
 
 fn title(req: &RequestContext, topic: &Post) -> String {

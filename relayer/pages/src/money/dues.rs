@@ -4,6 +4,7 @@ use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_services::books::accounts;
+use folkmoot_services::books::unreadable;
 use folkmoot_services::dues_cache::DuesReport;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
@@ -71,6 +72,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }
         None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
         None => {}
+    }
+    if may_read && let Some(warning) = unreadable::warning(req.services(), group.address()).await? {
+        page.warning(warning);
     }
     page.screen(&Screen {
         req,

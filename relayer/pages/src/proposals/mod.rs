@@ -21,6 +21,7 @@ use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::groups::wording;
+use folkmoot_services::proposal_content;
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
@@ -92,7 +93,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::new(req, title.clone());
     page.shows_section = false;
     let unpaid = Unpaid::check(req, group, proposal).await?;
-    let results = Results::of(req, group, proposal, unpaid);
+    let joint_unpaid = Unpaid::check_joint(req, group, proposal).await?;
+    let results = Results::of(req, group, proposal, unpaid, joint_unpaid);
     let results = page.live_region(polling(req, group, proposal), &results);
     if !req.query_param("shown").is_empty() {
         page.screen(&results);
@@ -113,6 +115,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
+    crate::books::decisions::warn_of_dues(&mut page, group, proposal).await?;
     let mut effects = Effects::of(req, group, proposal);
     if !vote.as_ref().is_some_and(VotePanel::awaits_vote) {
         effects.fold_addresses();
@@ -128,7 +131,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         chips: chips(req, group, proposal, vote.as_ref(), unpaid),
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
-        outcomes: results::banners(req, group, proposal, unpaid),
+        outcomes: results::banners(req, group, proposal, unpaid, joint_unpaid),
         effects,
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
@@ -219,7 +222,9 @@ fn byline(req: &RequestContext, group: &Group, Proposal { view, .. }: &Proposal)
 }
 
 fn permission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Permission> {
-    let (above, spec) = proposal
+    let (above, spec) = group
+        .on_chain()
+        .proposal(proposal.view.proposal)?
         .content
         .actions
         .iter()
@@ -228,13 +233,14 @@ fn permission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Optio
             _ => None,
         })?;
     let joint_decision = || {
-        let above = req.model.group(above)?;
+        let above = req.model.group(above)?.on_chain();
         let seat = above.state.seats.last_of(group.address())?.seat;
         let mut later = above
             .changed_since(proposal.view.opened_at)
             .filter(|one| one.view.opened_at >= proposal.view.opened_at);
-        let joint = later
-            .find(|one| one.view.origin == Origin::Own { seat } && one.view.title == spec.title)?;
+        let joint = later.find(|one| {
+            one.view.origin == Origin::Own { seat } && proposal_content::opened_from(one, spec)
+        })?;
         let href = paths::proposal(above.address(), joint.view.proposal);
         Some(req.nav_link("go-to-joint-decision", href))
     };

@@ -6,6 +6,7 @@ use folkmoot_api::msg::{ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::outages::{NOTICEABLE, has_interrupted_review};
 use folkmoot_rules::{Seconds, Status};
+use folkmoot_services::proposal_content;
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
@@ -123,7 +124,7 @@ fn repetition<'a>(group: &'a Group, old: &Proposal) -> Option<&'a Proposal> {
     later.find(|new| {
         new.view.status != Status::Withdrawn
             && new.view.title == old.view.title
-            && new.content.actions == old.content.actions
+            && proposal_content::as_shown(new) == proposal_content::as_shown(old)
     })
 }
 

@@ -4,6 +4,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::proposal_content;
 
 use crate::paths;
 use crate::request::RequestContext;
@@ -62,6 +63,6 @@ fn is_from_decision(home: &Group, joint: &Group, proposal: &Proposal) -> bool {
         .flat_map(|decision| &decision.content.actions)
         .any(|action| {
             matches!(action, Action::ProposeUpstream { group, proposal }
-            if group == joint.address() && proposal.title == opened.view.title)
+            if group == joint.address() && proposal_content::opened_from(opened, proposal))
         })
 }

@@ -31,7 +31,7 @@ impl Crossing {
         };
         let (group, proposal) = order.act.upstream_proposal()?;
         let sent = model.proxy(group)?.requests.iter().rfind(|sent| {
-            matches!(&sent.message, ExecuteMsg::Propose { proposal: other } if other.title == proposal.title)
+            matches!(&sent.message, ExecuteMsg::Propose { proposal: other } if other == proposal)
         });
         let words = &req.words;
         let joint = model.group(group)?;

@@ -42,6 +42,9 @@ impl Database {
         let opened = folkmoot_database::Database::open(source, &schema()).await;
         let db = opened.map_err(failed)?;
         Box::pin(folkmoot_services::file_store::migrate(&db)).await;
+        if let Err(error) = Box::pin(folkmoot_services::books::accounts::unpack_lines(&db)).await {
+            tracing::warn!(%error, "members' accounts will be converted at the next start");
+        }
         Ok(Self(db))
     }
 }

@@ -48,6 +48,9 @@ impl Page<'_> {
 }
 
 impl Text {
+    /// An exported value that describes the whole row, so that its column isn't named after a cell.
+    pub(crate) const CATEGORY: &'static str = "category";
+
     /// Shows a plainer label, without a note. Exports keep the full text.
     pub(crate) fn shown_as(self, label: String) -> Self {
         Self::link(label, self.href.clone()).valued(exported(self))
@@ -82,9 +85,10 @@ fn csv<const N: usize>(columns: [&str; N], rows: Vec<[Text; N]>) -> String {
         }
     }
     extra.sort_by_key(|(column, _)| *column);
-    let names = extra
-        .iter()
-        .map(|(column, suffix)| format!("{}_{suffix}", columns[*column]));
+    let names = extra.iter().map(|(column, suffix)| match *suffix {
+        Text::CATEGORY => Text::CATEGORY.to_owned(),
+        _ => format!("{}_{suffix}", columns[*column]),
+    });
     let names = columns
         .map(str::to_owned)
         .into_iter()

@@ -299,3 +299,51 @@ async fn the_transfer_with_the_reference_wins_and_a_fee_is_recorded_as_a_charge(
         .shows(200, "€4.50 left the bank account without a vote")
         .shows(200, "Account fee");
 }
+
+#[tokio::test]
+async fn the_treasurer_ticks_the_opening_balance_and_can_change_her_choice() {
+    let mut books = Books::new().await;
+    let [page, report] = ["books", "report?year=2025"].map(|page| books.coop.at(page));
+    let fields = [
+        ("amount", "5000"),
+        ("income-for", "Balance brought forward"),
+        ("date", "2025-12-15"),
+        ("first-entry-opening", "on"),
+    ];
+    let mut eve = books.coop.eve.copy_for(&books.coop.club.relay);
+    eve.open(&page)
+        .await
+        .shows(200, "This is the opening balance");
+    books
+        .coop
+        .act(&mut eve, "books", "record-income", &fields)
+        .await;
+    books.confirm().await;
+    eve.open(&page).await.lacks("This is the opening balance");
+    upload(
+        &mut eve,
+        &IMPORT,
+        "Date,Description,Amount\n2025-12-09,Rent,-5.00\n2025-12-15,Stall,7.00",
+    )
+    .await
+    .shows(200, "Included in the opening balance (1)")
+    .shows(200, "The books began on this day")
+    .lacks("form-record");
+
+    let export = format!("{page}?table=books&format=csv");
+    eve.open(&export)
+        .await
+        .shows(200, "category")
+        .shows(200, "500000,\"opening\"");
+    eve.open(&report)
+        .await
+        .shows(200, "Position on 31 December 2025");
+    eve.send("mark-opening", &[("opening-entry", "none")]).await;
+    eve.open(&export).await.shows(200, "500000,\"income\"");
+    let id = books.get("Eve", "books/reversible").await["items"][0]["id"].take();
+    books
+        .post("Eve", "books/opening-entry", json!({ "id": id }))
+        .await;
+    let year = books.get("Ada", "books/report?year=2025").await;
+    assert_eq!([&year["opening_balance"], &year["income"]], [500_000, 0]);
+}

@@ -249,4 +249,8 @@ async fn a_representative_withdraws_her_proposal_but_not_her_groups() {
         .await
         .shows(200, "propose/withdraw-upstream")
         .lacks(WITHDRAW);
+    let mirror = site.newest(&site.hikers).await;
+    let number: u64 = mirror.rsplit('/').next().unwrap().parse().unwrap();
+    let decision = at(&site.hikers, &format!("proposals/{}", number - 1));
+    hikers[0].open(&decision).await.shows(200, "Go to step 2");
 }

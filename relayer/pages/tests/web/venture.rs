@@ -260,7 +260,7 @@ impl Venture {
         let income = [
             ("amount", "1000"),
             ("income-for", "Opening balance"),
-            ("date", "2026-01-01"),
+            ("date", "2025-12-31"),
         ];
         self.act(&mut members[0], &books, "record-income", &income)
             .await;

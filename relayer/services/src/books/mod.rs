@@ -5,8 +5,9 @@
 //! the journal's list of movements.
 
 pub mod accounts;
+pub mod balances;
 pub mod bank_account;
-mod common;
+pub(crate) mod common;
 pub mod funding;
 pub(crate) mod joint;
 pub(crate) mod ledger;
@@ -23,12 +24,14 @@ pub use accounts::{
     own_dues, set_dues,
 };
 pub use common::access::{denom, require_recorder, require_running, require_statement};
+pub use common::category::{Category, LedgerPart, ReportRow};
 pub(crate) use common::decisions::titled;
 pub use common::decisions::{decision, partners_denom, propose};
 pub(crate) use common::input::check_line;
 pub use common::input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
 pub(crate) use common::store::Setting;
 pub use common::types::*;
+pub use common::unreadable;
 pub use joint::former;
 pub use joint::handover_steps::accept_handover;
 pub use joint::parts::joint_summary;
@@ -44,12 +47,13 @@ pub use ledger::income::{
 pub use ledger::lines::{Line, itemise, latest_lines};
 pub(crate) use ledger::movements::{ENTRY, movements_for, names_partner};
 pub use ledger::opening;
+pub use ledger::opening_entry;
 pub use ledger::records::Payment;
 pub(crate) use ledger::records::names_payer;
+pub use obligations::adjustment::describe_adjustment;
 pub use obligations::differences::{enter_difference, propose_paying_claim, propose_write_off};
 pub(crate) use obligations::list::has_to_transfer;
 pub(crate) use obligations::side::written_off;
-pub(crate) use obligations::transfer_cache::transfers_of;
 pub use obligations::transfer_steps::update_transfers;
 pub use obligations::types::*;
 pub use obligations::views::{obligation_path, obligation_view, obligations_page};
@@ -57,7 +61,7 @@ pub use payments::bank_details;
 pub use payments::cancelling::{
     cancel_own, cancellation_notices, is_payment_cancelled, propose_cancellation, return_payment,
 };
-pub use payments::debts::{record_debt, unconfirmed_payments};
+pub use payments::debts::{preview_debt, record_debt, unconfirmed_payments};
 pub(crate) use payments::payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::paying::{is_unpaid, mark_paid, receipt, require_payer};
 pub use payments::request::{
@@ -67,15 +71,16 @@ pub use payments::request::{
 pub use reports::bank_ledger;
 pub use reports::bank_position::{BankPosition, StatementCheck};
 pub use reports::ledger::{ledger, ledger_page};
+pub use reports::position::Position;
 pub use reports::year::{
-    FinancialYear, ReportMonth, ReportQuery, ReportRow, YearReport, current_year_start,
-    may_set_year, set_financial_year, year_report,
+    FinancialYear, ReportMonth, ReportQuery, YearReport, current_year_start, may_set_year,
+    set_financial_year, year_report,
 };
 pub use statements::import::{UNREADABLE_STATEMENT, correct_reading, import_statement};
 pub use statements::review::{held_ventures, record_rows, statement_view, update_row};
 pub use statements::types::*;
 pub use views::announcements::announcements;
-pub use views::previews::consequences;
+pub use views::previews::{consequences, unpaid_dues};
 pub use views::status::{Status, held_balances, released_status, status};
 pub use views::tasks::tasks;
 pub(crate) use views::updates::new_debts;

@@ -12,6 +12,7 @@ use super::common::types::{
     Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome,
 };
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
+use super::ledger::opening_entry::OpeningEntry;
 use super::obligations::types::{ObligationSide, ObligationView, TransferUpdate};
 use super::reports::year::{FinancialYear, ReportQuery, YearReport};
 use super::statements::types::{Correction, RowSelection, RowUpdate, StatementView};
@@ -211,6 +212,12 @@ pub const SET_FINANCIAL_YEAR: Route<FinancialYear, YearReport> = Route::post(
     "/api/v1/groups/{group}/books/financial-year",
     "setFinancialYear",
     "Set the month in which the year's report begins",
+);
+
+pub const MARK_OPENING_ENTRY: Route<OpeningEntry, YearReport> = Route::post(
+    "/api/v1/groups/{group}/books/opening-entry",
+    "markOpeningEntry",
+    "Choose the entry with which the books began",
 );
 
 pub const PROPOSE: Route<BooksProposal, PreparedAct> = Route::post(

@@ -1,5 +1,7 @@
 //! How the rows of overlapping bank statements are matched with the books. Amounts are in cents.
 
+mod opening;
+
 use folkmoot_services::Error;
 use folkmoot_services::books::{self, Order};
 use folkmoot_services::secret::random_token;
@@ -239,4 +241,60 @@ async fn income_that_the_bank_never_shows_is_listed_across_the_turn_of_a_month()
     let bank = json!(books.site.books(TREASURER, &books.club).await.bank);
     assert_eq!(bank["absent"], json!(["$77 · Takings · 30 June 2025"]));
     assert_eq!(bank["agrees"], false);
+}
+
+#[tokio::test]
+async fn a_batch_and_its_details_count_once_in_either_order() {
+    let details: &[&str] = &[
+        "2025-01-14,Ivy Oak tickets,12.00",
+        "2025-01-14,Kit Elm tickets,24.00",
+    ];
+    let batch: &[&str] = &["2025-01-14,Collected payments,36.00"];
+    for (first, second) in [(details, batch), (batch, details)] {
+        let books = Books::new().await;
+
+        books.import_rows(first).await;
+        books.record_new_rows().await.unwrap();
+        let asked = books.import_rows(second).await;
+        assert_states(&asked, &vec!["question"; second.len()]);
+        assert_eq!(
+            books.record_new_rows().await.unwrap_err().code,
+            "no-rows-chosen"
+        );
+        let answered = books.change(&asked["rows"][0], "same").await;
+        assert_states(&answered, &vec!["matched"; second.len()]);
+        assert_eq!(answered["comparison"]["expected_balance"], 3_600);
+    }
+}
+
+#[tokio::test]
+async fn a_long_file_is_refused_before_its_rows_are_read() {
+    let books = Books::new().await;
+    let visit = books.site.visit(TREASURER).await;
+    let (cx, group) = visit.in_group(&books.club);
+    // Reading any of these rows would give another error.
+    for (start, row, count) in [
+        (
+            "Date,Description,Amount\n",
+            "2999-01-14,Stall,1.00\n",
+            3_000,
+        ),
+        (
+            "Date,Description,Amount\r",
+            "2999-01-14,Stall,1.00\r",
+            20_000,
+        ),
+        ("<OFX>", "<STMTTRN>", 20_000),
+        ("<Document><BkToCstmrStmt>", "<Ntry></Ntry>", 20_000),
+        (":20:1\n", ":61:\n", 20_000),
+    ] {
+        let file = format!("{start}{}", row.repeat(count));
+        let error = books::import_statement(cx, group, file.as_bytes())
+            .await
+            .unwrap_err();
+        assert!(
+            error.detail.contains("rows, and a statement can have 2"),
+            "{start}: {error}"
+        );
+    }
 }

@@ -140,6 +140,16 @@ impl<'a> Party<'a> {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, club) = visit.in_group(self.club);
         let order = books::propose_write_off(cx, club, &self.wanted()).await?;
+        let spending = &json!(order.message)["propose"]["proposal"]["actions"][0]["spend"];
+        if let Some(address) = spending["to"].as_str() {
+            let visit = self.site.visit(self.members[0]).await;
+            let effect = books::describe_adjustment(visit.context(), club, address, "$1").unwrap();
+            assert_eq!(
+                effect.starts_with("Write off"),
+                self.role == Role::Payee,
+                "{effect}"
+            );
+        }
         sign(self.site, self.members[0], order).await;
         self.site.decide(self.club, &self.members, choice).await;
         Ok(())

@@ -114,6 +114,7 @@ impl Site {
             description: description.to_owned(),
             payer: None,
             date: None,
+            opening: None,
         };
         let recording = async {
             books::record_income(cx, cx.group(&group.address)?, income, &random_token()).await

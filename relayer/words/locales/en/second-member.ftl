@@ -44,8 +44,6 @@ group-account-unknown = This site has no confirmed bank account for { $group }. 
 group-account-pay-in = Transfer the money to { $details }, with your name as the reference.
 group-account-signing = Sign only if you have checked that this account belongs to the group, for example on a bank statement.
 # A vote is recognised by this title, so never reword it.
-group-account-motion = Use the bank account with the code { $code }
-group-account-motion-text = A member has objected to this account. Before you vote, look at its details under Money, on the page of the group's bank account.
 hint-dues-bank = A second member must sign these. A later change also waits at least 7 days.
 submit-enter-account = Continue
 submit-sign-account = Review and sign

@@ -44,8 +44,6 @@ group-account-unknown = Este sitio no tiene una cuenta bancaria confirmada de { 
 group-account-pay-in = Transfiere el dinero a { $details }, con tu nombre como referencia.
 group-account-signing = Firma solo si has comprobado que esta cuenta es del grupo, por ejemplo en un extracto bancario.
 # A vote is recognised by this title, so never reword it.
-group-account-motion = Usar la cuenta bancaria con el código { $code }
-group-account-motion-text = Un miembro se ha opuesto a esta cuenta. Antes de votar, consulta sus datos en Dinero, en la página de la cuenta bancaria del grupo.
 hint-dues-bank = Debe firmarlos un segundo miembro. Un cambio posterior espera además al menos 7 días.
 submit-enter-account = Continuar
 submit-sign-account = Revisar y firmar

@@ -155,6 +155,17 @@ impl Club {
         self.import(rows).await
     }
 
+    /// Imports and records a run of equal direct debits, all of today.
+    pub async fn collect_dues(&mut self, count: usize) -> Result<(), Failure> {
+        let today = self.today().await?;
+        let payers = self.payers.iter().cycle().take(count).enumerate();
+        let mut rows: Vec<Row> = payers
+            .map(|(nth, payer)| (today, format!("Mandate {nth} {payer}"), DUES))
+            .collect();
+        rows.push((today, "Account fee".to_owned(), -450));
+        self.import(rows).await
+    }
+
     async fn approve_payment(&self, nth: usize) -> Result<(String, i64), Failure> {
         let name = format!("{} Ltd", data::name(1_000 + pick(nth, 23, 25)));
         let cents = 1_000 + pick(nth, 24, 25_000) as i64;
@@ -268,7 +279,7 @@ impl Club {
         accepted(route, self.treasurer.api_get(&path).await)
     }
 
-    async fn post(&self, route: &str, body: Value) -> Result<Value, Failure> {
+    pub async fn post(&self, route: &str, body: Value) -> Result<Value, Failure> {
         let path = format!("/api/v1/groups/{}/{route}", self.group);
         accepted(route, self.treasurer.api_post(&path, &body).await)
     }

@@ -4,6 +4,7 @@
 //! only a request uses the CPU.
 
 mod club;
+pub mod statements;
 
 use self::club::Club;
 use crate::common::{Failure, compare_medians, say};
@@ -57,8 +58,13 @@ pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
 }
 
 async fn view(club: &mut Club, page: &str) -> Result<f64, Failure> {
+    cpu_time(club.open(page)).await
+}
+
+/// In milliseconds.
+async fn cpu_time(work: impl Future<Output = ()>) -> Result<f64, Failure> {
     let before = thread_times(std::process::id())?;
-    club.open(page).await;
+    work.await;
     let mut nanoseconds = 0;
     for (thread, time) in thread_times(std::process::id())? {
         nanoseconds += time.saturating_sub(before.get(&thread).copied().unwrap_or_default());

@@ -1,7 +1,7 @@
 //! `folkmoot books export`.
 
 use folkmoot_services::books::routes::LEDGER;
-use folkmoot_services::books::{LEDGER_COLUMNS, LedgerRow};
+use folkmoot_services::books::{Category, LEDGER_COLUMNS, LedgerRow};
 use folkmoot_words::csv_with_columns;
 use serde_json::Value;
 
@@ -11,21 +11,34 @@ use crate::{CliError, Output, compat, display};
 
 /// Only CSV has these, for spreadsheets whose locale would misread a decimal point.
 const MINOR_UNIT_COLUMNS: [&str; 2] = ["in_minor_units", "out_minor_units"];
+const CATEGORY: &str = "category";
 
 pub async fn run(app: &WebApp, group: &str, output: &mut Output) -> Result<(), CliError> {
     let Some(rows) = app.list_if_supported(&LEDGER, &[group]).await? else {
         return compat::books::export(app, group, output).await;
     };
+    let rows: Vec<_> = rows.into_iter().flat_map(LedgerRow::split).collect();
     if output.is_json() {
-        return rows.iter().try_for_each(|row| {
-            let object: Value = LEDGER_COLUMNS.into_iter().zip(cells(row)).collect();
+        return rows.iter().try_for_each(|(row, category)| {
+            let mut object: Value = LEDGER_COLUMNS.into_iter().zip(cells(row)).collect();
+            if let Some(category) = category {
+                object[CATEGORY] = category.as_str().into();
+            }
             output.object(&object)
         });
     }
-    let columns = LEDGER_COLUMNS.into_iter().chain(MINOR_UNIT_COLUMNS);
-    let rows = rows.iter().map(|row| {
+    let columns = LEDGER_COLUMNS
+        .into_iter()
+        .chain(MINOR_UNIT_COLUMNS)
+        .chain([CATEGORY]);
+    let rows = rows.iter().map(|(row, category)| {
+        let category = category.map_or("", Category::as_str).to_owned();
         let minor_units = in_and_out(row, row.money.amount.to_string());
-        cells(row).into_iter().chain(minor_units).collect()
+        cells(row)
+            .into_iter()
+            .chain(minor_units)
+            .chain([category])
+            .collect()
     });
     let text = csv_with_columns(columns.map(str::to_owned).collect(), rows);
     let text = sanitize(text.trim_start_matches('\u{feff}').trim_end());

@@ -49,6 +49,7 @@ impl Income<'_> {
             description: entry.reference.clone(),
             payer: self.payer,
             date: None,
+            opening: None,
         };
         let prepared = app.call(&RECORD_INCOME, &[self.group], &income).await?;
         match entry_for(&prepared, self.group, EntryStep::Record) {

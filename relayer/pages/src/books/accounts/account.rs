@@ -6,6 +6,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::{
     self, AccountAmount, AccountChange, AccountLine, Directory, DuesRate, Fund, MemberAccount,
 };
+use folkmoot_services::books::unreadable;
 use folkmoot_services::permissions::Operation;
 
 use super::card::AccountCard;
@@ -190,6 +191,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .map(|fund| table(&mut page, group, view, fund))
             .into();
         screen.has_capital = view.capital != 0;
+    }
+    if let Some(warning) = unreadable::warning(req.services(), group.address()).await? {
+        page.warning(warning);
     }
     page.screen(&screen);
     page.finish()

@@ -1,14 +1,12 @@
 //! Compares what the sites show with the models.
 
-use std::path::PathBuf;
-
 use folkmoot_services::books::ObligationView;
 use folkmoot_services::books::bank_ledger::BankLedgerRow;
 use folkmoot_services::paging::Paged;
 
 use super::History;
 use super::bank::Purpose;
-use super::clubs::{Club, cents, dollars};
+use super::clubs::{Club, cents};
 
 /// Describes what one club owes another, with the figures of both sides.
 fn debts_between(obligations: &[ObligationView], from: Club, to: Club) -> Vec<String> {
@@ -58,12 +56,13 @@ impl History {
         self.check_dues().await;
         self.collect_dues().await;
         self.catch_up().await;
+        self.pay_share_capital().await;
         for club in Club::ALL {
             self.check_nothing_is_left(club).await;
         }
         for club in Club::ALL {
             self.check_amounts(club).await;
-            self.save_exports(club, stage).await;
+            self.check_exports(club, stage).await;
         }
     }
 
@@ -126,23 +125,5 @@ impl History {
             self.bank.balance(club),
             "the transactions of the {club:?} differ from the bank: {amounts:?}"
         );
-    }
-
-    /// Saves the bookkeeper's downloads for `scripts/years`, each with the balance that the models give it.
-    async fn save_exports(&self, club: Club, stage: &str) {
-        let Some(folder) = std::env::var_os("FOLKMOOT_YEARS_EXPORTS").map(PathBuf::from) else {
-            return;
-        };
-        let treasurer = self.clubs.treasurer(club);
-        let mut tab = treasurer.new_tab();
-        for (table, balance) in [
-            ("bank", self.bank.balance(club)),
-            ("books", self.fair.own(club)),
-        ] {
-            let path = format!("/groups/{}/books?table={table}&format=csv", treasurer.home);
-            let file = folder.join(format!("{}-{stage}-{club:?}-{table}.csv", self.seed));
-            std::fs::write(&file, &tab.open(&path).await.shows(200, "").html).unwrap();
-            std::fs::write(file.with_extension("balance"), dollars(balance)).unwrap();
-        }
     }
 }

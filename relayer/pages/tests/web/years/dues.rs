@@ -15,6 +15,7 @@ pub(super) struct Dues {
     /// Each monthly rate with its first day, oldest first.
     rates: Vec<(Date, i64)>,
     paid: [i64; 3],
+    capital: i64,
 }
 
 impl Dues {
@@ -23,6 +24,16 @@ impl Dues {
             club,
             rates: Vec::new(),
             paid: [0; 3],
+            capital: 0,
+        }
+    }
+
+    /// Returns the dues and the share capital that a club has received.
+    pub(super) fn received_by(&self, club: Club) -> (i64, i64) {
+        if club == self.club {
+            (self.paid.iter().sum(), self.capital)
+        } else {
+            (0, 0)
         }
     }
 
@@ -144,6 +155,53 @@ impl History {
                 treasurer.home,
                 "books/statement/record",
                 json!({ "rows": ids, "charges": are_returned }),
+            )
+            .await;
+    }
+
+    /// A member pays for a share, and adds a gift in the same transfer.
+    pub(super) async fn pay_share_capital(&mut self) {
+        const SHARE: i64 = 5_000;
+        const TRANSFER: i64 = 5_700;
+        let club = self.dues.club;
+        self.bank.add(club, TRANSFER);
+        self.fair.add_own(club, TRANSFER);
+        self.dues.capital += SHARE;
+        let account = self.dues_account(1).await.member;
+        let treasurer = self.clubs.treasurer(club);
+        treasurer
+            .act(
+                treasurer.home,
+                "books/income",
+                json!({ "amount": TRANSFER, "description": "A share", "payer": account }),
+            )
+            .await;
+        self.catch_up().await;
+
+        let treasurer = self.clubs.treasurer(club);
+        let payments: Value = treasurer.get(treasurer.home, "books/member-payments").await;
+        let payment = payments["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|payment| payment["description"] == "A share")
+            .unwrap();
+        let parts = json!([{ "account": account, "fund": "capital", "amount": SHARE }]);
+        let change = json!({ "credit": [{ "id": payment["id"], "parts": parts }] });
+        treasurer
+            .post(
+                treasurer.home,
+                "books/corrections",
+                json!({ "change": change, "reason": "A share" }),
+            )
+            .await;
+        let chair = self.clubs.member(club, 2);
+        let waiting: Value = chair.get(chair.home, "books/corrections").await;
+        chair
+            .post(
+                chair.home,
+                "books/corrections/answer",
+                json!({ "id": waiting["items"][0]["id"], "confirm": true }),
             )
             .await;
     }

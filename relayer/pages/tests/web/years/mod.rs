@@ -11,7 +11,9 @@ mod checks;
 mod clubs;
 mod dues;
 mod events;
+mod exports;
 mod fair;
+mod late_money;
 mod partners;
 mod paying;
 mod restores;
@@ -35,6 +37,10 @@ const EVENTS: usize = 6;
 struct History {
     seed: u64,
     dice: Dice,
+    /// Chooses the late money, the duplicates and the nested venture.
+    late_dice: Dice,
+    /// The amount and the day of money that has moved, and that nobody has recorded yet.
+    unrecorded: Option<(i64, String)>,
     clubs: Clubs,
     bank: Bank,
     fair: Fair,
@@ -76,6 +82,8 @@ impl History {
             wrong_entries: Vec::new(),
             refunds: Vec::new(),
             restored: Vec::new(),
+            late_dice: Dice::new(!seed),
+            unrecorded: None,
             seed,
             dice,
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::line::{Event, Line};
+use super::line::Event;
 use super::{reading, store};
 use crate::base::database::Database;
 use crate::base::people::invited;
@@ -19,9 +19,8 @@ pub(crate) async fn invited_with_lines(
     group: &Group,
     register: &Register,
 ) -> sqlx::Result<BTreeSet<SeatId>> {
-    let rows = store::export_rows(db, group.address()).await?;
     let mut accounts = BTreeSet::new();
-    for line in rows.iter().filter_map(Line::from_row) {
+    for line in store::lines(db.readers(), group.address()).await? {
         accounts.extend(line.accounts());
         if let Event::Requested { concerns, .. } = &line.event {
             accounts.extend(concerns.iter().copied());

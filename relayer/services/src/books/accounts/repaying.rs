@@ -2,13 +2,14 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::msg::Text;
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::directory::require_account;
+use super::ledger::Ledger;
 use super::load::{Purpose, load};
-use super::reading::Repayment;
+use super::reading::{Repayment, proposed};
 use super::types::{AccountAmount, Fund};
 use super::wording::money;
 use crate::base::context::Context;
@@ -21,21 +22,6 @@ use crate::books::common::input::invalid;
 use crate::books::common::types::Order;
 use crate::books::ledger::records::{Party, Payment};
 use crate::signing::preflight::require_proposer;
-
-/// Sums the repayments that are being voted on, or have yet to be carried out.
-fn proposed(cx: Context<'_>, group: &Group, account: SeatId, fund: Fund) -> i64 {
-    let actions = group
-        .unfinished()
-        .flat_map(|proposal| &proposal.content.actions);
-    total(actions.filter_map(|action| {
-        let Action::Spend { to, amount, .. } = action else {
-            return None;
-        };
-        let record: Repayment = cx.record(group.address(), Reference::from_address(to)?)?;
-        let is_same = record.repays == Some(fund) && record.payment.payee == Party::Member(account);
-        is_same.then(|| total(amount.iter().map(units)))
-    }))
-}
 
 pub async fn propose_repayment(
     cx: Context<'_>,
@@ -88,17 +74,78 @@ pub async fn propose_repayment(
     });
     let to = record.reference().address(cx.prefix).unwrap_or_default();
     cx.keep_private(group.address(), &[record]).await?;
-    let amount = vec![Coin::new(part.amount.unsigned_abs(), denom)];
-    propose(
-        cx,
-        group,
-        proposal_of(
-            &title,
-            Action::Spend {
-                to,
-                amount,
-                cycle: None,
-            },
-        ),
-    )
+    let amount = vec![Coin::new(part.amount.unsigned_abs(), &denom)];
+    let mut proposal = proposal_of(
+        &title,
+        Action::Spend {
+            to,
+            amount,
+            cycle: None,
+        },
+    );
+    if part.fund == Fund::Capital {
+        proposal.text = Text::Stored(cover(cx, group, &ledger, &denom, part.amount));
+    }
+    propose(cx, group, proposal)
+}
+
+/// Compares all the share capital with the group's money, so that the voters see whether losses have used part of it.
+fn cover(cx: Context<'_>, group: &Group, ledger: &Ledger, denom: &str, amount: i64) -> String {
+    // A proposal's text can't contain invisible characters.
+    let words = &Words {
+        isolates: false,
+        ..cx.words.clone()
+    };
+    let cx = Context { words, ..cx };
+    let capital = total(ledger.accounts.values().map(|account| account.capital));
+    let balance = units(&Coin::new(group.common_fund(denom), denom));
+    let totals = say!(
+        words,
+        "capital-and-balance",
+        day = words.full_date(cx.now()),
+        capital = money(cx, group, capital),
+        balance = money(cx, group, balance)
+    );
+    if balance >= capital {
+        return totals;
+    }
+    let covered = i128::from(amount) * i128::from(balance) / i128::from(capital);
+    let shortfall = say!(
+        words,
+        "capital-partly-covered",
+        covered = money(cx, group, covered.try_into().unwrap_or(amount)),
+        amount = money(cx, group, amount)
+    );
+    format!("{totals} {shortfall}")
+}
+
+fn record_at(cx: Context<'_>, group: &Group, address: &str) -> Option<Repayment> {
+    cx.record(group.address(), Reference::from_address(address)?)
+}
+
+/// Returns the balance that a payment to this address repays, if any.
+pub(crate) fn repaid_fund(cx: Context<'_>, group: &Group, address: &str) -> Option<Fund> {
+    record_at(cx, group, address)?.repays
+}
+
+/// Warns of an approved repayment that exceeds the member's share capital, as it does once her payment is reversed.
+pub(crate) async fn repayment_warning(
+    cx: Context<'_>,
+    group: &Group,
+    address: &str,
+) -> Result<Option<String>, Error> {
+    let record =
+        record_at(cx, group, address).filter(|record| record.repays == Some(Fund::Capital));
+    let Some(Party::Member(seat)) = record.map(|record| record.payment.payee) else {
+        return Ok(None);
+    };
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let excess = ledger.capital(ledger.account_of(seat)).saturating_neg();
+    Ok((excess > 0).then(|| {
+        say!(
+            cx.words,
+            "capital-overdrawn",
+            amount = money(cx, group, excess)
+        )
+    }))
 }

@@ -79,6 +79,19 @@ pub(in crate::books) fn reference(obligation: &Obligation<'_>) -> Option<String>
     let [payer, payee] = obligation.sides.as_slice() else {
         return None;
     };
+    Some(format!(
+        "{} / {} {}",
+        short_name(payer.group),
+        short_name(payee.group),
+        code(obligation)?
+    ))
+}
+
+/// Returns the end of the reference, by which a statement's row is recognised.
+pub(in crate::books) fn code(obligation: &Obligation<'_>) -> Option<String> {
+    let [payer, payee] = obligation.sides.as_slice() else {
+        return None;
+    };
     let key = Key::parse(&obligation.key)?;
     let portable = Key {
         payee: payee.group.founding_name(),
@@ -87,11 +100,7 @@ pub(in crate::books) fn reference(obligation: &Obligation<'_>) -> Option<String>
     };
     let mut code = id_of(&format!("{} {portable}", payer.group.founding_name())).to_uppercase();
     code.truncate(CODE_LENGTH);
-    Some(format!(
-        "{} / {} {code}",
-        short_name(payer.group),
-        short_name(payee.group)
-    ))
+    Some(code)
 }
 
 fn short_name(group: &Group) -> String {

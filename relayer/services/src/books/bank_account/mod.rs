@@ -12,7 +12,7 @@ mod steps;
 mod view;
 mod vote;
 
-pub(super) use debtor::{for_debtor, of_creditors, reference};
+pub(super) use debtor::{code, for_debtor, of_creditors, reference};
 pub(crate) use notices::notices;
 pub use published::{PayTo, pay_to};
 pub(crate) use published::{Published, published, receive};

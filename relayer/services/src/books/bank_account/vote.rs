@@ -3,11 +3,12 @@
 use folkmoot_api::msg::{ProposalSpec, Text};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_words::{Language, Words, say};
+use folkmoot_words::{Language, Words};
 
 use super::state::Account;
 use crate::base::secret::id_of;
 use crate::books::common::decisions::titled;
+use crate::signing::deciding::account_vote::wording;
 
 const CODE_LENGTH: usize = 8;
 
@@ -16,9 +17,10 @@ pub(super) fn code(account: &Account) -> String {
 }
 
 pub(super) fn motion(words: &Words, account: &Account) -> ProposalSpec {
-    let title = say!(words, "group-account-motion", code = code(account));
+    let (start, text) = wording(words.language);
+    let title = format!("{start} {}", code(account));
     ProposalSpec {
-        text: Text::Stored(say!(words, "group-account-motion-text")),
+        text: Text::Stored(text.to_owned()),
         ..titled((title, Vec::new()))
     }
 }

@@ -2,11 +2,13 @@
 
 pub(super) mod access;
 pub(super) mod amounts;
+pub(super) mod category;
 pub(super) mod custody;
 pub(super) mod decisions;
 mod iban;
 pub(super) mod input;
 pub(super) mod names;
-pub(super) mod second_member;
+pub(crate) mod second_member;
 pub(super) mod store;
 pub(super) mod types;
+pub mod unreadable;

@@ -3,6 +3,8 @@
 //! Amounts are in the currency's smallest unit, and times in Unix seconds. A `heading` is a sentence in the caller's
 //! language. A field such as `may_pay` says whether the caller may take that step.
 
+use super::category::{Category, LedgerPart};
+
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::{self, Entry};
 use folkmoot_api::joint_books::{ShareRequest, VentureStage};
@@ -145,6 +147,9 @@ pub struct Debt {
     /// Whether the entry takes back a share that has bounced.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_reversal: bool,
+    /// Whether part of it has been written off. That part has already left the books, so the entry includes it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_written_off: bool,
     /// Set if the caller may record it.
     pub step: Option<DebtStep>,
     /// Set if the transfer may have been made already.
@@ -191,6 +196,9 @@ pub struct AccountHandover {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub progress: Vec<String>,
     pub may_accept: bool,
+    /// The contract's amount, which the acceptance names. Set only if the former holder's balance changes the transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub booked: Option<Money>,
     /// Set if the transfer may have been made already.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
@@ -274,7 +282,7 @@ pub struct CapitalAccount {
     pub shares: i64,
     /// Its fraction of the income less the costs.
     pub result: i64,
-    /// A deficit that moves between the accounts, or reserves that a leaver can't take.
+    /// Late entries, a deficit that moves between the accounts, or reserves that a leaver can't take.
     pub adjustment: i64,
     pub part: i64,
 }
@@ -297,6 +305,9 @@ pub struct LedgerRow {
     pub paid_on: Option<String>,
     pub bank_reference: String,
     pub proposal: Option<ProposalId>,
+    /// How the year's report counts it. The parts add up to the amount.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub parts: Vec<LedgerPart>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -320,6 +331,23 @@ impl LedgerKind {
             Self::Stake => "stake",
             Self::Repayment => "repayment",
         }
+    }
+}
+
+impl LedgerRow {
+    /// Returns a row for each part, as a file has them. A site of release 0.1.2 sends no parts.
+    pub fn split(mut self) -> Vec<(Self, Option<Category>)> {
+        let parts = std::mem::take(&mut self.parts);
+        if parts.is_empty() {
+            return vec![(self, None)];
+        }
+        let rows = parts.into_iter().map(|part| {
+            let mut row = self.clone();
+            row.money.amount = part.amount.into();
+            row.party = part.member.unwrap_or(row.party);
+            (row, Some(part.category))
+        });
+        rows.collect()
     }
 }
 
@@ -358,6 +386,10 @@ pub struct NewIncome {
     pub payer: Option<SeatId>,
     /// Such as `2027-01-04`. By default, today.
     pub date: Option<String>,
+    /// Whether it is the money with which the books begin, and not income. By default, it is if its description is
+    /// `Opening balance` or `Saldo inicial`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub opening: Option<bool>,
 }
 
 /// A bank's fee or a direct debit.

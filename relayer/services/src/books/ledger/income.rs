@@ -14,16 +14,19 @@ use folkmoot_words::say;
 
 use super::lines::{Source, latest_entry_lines};
 use super::position::LinePosition;
-use super::records::{EntryKind, Income, IncomeItem, ItemId};
+use super::records::{EntryKind, Income, IncomeItem, ItemId, public_id};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::base::people::invited;
 use crate::base::register::PrivateText;
 use crate::books::accounts;
+use crate::books::balances::advances;
+use crate::books::balances::timeline::has_balances;
 use crate::books::common::access::{
     denom, is_account_holder, record_order, require_books, require_recorder,
 };
+use crate::books::common::amounts::units;
 use crate::books::common::input::{check_amount, check_line, checked_date, date_of, invalid};
 use crate::books::common::types::{DraftEntry, NewCharge, NewIncome, ReversibleIncome};
 use crate::books::joint::periods::{is_shared_out, spendable};
@@ -60,16 +63,47 @@ pub(crate) async fn draft(
     })
 }
 
-/// Refuses a charge that the contract would refuse even after all waiting income has been confirmed.
-fn check_covered(cx: Context<'_>, group: &Group, charge: &Coin) -> Result<(), Error> {
+/// Like [`draft`]. If joint books can't cover the account holder's charge, it returns the entry for an advance instead.
+pub(crate) async fn draft_with_advance(
+    cx: Context<'_>,
+    group: &Group,
+    income: Income,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let amount = Coin::new(income.total(), require_books(cx, group)?);
+    let may_advance = has_balances(group)
+        && !is_shared_out(group)
+        && is_account_holder(group, require_recorder(cx, group)?.address());
+    let missing = amount
+        .amount
+        .saturating_sub(charge_limit(group, &amount.denom));
+    if !may_advance || !income.lowers_balance() || missing.is_zero() {
+        return draft(cx, group, &income, key).await;
+    }
+    let advance = advances::before(cx, income, units(&Coin::new(missing, &amount.denom)));
+    let mut entry = draft(cx, group, &advance, key).await?;
+    entry.details.push(say!(
+        cx.words,
+        "balance-advance-first",
+        amount = cx.words.money(&amount)
+    ));
+    Ok(entry)
+}
+
+/// Returns the largest charge that the contract accepts once all waiting income has been confirmed.
+fn charge_limit(group: &Group, denom: &str) -> Uint256 {
     let waiting = group
         .history
         .pending_entries()
         .map(|recorded| &recorded.entry);
-    let income = waiting.filter(|entry| !entry.reversal && entry.amount.denom == charge.denom);
-    let limit = income
+    let income = waiting.filter(|entry| !entry.reversal && entry.amount.denom == denom);
+    income
         .map(|entry| entry.amount.amount)
-        .fold(spendable(group, &charge.denom), Uint256::saturating_add);
+        .fold(spendable(group, denom), Uint256::saturating_add)
+}
+
+fn check_covered(cx: Context<'_>, group: &Group, charge: &Coin) -> Result<(), Error> {
+    let limit = charge_limit(group, &charge.denom);
     if charge.amount <= limit {
         return Ok(());
     }
@@ -95,6 +129,9 @@ fn checked_item(cx: Context<'_>, group: &Group, new: NewIncome) -> Result<Income
     check_payer(group, new.payer)?;
     let date = checked_date(cx, new.date.as_deref())?;
     let referenced = by_reference(group, &new.description);
+    if new.opening == Some(true) && (new.payer.is_some() || group.joint_books().is_some()) {
+        return Err(invalid(say!(cx.words, "fault-opening-entry")));
+    }
     Ok(IncomeItem {
         date: date.to_string(),
         amount: new.amount,
@@ -105,6 +142,8 @@ fn checked_item(cx: Context<'_>, group: &Group, new: NewIncome) -> Result<Income
         description: new.description,
         is_imported: false,
         may_be_dues: false,
+        opening: new.opening,
+        is_correction: false,
     })
 }
 
@@ -130,10 +169,11 @@ pub async fn record_charge(
         description: charge.description,
         payer: None,
         date: charge.date,
+        opening: None,
     };
     let mut item = checked_item(cx, group, new)?;
     accounts::protect(cx, group, vec![&mut item], true).await?;
-    draft(cx, group, &Income::of(EntryKind::Charge, vec![item]), key).await
+    draft_with_advance(cx, group, Income::of(EntryKind::Charge, vec![item]), key).await
 }
 
 /// Returns the confirmed income and charges that have no reversal, not even a waiting one, newest first.
@@ -164,7 +204,8 @@ fn items_in_force<'a>(
             EntryKind::Charge => !is_incoming,
             EntryKind::Return(_) => false,
         };
-        (is_original && !reversed.contains(&id)).then_some((position, id, item, kind))
+        (is_original && !item.is_correction && !reversed.contains(&id))
+            .then_some((position, id, item, kind))
     })
 }
 
@@ -180,10 +221,6 @@ fn heading(
         EntryKind::Charge => format!("{item} · {}", say!(cx.words, "charge")),
         EntryKind::Income | EntryKind::Return(_) => item,
     }
-}
-
-fn public_id((entry, place): ItemId) -> String {
-    format!("{}-{place}", entry.hex())
 }
 
 /// Returns the ID and the description of each item of income that can be reversed, newest first. It reads the books only as
@@ -229,9 +266,8 @@ pub async fn reverse_income(
         ..item
     };
     let income = Income {
-        items: vec![reversal],
         reverses: Some(id),
-        kind,
+        ..Income::of(kind, vec![reversal])
     };
     draft(cx, group, &income, key).await
 }

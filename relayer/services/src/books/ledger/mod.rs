@@ -10,5 +10,6 @@ pub(crate) mod key;
 pub(super) mod lines;
 pub(crate) mod movements;
 pub mod opening;
+pub mod opening_entry;
 pub(super) mod position;
 pub(super) mod records;

@@ -4,6 +4,7 @@ use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
+use super::adjustment::Adjustment;
 use super::list as obligations;
 use super::transfer_steps::Target;
 use super::transfers::TransferKind;
@@ -124,11 +125,12 @@ pub async fn propose_write_off(
         subject = target.subject(),
         payer = parties(cx, &Directory::new(cx, obligation.payer), obligation).0
     );
-    let payee = say!(cx.words, "transfer-no-payee");
+    let payee =
+        overpaid_party(target).unwrap_or_else(|| Party::Named(say!(cx.words, "transfer-no-payee")));
     propose_spending(target, TransferKind::WrittenOff, payee, &title, amount).await
 }
 
-/// Proposes that the caller's group pays another partner's claim to late or disputed money.
+/// Proposes that the caller's group pays its balance back to a venture, or pays another partner's claim.
 pub async fn propose_paying_claim(
     cx: Context<'_>,
     group: &Group,
@@ -143,7 +145,7 @@ pub async fn propose_paying_claim(
         return Err(Error::missing("not-waiting"));
     }
     require_proposer(cx, target.side.books(cx))?;
-    let amount = obligation.coin(target.side.owed());
+    let amount = obligation.coin(target.side.lacks());
     let creditor = cx
         .chain
         .group(obligation.payee_address())
@@ -159,7 +161,7 @@ pub async fn propose_paying_claim(
     propose_spending(
         target,
         TransferKind::Entered,
-        creditor.to_owned(),
+        Party::Named(creditor.to_owned()),
         &title,
         amount,
     )
@@ -170,24 +172,30 @@ pub async fn propose_paying_claim(
 async fn propose_spending(
     target: Target<'_>,
     kind: TransferKind,
-    payee: String,
+    payee: Party,
     title: &str,
     amount: Coin,
 ) -> Result<Order, Error> {
     let Target { cx, side, .. } = target;
     let books = side.books(cx);
-    let record = PrivateText::record(&Payment {
-        payee: Party::Named(payee),
+    let payment = Payment {
+        payee,
         description: title.to_owned(),
         bank_details: String::new(),
         member_details: None,
         receipt: None,
         receipt_digest: None,
         is_write_off: true,
-    });
+    };
+    let waived_by = (kind == TransferKind::WrittenOff).then_some(side.role);
+    let record = PrivateText::record(&Adjustment { payment, waived_by });
     let to = record.reference().address(cx.prefix).unwrap_or_default();
     cx.keep_private(books.address(), &[record]).await?;
-    target.add(kind, side.owed(), &to).await?;
+    let counted = match kind {
+        TransferKind::Entered => side.lacks(),
+        _ => side.owed(),
+    };
+    target.add(kind, counted, &to).await?;
     let action = Action::Spend {
         to,
         amount: vec![amount],
@@ -279,7 +287,7 @@ fn release_share(target: Target<'_>) -> Option<DraftEntry> {
     })
 }
 
-async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry, Error> {
+pub(crate) async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry, Error> {
     let Target {
         cx,
         obligation,
@@ -294,16 +302,18 @@ async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry,
         date: date_of(cx, cx.now()).to_string(),
         amount: amount.unsigned_abs(),
         payer: None,
-        description: match obligation.kind {
-            ObligationKind::Claim => say!(
+        description: match obligation.kind == ObligationKind::Claim || side.enters_transfers {
+            true => say!(
                 cx.words,
                 "parts-claim-entry",
                 venture = obligation.payer.name()
             ),
-            _ => target.describe_difference(),
+            false => target.describe_difference(),
         },
         is_imported: false,
         may_be_dues: false,
+        opening: None,
+        is_correction: false,
     };
     let key = format!("{key} {}", obligation.id());
     let mut draft = income::draft(cx, side.books(cx), &Income::of(kind, vec![item]), &key).await?;
@@ -319,4 +329,25 @@ async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<DraftEntry,
         false => say!(cx.words, "transfer-enter-income"),
     });
     Ok(draft)
+}
+
+/// Returns the payee who keeps an excess.
+fn overpaid_party(target: Target<'_>) -> Option<Party> {
+    let Target {
+        cx,
+        obligation,
+        side,
+    } = target;
+    if side.role == Role::Payee {
+        return None;
+    }
+    let address = obligation.payee_address();
+    if let Some(group) = cx.chain.group(address) {
+        return Some(Party::Named(group.name().to_owned()));
+    }
+    // A member's number means somebody else in another group's books.
+    let is_own = side.books(cx).address() == obligation.payer.address();
+    let payee = Payment::find(cx, obligation.payer, address).map(|payment| payment.payee);
+    let known = payee.filter(|payee| is_own || matches!(payee, Party::Named(_)));
+    Some(known.unwrap_or_else(|| Party::Named(say!(cx.words, "transfer-unknown-payee"))))
 }

@@ -13,6 +13,9 @@ use super::transfers::{self, Transfer, TransferKind, Transfers};
 use super::types::{ObligationKind, Role};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::balances::load::balances_of;
+use crate::books::balances::obligations::apply;
+use crate::books::balances::timeline::has_balances;
 use crate::books::common::custody::{is_same, with_held};
 use crate::books::common::second_member::Endorsements;
 use crate::books::joint::confirmation::{Check, Checks};
@@ -61,8 +64,11 @@ pub(crate) fn find<'l, 'a>(
     id: &str,
 ) -> Result<&'l Obligation<'a>, Error> {
     let found = list.iter().find(|obligation| {
-        let is_own_payment = obligation.position.is_some() && obligation.has(Role::Payer, group);
-        obligation.id() == id || (is_own_payment && obligation.payment_id() == id)
+        let is_own_payment = (obligation.position.is_some() || obligation.is_balance)
+            && obligation.has(Role::Payer, group);
+        obligation.id() == id
+            || obligation.earlier_ids.iter().any(|earlier| earlier == id)
+            || (is_own_payment && obligation.payment_id() == id)
     });
     found.ok_or_else(|| Error::missing("not-waiting"))
 }
@@ -79,13 +85,28 @@ pub(crate) async fn list<'a>(
         end_sides(cx, obligation).await?;
         obligation.check = match (&obligation.handover, obligation.position) {
             _ if obligation.to_pay() == 0 => Check::default(),
-            (Some(handover), _) => checks.handover(handover).await?,
+            (Some(handover), _) => checks.handover(handover, obligation.change).await?,
             (None, Some(position)) => checks.payment(obligation.payer, position).await?,
-            (None, None) => Check::default(),
+            (None, None) => check_balance(&mut checks, obligation).await?,
         };
         obligation.pay_to = bank_account::for_debtor(cx, obligation).await?;
     }
     Ok(found)
+}
+
+/// A partner's members vote on paying from their own money. An account holder's check another site's figure instead.
+async fn check_balance(
+    checks: &mut Checks<'_>,
+    obligation: &Obligation<'_>,
+) -> Result<Check, Error> {
+    match obligation.side(Role::Payer) {
+        Some(sent) if obligation.is_balance && !sent.enters_transfers => {
+            checks
+                .balance(obligation.payer, sent, &obligation.key, &obligation.amount)
+                .await
+        }
+        _ => Ok(Check::default()),
+    }
 }
 
 /// Whether either side's figures say that a group has yet to pay a debt, or to return an excess.
@@ -106,20 +127,25 @@ pub(crate) async fn has_to_transfer(cx: Context<'_>, group: &Group) -> Result<bo
     Ok(false)
 }
 
-/// Returns the references of the entries that were drafted for a difference on a group's obligations.
+/// Returns the references of the entries that were drafted for a difference on a group's obligations, each with its side.
 pub(crate) async fn difference_entries(
     cx: Context<'_>,
     group: &Group,
-) -> Result<BTreeSet<String>, Error> {
+) -> Result<BTreeMap<String, Role>, Error> {
     let mut payers = with_held(cx.chain, group);
     let others = other_payers(cx, &payers).await?;
     payers.extend(others);
-    let mut references = BTreeSet::new();
+    let mut references = BTreeMap::new();
     for payer in payers {
         let transfers = transfers_of(cx, payer).await?;
         for row in transfers.by_key.values().flatten() {
             if row.kind == TransferKind::Entered && row.is_local() {
-                references.insert(row.reference.clone());
+                let role = if row.receiver.is_empty() {
+                    Role::Payer
+                } else {
+                    Role::Payee
+                };
+                references.insert(row.reference.clone(), role);
             }
         }
     }
@@ -138,14 +164,15 @@ async fn gather<'a>(
         let payer = cx.model.group(payer.address()).unwrap_or(payer);
         let transfers = transfers_of(cx, payer).await?;
         let mut own = owed_by(cx, payer, &transfers, selection);
-        own.extend(claims::of(cx, payer, &transfers).await?);
+        own.extend(claims::of(cx, payer, &transfers));
         own.extend(lost::beside(cx, payer, &own, &transfers));
+        add_balances(cx, payer, &transfers, &mut own).await?;
         lost::reopen_handovers(&mut own);
         found.extend(own);
     }
     for payer in other_payers(cx, &held).await? {
         let transfers = transfers_of(cx, payer).await?;
-        let mut own = claims::of(cx, payer, &transfers).await?;
+        let mut own = claims::of(cx, payer, &transfers);
         // A partner can owe another's refund directly.
         let debts = payer.history.settlements().debts.iter();
         let mut payees = BTreeSet::from_iter(debts.map(|debt| debt.creditor.as_str()));
@@ -156,12 +183,26 @@ async fn gather<'a>(
             }
         }
         own.extend(lost::beside(cx, payer, &own, &transfers));
+        add_balances(cx, payer, &transfers, &mut own).await?;
         found.extend(own);
     }
     found.retain(|obligation| {
         obligation.has(Role::Payer, group) || obligation.has(Role::Payee, group)
     });
     Ok(found)
+}
+
+async fn add_balances<'a>(
+    cx: Context<'a>,
+    payer: &'a Group,
+    transfers: &Transfers,
+    list: &mut Vec<Obligation<'a>>,
+) -> Result<(), Error> {
+    if has_balances(payer) {
+        let balances = balances_of(cx, payer).await?;
+        apply(cx, payer, &balances, transfers, list);
+    }
+    Ok(())
 }
 
 fn owed_by<'a>(

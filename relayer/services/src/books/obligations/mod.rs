@@ -1,7 +1,9 @@
 //! Who owes what, and the bank transfers that settle it.
 
+pub(super) mod adjustment;
 pub(super) mod after_restore;
 pub(super) mod balance;
+mod changed_amounts;
 pub(super) mod differences;
 pub(super) mod list;
 mod lost;

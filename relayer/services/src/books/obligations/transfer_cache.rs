@@ -25,9 +25,24 @@ pub(crate) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result
         return Ok(Arc::clone(known));
     }
     let rows = transfers::changed(cx.db.readers(), payer.address(), 0, i64::MAX).await?;
+    if rows
+        .iter()
+        .any(|row| row.kind == transfers::TransferKind::Void)
+    {
+        Box::pin(transfers::report_unknown_kinds(cx.db, payer.address())).await?;
+    }
     Ok(Arc::clone(
         cached.insert(Arc::new(indexed(payer, revision, rows))),
     ))
+}
+
+/// Returns the rows as they were last read, unless the books have changed since.
+pub(crate) fn cached_transfers(cx: Context<'_>, payer: &Group) -> Option<Arc<Transfers>> {
+    let cache = cx
+        .ledgers()
+        .transfers
+        .get(payer, |_| tokio::sync::Mutex::default());
+    cache.try_lock().ok()?.clone()
 }
 
 fn indexed(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Transfers {

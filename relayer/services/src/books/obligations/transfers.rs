@@ -8,8 +8,9 @@ use serde::{Deserialize, Serialize};
 use sqlx::{AnyConnection, AnyExecutor};
 
 use crate::base::database::Database;
+use crate::books::balances::cache::BalancesCache;
 use crate::books::common::amounts::total;
-use crate::books::joint::claims_cache::ClaimsCache;
+use crate::books::common::unreadable;
 use crate::books::ledger::dated::{PaymentsToGroup, Times};
 use crate::books::ledger::key::{HANDOVER, Key, PaymentPosition};
 
@@ -27,7 +28,7 @@ pub(crate) enum TransferKind {
     Cancelled,
     /// Counts another obligation's transfer towards this one. The reference is that obligation's ID.
     Carried,
-    /// Ends this side once a second member agrees. The reference is the reason.
+    /// Ends this side once a second member agrees. The reference is the reason, and the amount is what was still owed.
     Settled,
     /// Counts once a decision has paid the address in the reference.
     WrittenOff,
@@ -35,6 +36,8 @@ pub(crate) enum TransferKind {
     Entered,
     /// Belongs to a discarded entry, and to no obligation. The reference is the reason.
     Discarded,
+    /// A treasurer agrees to a partner's balance. On a handover, the amount is the difference from the contract's.
+    Agreed,
     /// Takes back the row whose number is the amount.
     TakenBack,
     /// Changes what members owe, or their share capital. See [`crate::books::accounts`].
@@ -197,21 +200,7 @@ pub(crate) fn standing(rows: &[Transfer]) -> Vec<Transfer> {
 
 /// Stores all the rows, or none. Returns false if somebody else has added a row meanwhile.
 pub(crate) async fn append(db: &Database, rows: &[Transfer]) -> sqlx::Result<bool> {
-    append_at(db, None, rows).await
-}
-
-/// Like [`append`]. Rows that were computed from all of a payer's rows also need the payer to be at that `revision`.
-pub(crate) async fn append_at(
-    db: &Database,
-    revision: Option<i64>,
-    rows: &[Transfer],
-) -> sqlx::Result<bool> {
     let mut transaction = db.begin_write().await?;
-    if let Some((expected, row)) = revision.zip(rows.first())
-        && revision_of(transaction.connection(), &row.payer).await? != expected
-    {
-        return Ok(false);
-    }
     for row in rows {
         if !row.insert(transaction.connection()).await? {
             return Ok(false);
@@ -246,27 +235,19 @@ pub(crate) async fn changed(
         .await
 }
 
-/// Erases a row's text, and keeps its amount.
-pub(crate) async fn clear_reference(db: &mut AnyConnection, row: &Transfer) -> sqlx::Result<()> {
-    let query = sqlx::query(
-        "UPDATE payments_made SET reference = '', revision = (SELECT max(revision) + 1 FROM payments_made WHERE grp = $1) \
-         WHERE grp = $1 AND payment = $2 AND receiver = $3 AND number = $4",
+/// Reports the rows that count as void because their kind is unknown.
+pub(crate) async fn report_unknown_kinds(db: &Database, payer: &str) -> sqlx::Result<()> {
+    let query = sqlx::query_scalar(
+        "SELECT DISTINCT kind FROM payments_made WHERE grp = $1 AND kind != 'void'",
     );
-    let query = query.bind(&row.payer).bind(&row.key).bind(&row.receiver);
-    query
-        .bind(i64::from(row.number))
-        .execute(db)
-        .await
-        .map(drop)
-}
-
-/// Withdraws all of a payer's rows. Deleting them would lower the revision, and so hide the change from caches.
-pub(crate) async fn void_all(db: &mut AnyConnection, payer: &str) -> sqlx::Result<()> {
-    let query = sqlx::query(
-        "UPDATE payments_made SET kind = 'void', reference = '', \
-         revision = (SELECT max(revision) + 1 FROM payments_made WHERE grp = $1) WHERE grp = $1",
-    );
-    query.bind(payer).execute(db).await.map(drop)
+    let kinds: Vec<String> = query.bind(payer).fetch_all(db.readers()).await?;
+    for kind in kinds {
+        let place = format!("payments_made/{kind}");
+        if TransferKind::from(kind) == TransferKind::Void {
+            unreadable::report(db, payer, &place, "").await;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the groups that have a row for a payment to this payee.
@@ -306,7 +287,7 @@ pub(crate) struct Transfers {
     pub(crate) to_groups: Mutex<HashMap<String, Arc<PaymentsToGroup>>>,
     /// The keys that have rows, and belong to no payment in the books.
     pub(crate) unmatched: Vec<String>,
-    pub(crate) claims: ClaimsCache,
+    pub(crate) balances: BalancesCache,
 }
 
 impl Transfers {

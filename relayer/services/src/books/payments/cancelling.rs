@@ -250,6 +250,8 @@ pub async fn return_payment(
         description: line.description.unwrap_or_default(),
         is_imported: false,
         may_be_dues: false,
+        opening: None,
+        is_correction: false,
     };
     let record = Income::of(EntryKind::Return(payment.id()), vec![item]);
     income::draft(cx, payment.books, &record, key).await

@@ -7,6 +7,7 @@ use folkmoot_words::say;
 use super::group_payment::GroupPayment;
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::secret::random_token;
 use crate::books::common::access::{
     acts_for, is_running, not_the_treasurer, record_order, recorder, require_books,
 };
@@ -16,8 +17,11 @@ use crate::books::common::types::{Debt, DebtStep, Order};
 use crate::books::joint::periods::awaits_holder;
 use crate::books::ledger::movements::positions_to;
 use crate::books::obligations::after_restore::Repeats;
+use crate::books::obligations::differences::{enter, enter_difference};
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::types::Role;
+use crate::books::obligations::transfer_steps::Target;
+use crate::books::obligations::transfers::TransferKind;
+use crate::books::obligations::types::{ObligationSide, Role};
 use crate::books::obligations::views::progress;
 use crate::books::obligations::{list as obligations, transfer_steps};
 
@@ -34,6 +38,13 @@ pub(crate) fn step<'a>(
     viewed: &Group,
     obligation: &'a Obligation<'a>,
 ) -> Option<(DebtStep, &'a Group)> {
+    if let Some(received) = obligation.open_balance(Role::Payee, viewed) {
+        let is_short = obligation
+            .side(Role::Payer)
+            .is_some_and(|sent| sent.is_stated && sent.owed() != 0);
+        return (acts_for(cx, received.group) && !is_short)
+            .then_some((DebtStep::Receive, received.group));
+    }
     let transfer = open(viewed, obligation)?;
     // Two refunds of one settlement have the same reference, so their entries take turns.
     let mut waiting = transfer.payee.history.pending_entries();
@@ -89,11 +100,46 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         account_holder: named(transfer.to_bank),
         needs_transfer: !transfer.is_internal(),
         is_reversal: transfer.entry.reversal,
+        is_written_off: obligation
+            .side(Role::Payee)
+            .is_some_and(|side| side.sum(TransferKind::WrittenOff) > 0),
         is_recorded: transfer.waiting().is_some(),
         step,
         warning: step.and_then(|_| repeats.warning(obligation)),
         bank_details: obligation.bank_details(),
         progress: progress(cx, obligation),
+    })
+}
+
+fn describe_balance(
+    repeats: &Repeats<'_>,
+    viewed: &Group,
+    balance: &Obligation<'_>,
+) -> Option<Debt> {
+    let cx = repeats.cx;
+    let received = balance.open_balance(Role::Payee, viewed)?;
+    let rest = balance.coin(received.owed());
+    Some(Debt {
+        id: balance.id(),
+        heading: say!(
+            cx.words,
+            "balance-due",
+            venture = quoted(cx, balance.payer),
+            amount = cx.words.money(&rest),
+            group = quoted(cx, received.group)
+        ),
+        money: (&balance.coin(received.lacks().max(received.owed()))).into(),
+        payer: named(balance.payer),
+        payee: named(received.group),
+        account_holder: named(received.bank),
+        needs_transfer: true,
+        is_written_off: false,
+        is_reversal: false,
+        is_recorded: false,
+        step: step(cx, viewed, balance).map(|(step, _)| step),
+        warning: repeats.warning(balance),
+        bank_details: None,
+        progress: progress(cx, balance),
     })
 }
 
@@ -116,8 +162,11 @@ pub fn unconfirmed_payments(
 
 pub(crate) fn list(repeats: &Repeats<'_>, group: &Group) -> Vec<Debt> {
     let all = repeats.list.iter();
-    all.filter_map(|obligation| describe(repeats, group, obligation))
-        .collect()
+    all.filter_map(|obligation| {
+        describe(repeats, group, obligation)
+            .or_else(|| describe_balance(repeats, group, obligation))
+    })
+    .collect()
 }
 
 /// Records in the payee's books that a debt of this group, or to it, has been paid in full.
@@ -125,6 +174,25 @@ pub async fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<O
     require_books(cx, group)?;
     let list = obligations::open(cx, group).await?;
     let obligation = obligations::find(&list, group, debt)?;
+    if let Some(side) = obligation.open_balance(Role::Payee, group) {
+        let target = Target {
+            cx,
+            obligation,
+            side,
+        };
+        target.require_treasurer()?;
+        step(cx, group, obligation).ok_or_else(|| Error::conflict("transfers-incomplete"))?;
+        target.record(side.owed(), None, "").await?;
+        let wanted = ObligationSide {
+            id: obligation.id(),
+            role: Role::Payee,
+        };
+        return Ok(
+            Box::pin(enter_difference(cx, group, &wanted, &random_token()))
+                .await?
+                .order,
+        );
+    }
     let transfer = open(group, obligation).filter(|transfer| transfer.waiting().is_none());
     let transfer = transfer.ok_or_else(|| Error::missing("not-waiting"))?;
     if obligation.is_incomplete() {
@@ -140,4 +208,21 @@ pub async fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<O
         recorder,
         transfer.entry.clone(),
     ))
+}
+
+/// Like [`record_debt`] for a dry run, which mustn't record that a balance has arrived.
+pub async fn preview_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<Order, Error> {
+    require_books(cx, group)?;
+    let list = obligations::open(cx, group).await?;
+    let obligation = obligations::find(&list, group, debt)?;
+    let Some(side) = obligation.open_balance(Role::Payee, group) else {
+        return Box::pin(record_debt(cx, group, debt)).await;
+    };
+    let target = Target {
+        cx,
+        obligation,
+        side,
+    };
+    target.require_treasurer()?;
+    Ok(enter(target, side.lacks(), &random_token()).await?.order)
 }

@@ -18,11 +18,12 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::register::Reference;
+use crate::books::accounts::repayment_warning;
 use crate::books::common::access::{
     belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books,
 };
 use crate::books::common::input::{check_line, iban_fault};
-use crate::books::common::names::named;
+use crate::books::common::names::{named, partner_named};
 use crate::books::common::store;
 use crate::books::common::types::PaymentToMake;
 use crate::books::ledger::key::PaymentPosition;
@@ -170,7 +171,9 @@ pub(crate) async fn list(
             receipts.insert(payer.address(), Receipts::of(cx, payer, &cancelled));
         }
         let flagged = flagged_votes(cx, &payment).await?;
+        let overdrawn = Box::pin(repayment_warning(cx, payer, &payment.movement.other)).await?;
         let warnings = [
+            overdrawn,
             (!flagged.is_empty()).then(|| flagged.join(" ")),
             repeats.warning(payment.obligation),
             item.warning.take(),
@@ -189,7 +192,43 @@ pub(crate) async fn list(
             .reduce(|first, second| format!("{first} {second}"));
         all.push(item);
     }
+    let balances = repeats.list.iter();
+    all.extend(balances.filter_map(|balance| describe_balance(repeats, group, balance)));
     Ok(all)
+}
+
+fn describe_balance(
+    repeats: &Repeats<'_>,
+    group: &Group,
+    balance: &Obligation<'_>,
+) -> Option<PaymentToMake> {
+    let cx = repeats.cx;
+    let words = cx.words;
+    let sent = balance.open_balance(Role::Payer, group)?;
+    let rest = balance.coin(sent.owed());
+    let payee = partner_named(cx, balance.payer, balance.payee_address()).name;
+    Some(PaymentToMake {
+        id: balance.payment_id(),
+        heading: say!(
+            words,
+            "pay-member",
+            coins = words.money(&rest),
+            name = words.quoted(&payee)
+        ),
+        money: (&rest).into(),
+        payee,
+        payer: named(balance.payer),
+        account_holder: named(sent.bank),
+        description: say!(words, "books-refund"),
+        proposal: None,
+        receipt: None,
+        bank_details: balance.bank_details(),
+        warning: repeats.warning(balance),
+        progress: progress(cx, balance),
+        may_pay: keeper(cx, sent.bank, Operation::MarkPaid).is_some(),
+        may_cancel: false,
+        may_propose_cancelling: false,
+    })
 }
 
 async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error> {
@@ -262,14 +301,20 @@ fn find_own<'a>(
     list: &'a [Obligation<'a>],
     id: &str,
 ) -> Result<Target<'a>, Error> {
-    let Some(payment) = Due::find(group, list, id) else {
+    // A replaced refund's ID isn't accepted, because its form showed another amount.
+    let balance = list.iter().find(|balance| {
+        balance.open_balance(Role::Payer, group).is_some() && balance.payment_id() == id
+    });
+    let Some(obligation) = balance.or_else(|| Some(Due::find(group, list, id)?.obligation)) else {
         return Err(match recorder(cx, group) {
             Some(_) => Error::missing("not-waiting"),
             None => not_the_treasurer(cx, group),
         });
     };
-    keeper(cx, payment.bank, Operation::MarkPaid).ok_or_else(|| not_the_treasurer(cx, group))?;
-    Target::new(cx, payment.obligation, Role::Payer)
+    let target = Target::new(cx, obligation, Role::Payer)?;
+    keeper(cx, target.side.bank, Operation::MarkPaid)
+        .ok_or_else(|| not_the_treasurer(cx, group))?;
+    Ok(target)
 }
 
 /// Refuses a caller who can't mark this payment as paid.

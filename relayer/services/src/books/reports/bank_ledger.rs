@@ -3,6 +3,8 @@
 //! The ledger has a payment once, on the day of its approval. This list has each of its transfers, and includes the
 //! money that the account holds for joint groups and committees. Its rows therefore add up to the bank's balance.
 
+use std::collections::BTreeMap;
+
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::Route;
@@ -10,18 +12,26 @@ use folkmoot_words::say;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::classification::Classifier;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
+use crate::books::accounts::Directory;
 use crate::books::common::access::require_statement;
+use crate::books::common::category::{Category, LedgerPart};
 use crate::books::common::custody::is_same;
 use crate::books::common::input::date_of;
 use crate::books::common::names::{named, quoted};
 use crate::books::common::types::{Money, NamedGroup};
 use crate::books::ledger::dated::ALL_TIMES;
+use crate::books::ledger::lines::itemise;
 use crate::books::ledger::movements;
+use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::Party;
 use crate::books::obligations::list as obligations;
+use crate::books::obligations::obligation::Obligation;
+use crate::books::obligations::transfers::TransferKind;
+use crate::books::obligations::types::Role;
 use crate::books::statements::expected::{self, Expected};
 
 pub const LIST: Route<PageQuery, Paged<BankLedgerRow>> = Route::get(
@@ -43,6 +53,9 @@ pub struct BankLedgerRow {
     #[serde(flatten)]
     pub money: Money,
     pub bank_reference: String,
+    /// How the books count it. The parts add up to the amount.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub parts: Vec<LedgerPart>,
 }
 
 /// Leaves out the entries that nobody has confirmed yet.
@@ -69,6 +82,7 @@ async fn with_cursors(
 ) -> Result<Vec<(String, BankLedgerRow)>, Error> {
     let denom = require_statement(cx, bank)?;
     let mut all = Box::pin(internal_rows(cx, bank, &denom)).await?;
+    let classified = classify(cx, bank).await?;
     for mut transaction in expected::in_account(cx, bank, &denom, ALL_TIMES)
         .await?
         .transactions
@@ -76,7 +90,8 @@ async fn with_cursors(
         if transaction.is_confirmed {
             transaction.anonymise(cx, bank);
             let id = transaction.id();
-            all.push(with_cursor(&id, row(cx, bank, &denom, transaction)));
+            let parts = parts_of(bank, &classified, &transaction);
+            all.push(with_cursor(&id, row(cx, bank, &denom, transaction, parts)));
         }
     }
     all.sort_by(|(first, _), (second, _)| first.cmp(second));
@@ -89,6 +104,50 @@ fn with_cursor(id: &str, row: BankLedgerRow) -> (String, BankLedgerRow) {
     (format!("{}-{direction}-{id}", row.date), row)
 }
 
+/// Money that changes its owner without leaving the bank account.
+struct Internal<'a> {
+    payer: &'a Group,
+    payee: &'a Group,
+    /// Negative if it went back to the payer.
+    amount: i64,
+    at: u64,
+}
+
+impl<'a> Internal<'a> {
+    fn of(obligation: &Obligation<'a>) -> Option<Self> {
+        // An account holder's own gain or loss from late entries needs only an entry in its books.
+        if let [own] = obligation.sides.as_slice()
+            && obligation.is_balance
+            && own.role == Role::Payee
+            && own.due == 0
+            && own.paid() == 0
+        {
+            return Some(Self {
+                payer: obligation.payer,
+                payee: own.group,
+                amount: own.sum(TransferKind::Entered),
+                at: own.rows.last()?.at,
+            });
+        }
+        let payment = obligation
+            .between
+            .as_ref()
+            .filter(|payment| payment.is_internal())?;
+        let amount = match obligation.earlier_own_refund() {
+            Some(_) => payment.due,
+            None => payment.booked.saturating_sub(payment.booked_elsewhere),
+        };
+        Some(Self {
+            payer: obligation.debtor(),
+            payee: payment.payee,
+            amount: amount.max(0),
+            at: payment.confirmation.map_or(obligation.at, |index| {
+                movements::at(payment.payee, index).at
+            }),
+        })
+    }
+}
+
 /// Returns two rows that cancel out for each payment within the account, such as the account holder's own share.
 async fn internal_rows(
     cx: Context<'_>,
@@ -99,23 +158,25 @@ async fn internal_rows(
     let cx = Context { readable, ..cx };
     let mut all = Vec::new();
     for obligation in obligations::all(cx, bank).await? {
-        let Some(payment) = &obligation.between else {
+        let Some(Internal {
+            payer,
+            payee,
+            amount,
+            at,
+        }) = Internal::of(&obligation)
+        else {
             continue;
         };
-        let payer = obligation.debtor();
-        let payee = payment.payee;
-        let amount = match obligation.earlier_own_refund() {
-            Some(_) => payment.due,
-            None => payment.booked.saturating_sub(payment.booked_elsewhere),
-        };
-        let changes_owner = payment.is_internal() && !is_same(payer, payee);
-        if !changes_owner || amount <= 0 || obligation.amount.denom != denom {
+        if amount == 0 || is_same(payer, payee) || obligation.amount.denom != denom {
             continue;
         }
-        let at = payment
-            .confirmation
-            .map_or(obligation.at, |index| movements::at(payee, index).at);
-        for (books, other, is_incoming) in [(payer, payee, false), (payee, payer, true)] {
+        for (books, other, is_payee) in [(payer, payee, false), (payee, payer, true)] {
+            let is_incoming = is_payee == (amount > 0);
+            let category = match is_payee {
+                _ if !is_same(books, bank) => Category::Held,
+                true => Category::Income,
+                false => Category::Spending,
+            };
             let row = BankLedgerRow {
                 date: date_of(cx, at).to_string(),
                 books: named(books),
@@ -124,6 +185,7 @@ async fn internal_rows(
                 description: say!(cx.words, "transfer-within-account"),
                 money: (&obligation.coin(amount)).into(),
                 bank_reference: String::new(),
+                parts: whole(category, amount),
             };
             all.push(with_cursor(&obligation.id(), row));
         }
@@ -131,7 +193,13 @@ async fn internal_rows(
     Ok(all)
 }
 
-fn row(cx: Context<'_>, bank: &Group, denom: &str, transaction: Expected) -> BankLedgerRow {
+fn row(
+    cx: Context<'_>,
+    bank: &Group,
+    denom: &str,
+    transaction: Expected,
+    parts: Vec<LedgerPart>,
+) -> BankLedgerRow {
     let party = match transaction.payer() {
         Some(seat) => Party::Member(seat).name(cx, bank),
         None => transaction.party,
@@ -148,5 +216,53 @@ fn row(cx: Context<'_>, bank: &Group, denom: &str, transaction: Expected) -> Ban
         },
         money: (&Coin::new(transaction.amount.unsigned_abs(), denom)).into(),
         bank_reference: transaction.reference,
+        parts,
+    }
+}
+
+type Classified = BTreeMap<LinePosition, Vec<LedgerPart>>;
+
+async fn classify(cx: Context<'_>, bank: &Group) -> Result<Classified, Error> {
+    let classifier = Classifier::load(cx, bank).await?;
+    let directory = Directory::new(cx, bank);
+    let lines = itemise(cx, bank).into_iter();
+    Ok(lines
+        .map(|line| {
+            (
+                LinePosition::of(&line),
+                classifier.shown_parts(&line, &directory),
+            )
+        })
+        .collect())
+}
+
+fn whole(category: Category, amount: i64) -> Vec<LedgerPart> {
+    vec![LedgerPart {
+        category,
+        amount: amount.unsigned_abs(),
+        member: None,
+    }]
+}
+
+/// A transfer counts like its line in the books, even if it pays only part of it or goes back.
+fn parts_of(bank: &Group, classified: &Classified, transaction: &Expected) -> Vec<LedgerPart> {
+    let amount = transaction.amount;
+    if !transaction.books.is_empty() && transaction.books != bank.address() {
+        return whole(Category::Held, amount);
+    }
+    let parts = transaction
+        .line
+        .and_then(|line| classified.get(&line))
+        .cloned()
+        .unwrap_or_default();
+    let booked = parts
+        .iter()
+        .map(|part| part.amount)
+        .fold(0, u64::saturating_add);
+    match parts.first() {
+        Some(_) if booked == amount.unsigned_abs() => parts,
+        Some(first) => whole(first.category, amount),
+        None if transaction.role == Some(Role::Payer) => whole(Category::Spending, amount),
+        None => whole(Category::Income, amount),
     }
 }

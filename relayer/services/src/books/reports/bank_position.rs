@@ -71,6 +71,12 @@ pub(crate) async fn position(
                 .chain(expected.earlier),
         )
     };
+    // The books have no balance to compare before their opening day.
+    let opening = expected
+        .transactions
+        .iter()
+        .find(|transaction| transaction.is_opening);
+    let stated = stated.filter(|(day, _)| opening.is_none_or(|opening| opening.date <= *day));
     let statement = stated.map(|(day, bank_balance)| {
         // A treasurer often marks a transfer a few days after making it.
         let days = day

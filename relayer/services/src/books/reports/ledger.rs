@@ -2,10 +2,13 @@
 
 use folkmoot_journal::{Group, Movement};
 
+use super::classification::Classifier;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
+use crate::books::accounts::Directory;
 use crate::books::common::access::require_books;
+use crate::books::common::category::LedgerPart;
 use crate::books::common::input::date_of;
 use crate::books::common::types::{LedgerKind, LedgerRow};
 use crate::books::ledger::lines::{Line, itemise, lines_from};
@@ -20,10 +23,15 @@ use crate::books::obligations::types::Role;
 pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
     let transfers = transfers_of(cx, group).await?;
+    let classifier = Classifier::load(cx, group).await?;
+    let directory = Directory::new(cx, group);
     let lines = itemise(cx, group).into_iter();
     let booked = lines.filter(|line| line.movement.coin.denom == denom);
     Ok(booked
-        .map(|line| row(cx, group, &transfers, line))
+        .map(|line| {
+            let parts = classifier.shown_parts(&line, &directory);
+            row(cx, group, &transfers, line, parts)
+        })
         .collect())
 }
 
@@ -35,15 +43,26 @@ pub async fn ledger_page(
     let denom = require_books(cx, group)?;
     let page = PageRequest::<LinePosition>::new(query)?;
     let transfers = transfers_of(cx, group).await?;
+    let classifier = Classifier::load(cx, group).await?;
+    let directory = Directory::new(cx, group);
     let start = page.after.map_or(0, |after| after.movement);
     let rest = lines_from(cx, group, start)
         .filter(|line| line.movement.coin.denom == denom)
         .filter(|line| Some(LinePosition::of(line)) > page.after);
     let lines = page.take(rest, LinePosition::of);
-    Ok(lines.map(|line| row(cx, group, &transfers, line)))
+    Ok(lines.map(|line| {
+        let parts = classifier.shown_parts(&line, &directory);
+        row(cx, group, &transfers, line, parts)
+    }))
 }
 
-fn row(cx: Context<'_>, group: &Group, transfers: &Transfers, line: Line<'_>) -> LedgerRow {
+fn row(
+    cx: Context<'_>,
+    group: &Group,
+    transfers: &Transfers,
+    line: Line<'_>,
+    parts: Vec<LedgerPart>,
+) -> LedgerRow {
     let movement = line.movement.as_ref();
     let obligation =
         is_payment(movement).then(|| Obligation::of_payment(cx, group, line.position, transfers));
@@ -66,6 +85,7 @@ fn row(cx: Context<'_>, group: &Group, transfers: &Transfers, line: Line<'_>) ->
         paid_on: paid_at.map(|at| date_of(cx, at).to_string()),
         bank_reference: bank_reference.unwrap_or_default(),
         proposal: movement.proposal,
+        parts,
     }
 }
 

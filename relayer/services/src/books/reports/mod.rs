@@ -2,5 +2,8 @@
 
 pub mod bank_ledger;
 pub(super) mod bank_position;
+mod classification;
 pub(super) mod ledger;
+pub(super) mod position;
+mod venture_share;
 pub(super) mod year;

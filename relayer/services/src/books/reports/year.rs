@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_api::action::Action;
 use folkmoot_api::books::currency;
-use folkmoot_journal::{Group, Movement};
+use folkmoot_journal::Group;
 use folkmoot_words::say;
 use jiff::Span;
 use jiff::civil::Date;
@@ -12,21 +11,22 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::bank_position::{self as report_bank, BankPosition};
+use super::classification::Classifier;
+use super::position::{self, Position};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::accounts::capital_in;
 use crate::books::common::access::{
     acts_for, has_own_account, not_the_treasurer, recorder, require_books,
 };
 use crate::books::common::amounts::total;
+use crate::books::common::category::{Category, ReportRow};
 use crate::books::common::input::{date_of, invalid};
 use crate::books::common::store::Setting;
+use crate::books::common::unreadable;
 use crate::books::ledger::index::{self as ledger_index, around, signed};
-use crate::books::ledger::key::{Key, key};
 use crate::books::ledger::lines::{Line, Source};
-use crate::books::ledger::movements::{self, ENTRY};
-use crate::books::ledger::position::LinePosition;
-use crate::books::ledger::records::{EntryKind, payer_of};
+use crate::books::ledger::movements::ENTRY;
+use crate::books::ledger::records::EntryKind;
 
 const MONTHS: usize = 12;
 /// The most rows for income and for spending, so that the report fits on a page.
@@ -74,6 +74,12 @@ pub struct YearReport {
     /// Omitted for a joint group or a committee, whose money is in another group's account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bank: Option<BankPosition>,
+    /// Sites up to release 0.1.2 omit it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub position: Option<Position>,
+    /// Set if stored records can't be read, so that figures may be incomplete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unreadable: Option<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
@@ -84,90 +90,36 @@ pub struct ReportMonth {
     pub spending: i64,
 }
 
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
-pub struct ReportRow {
-    pub label: String,
-    pub amount: i64,
-}
-
-/// Where a line of the ledger counts.
-enum Part {
-    Opening,
-    MembersMoney,
-    Income(String),
-    Spending(String),
-}
-
-/// Whether an entry is for a partner's ordinary payment, such as for tickets. Unlike a share, that is income.
-fn is_purchase(cx: Context<'_>, joint: &Group, reference: &str) -> bool {
-    if joint.remote().is_none() || joint.accounts().is_some() {
-        let shares = &joint.history.settlements().share_references;
-        return shares.iter().all(|(share, _)| share != reference);
-    }
-    // A site of release 0.1.1 doesn't list the shares, but this site knows its own group's decisions.
-    let Some(payer) = payer_of(cx, reference) else {
-        return false;
-    };
-    let pays =
-        |action: &Action| matches!(action, Action::Spend { to, .. } if to == joint.address());
-    let positions = movements::positions_to(cx, payer, joint.address());
-    positions.into_iter().any(|position| {
-        let payment = movements::at(payer, position.index);
-        let key = key(payment, position);
-        let proposal = payment.proposal.and_then(|id| payer.proposal(id));
-        Key::parse(&key).is_some_and(|key| key.entry_reference(payer.address()) == reference)
-            && proposal.is_some_and(|proposal| proposal.content.actions.iter().any(pays))
-    })
-}
-
-/// Whether a line of joint books is a partner's share, its reversal or a refund.
-fn is_partners_money(cx: Context<'_>, group: &Group, line: &Line<'_>) -> bool {
-    let movement = movements::at(group, line.position.index);
-    let payer = movement.other.split('/').next().unwrap_or_default();
-    match movement.cause.as_str() {
-        _ if group.joint_books().is_none() => false,
-        Movement::PARTNER_SETTLED | Movement::DEBT_ASSIGNED => true,
-        ENTRY => {
-            group.state.seats.last_of(payer).is_some() && !is_purchase(cx, group, &movement.other)
-        }
-        _ => false,
-    }
-}
-
-fn part_of(cx: Context<'_>, group: &Group, line: &Line<'_>) -> Part {
+/// Names the row in which a line's income or spending is listed.
+fn label(cx: Context<'_>, group: &Group, line: &Line<'_>, category: Category) -> String {
     let words = cx.words;
     let movement = line.movement.as_ref();
-    let party = || {
-        line.party
-            .clone()
-            .unwrap_or_else(|| say!(words, "money-outside"))
-    };
     let description = words.foreign(line.description.as_deref().unwrap_or_default());
-    match (&line.source, movement.cause.as_str()) {
-        (_, Movement::STAKE_RECEIVED | Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => {
-            Part::MembersMoney
+    match &line.source {
+        _ if category == Category::Dues => say!(words, "report-dues"),
+        _ if line.is_return() => say!(words, "report-cancelled"),
+        Source::Item {
+            kind: EntryKind::Charge,
+            ..
+        } if category == Category::Spending => say!(words, "report-charges"),
+        Source::Item {
+            kind: EntryKind::Charge,
+            ..
+        } => description,
+        _ if movement.cause == ENTRY && !movement.is_incoming => say!(words, "reversal"),
+        // The bank's text names the payer, and an officer prints the report for everybody.
+        Source::Item { item, .. } if item.concerns_member(group) => {
+            say!(words, "report-other-income")
         }
-        (Source::Other, _) if is_partners_money(cx, group, line) => Part::MembersMoney,
-        _ if line.is_return() => Part::Spending(say!(words, "report-cancelled")),
-        // A returned payment lowers this total again.
-        (Source::Item { item, .. }, _) if item.payer.is_some() => {
-            Part::Income(say!(words, "report-dues"))
+        _ if !movement.is_incoming
+            || cx.chain.group(&movement.other).is_some()
+            || description.is_empty() =>
+        {
+            line.party
+                .clone()
+                .unwrap_or_else(|| say!(words, "money-outside"))
         }
-        (
-            Source::Item {
-                kind: EntryKind::Charge,
-                ..
-            },
-            _,
-        ) => Part::Spending(say!(words, "report-charges")),
-        (_, ENTRY) if !movement.is_incoming => Part::Income(say!(words, "reversal")),
-        _ if !movement.is_incoming => Part::Spending(party()),
-
-        (Source::Item { item, .. }, _) if item.is_opening_balance() => Part::Opening,
-        _ if cx.chain.group(&movement.other).is_some() || description.is_empty() => {
-            Part::Income(party())
-        }
-        _ => Part::Income(description),
+        _ => description,
     }
 }
 
@@ -261,6 +213,7 @@ async fn first_day(cx: Context<'_>, group: &Group, query: &ReportQuery) -> Resul
 #[derive(Default)]
 struct Totals {
     opening_balance: i64,
+    share_capital: i64,
     members_money: i64,
     closing_balance: i64,
     /// Each calendar month's income and spending, from January.
@@ -274,20 +227,31 @@ fn month_index(day: Date) -> usize {
 }
 
 impl Totals {
-    fn count(&mut self, part: Part, day: Date, amount: i64) {
+    fn count(
+        &mut self,
+        category: Category,
+        day: Date,
+        amount: i64,
+        label: impl FnOnce() -> String,
+    ) {
         add(&mut self.closing_balance, amount);
         let (income, spending) = &mut self.months[month_index(day)];
-        match part {
+        match category {
             _ if amount == 0 => {}
-            Part::Opening => add(&mut self.opening_balance, amount),
-            Part::MembersMoney => add(&mut self.members_money, amount),
-            Part::Income(source) => {
-                add(income, amount);
-                add(self.sources.entry(source).or_default(), amount);
+            Category::Reversed | Category::Held => {}
+            Category::Opening => add(&mut self.opening_balance, amount),
+            Category::Stakes | Category::Partners => add(&mut self.members_money, amount),
+            Category::Capital => {
+                add(&mut self.members_money, amount);
+                add(&mut self.share_capital, amount);
             }
-            Part::Spending(payee) => {
+            Category::Dues | Category::Income => {
+                add(income, amount);
+                add(self.sources.entry(label()).or_default(), amount);
+            }
+            Category::Spending => {
                 add(spending, -amount);
-                add(self.payees.entry(payee).or_default(), -amount);
+                add(self.payees.entry(label()).or_default(), -amount);
             }
         }
     }
@@ -303,28 +267,19 @@ pub async fn year_report(
     let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
     let last = after(MONTHS - 1).last_of_month();
     let (earlier, lines) = ledger_index::during(cx, group, &denom, &around(first, last));
-    let capital = capital_in(cx, group).await?;
-    let mut share_capital = 0;
+    let classifier = Classifier::load(cx, group).await?;
     let mut totals = Totals::default();
-    totals.count(Part::Opening, first, earlier);
+    totals.count(Category::Opening, first, earlier, String::new);
     for line in lines {
         let day = date_of(cx, line.movement.at);
-        let amount = signed(&line.movement);
         if day < first {
-            totals.count(Part::Opening, day, amount);
+            totals.count(Category::Opening, day, signed(&line.movement), String::new);
         } else if day <= last {
-            let position = LinePosition::of(&line);
-            let shares = capital
-                .get(&(position.movement, position.item))
-                .copied()
-                .unwrap_or_default();
-            add(&mut share_capital, shares);
-            totals.count(Part::MembersMoney, day, shares);
-            totals.count(
-                part_of(cx, group, &line),
-                day,
-                amount.saturating_sub(shares),
-            );
+            for part in classifier.parts(&line) {
+                totals.count(part.category, day, part.amount, || {
+                    label(cx, group, &line, part.category)
+                });
+            }
         }
     }
     let bank = match has_own_account(group) {
@@ -333,6 +288,16 @@ pub async fn year_report(
         ),
         false => None,
     };
+    let position = Box::pin(position::on(
+        cx,
+        group,
+        &denom,
+        last,
+        totals.closing_balance,
+        bank.as_ref(),
+    ))
+    .await?;
+    let unreadable = unreadable::warning(cx, group.address()).await?;
     let months = (0..MONTHS).map(after).map(|start| {
         let (income, spending) = totals.months[month_index(start)];
         let month = start.strftime("%Y-%m").to_string();
@@ -350,11 +315,13 @@ pub async fn year_report(
         income: total(totals.sources.values().copied()),
         spending: total(totals.payees.values().copied()),
         members_money: totals.members_money,
-        share_capital: (share_capital != 0).then_some(share_capital),
+        share_capital: Some(totals.share_capital).filter(|capital| *capital != 0),
         closing_balance: totals.closing_balance,
         months: months.collect(),
         income_by_source: largest(cx, totals.sources),
         spending_by_payee: largest(cx, totals.payees),
         bank,
+        position: Some(position),
+        unreadable,
     })
 }

@@ -308,6 +308,9 @@ pub(crate) fn fault(words: &Words, denom: &str, error: &ReadError) -> String {
             fault = fault(words, denom, error)
         ),
         ReadError::NotAStatement => say!(words, "fault-statement-format"),
+        ReadError::TooManyRows { count, limit } => {
+            say!(words, "fault-statement-rows", count = count, limit = limit)
+        }
         ReadError::Empty => say!(words, "fault-statement-empty"),
         ReadError::Currency { found } => {
             say!(

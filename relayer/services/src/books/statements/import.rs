@@ -6,7 +6,9 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_api::books::currency;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_input::statement::{Doubt, Layout, Meaning, Outcome, Reader, Reading, Role};
+use folkmoot_input::statement::{
+    Doubt, Layout, Meaning, Outcome, ReadError, Reader, Reading, Role,
+};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 use serde_json::json;
@@ -53,9 +55,15 @@ async fn read(
     let today = date_of(cx, cx.now());
     // Unpacking a workbook can take a while.
     let reading = tokio::task::spawn_blocking(move || {
-        let reader = Reader::new(&code, decimals, today);
+        let reader = Reader::new(&code, decimals, today).at_most(MAX_ROWS);
         match guidance {
-            Guidance::Remembered(layouts) => reader.read(&file, &layouts),
+            Guidance::Remembered(layouts) => reader.read(&file, &layouts).or_else(|error| {
+                if layouts.is_empty() || matches!(error, ReadError::TooManyRows { .. }) {
+                    return Err(error);
+                }
+                // A layout that was remembered wrongly must not lock the bank's files out.
+                reader.read(&file, &[]).or(Err(error))
+            }),
             Guidance::Corrected(layout) => reader.correcting().read(&file, &[layout]),
         }
     });
@@ -76,15 +84,8 @@ async fn layouts(cx: Context<'_>, group: &Group) -> Result<Vec<Layout>, Error> {
 pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Result<(), Error> {
     let denom = require_statement(cx, group)?;
     let remembered = layouts(cx, group).await?;
-    let has_layouts = !remembered.is_empty();
-    let mut outcome = read(cx, &denom, file.to_vec(), Guidance::Remembered(remembered)).await;
-    // A layout that was remembered wrongly must not lock the bank's files out.
-    if outcome.is_err() && has_layouts {
-        outcome = read(cx, &denom, file.to_vec(), Guidance::Remembered(Vec::new()))
-            .await
-            .or(outcome);
-    }
-    let outcome = outcome?;
+
+    let outcome = read(cx, &denom, file.to_vec(), Guidance::Remembered(remembered)).await?;
     let previous = Statement::load(cx, group).await?;
     let encoded = BASE64_STANDARD.encode(file);
     let stored = store::statement_file(cx.db, group.address()).await?;

@@ -5,6 +5,7 @@ pub(super) mod doubts;
 pub(super) mod expected;
 pub(super) mod import;
 mod matching;
+mod opening_day;
 pub(super) mod payer;
 pub(super) mod reconcile;
 pub(super) mod review;

@@ -74,7 +74,9 @@ pub fn held_ventures(cx: Context<'_>, bank: &Group) -> Vec<NamedGroup> {
 
 /// Finds the joint group that a new row names. Banks shorten texts, so the first two words of a name are enough.
 fn named_venture<'v>(ventures: &'v [NamedGroup], checked: &Checked) -> Option<&'v NamedGroup> {
-    let is_open = checked.state == RowState::New && checked.row.payer.is_none();
+    let is_open = checked.state == RowState::New
+        && checked.row.payer.is_none()
+        && checked.obligation.is_none();
     ventures.iter().filter(|_| is_open).find(|venture| {
         let mut name = words_in_order(&venture.name);
         name.truncate(2);
@@ -114,6 +116,8 @@ fn shown(comparison: &Comparison<'_>, ventures: &[NamedGroup], checked: &Checked
         is_credited: credited.is_some(),
         suggested_payer: None,
         state: checked.state,
+        is_in_opening: comparison.is_in_opening(checked),
+        obligation: checked.obligation.clone(),
         venture: named_venture(ventures, checked).cloned(),
         entries: checked
             .entries
@@ -158,6 +162,14 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
             .open_entries()
             .map(move |index| comparison.entry(index))
     });
+    let report = comparison.as_ref().map(Comparison::report);
+    let differs = report
+        .as_ref()
+        .is_some_and(|report| report.bank_balance != Some(report.expected_balance));
+    let counted_twice = comparison
+        .as_ref()
+        .filter(|_| differs)
+        .and_then(Comparison::counted_twice);
     Ok(StatementView {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         question: understood
@@ -179,6 +191,7 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
             .gaps
             .iter()
             .map(|line| say!(words, "statement-gap", line = line))
+            .chain(counted_twice)
             .collect(),
         totals: totals(&statement),
         rows: comparison
@@ -186,7 +199,7 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
             .map(|comparison| shown_rows(cx, group, comparison))
             .unwrap_or_default(),
         open_entries: open.collect(),
-        comparison: comparison.as_ref().map(Comparison::report),
+        comparison: report,
     })
 }
 
@@ -223,6 +236,25 @@ fn checked_match(
         )));
     }
     Ok(wanted.into_iter().cloned().collect())
+}
+
+/// Gives the same answer to all the rows that add up to one entry.
+fn answer_batch(
+    statement: &mut Statement,
+    comparison: &Comparison<'_>,
+    answered: &Checked,
+    choice: Option<&Choice>,
+) {
+    let batch = comparison
+        .rows
+        .iter()
+        .filter(|checked| checked.entries == answered.entries);
+    let ids: HashSet<&String> = batch.map(|checked| &checked.row.id).collect();
+    for row in &mut statement.rows {
+        if !row.is_earlier && ids.contains(&row.id) {
+            row.choice = choice.cloned();
+        }
+    }
 }
 
 /// Stores the treasurer's answer about one row. It applies to the same row in later statements too.
@@ -271,6 +303,10 @@ pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> R
         RowChange::New => row.choice = Some(Choice::New),
         RowChange::LeaveOut => row.choice = Some(Choice::LeftOut),
         RowChange::Reset => row.choice = None,
+    }
+    if matches!(update.change, RowChange::Same) && !comparison.is_in_opening(checked) {
+        let choice = row.choice.clone();
+        answer_batch(&mut statement, &comparison, checked, choice.as_ref());
     }
     let rows = json!(statement.rows).to_string();
     match store::update_rows(cx.db, group.address(), &statement.json, rows).await? {
@@ -322,7 +358,8 @@ pub async fn record_rows(
         // Money out is usually a payment, which needs a vote. Each charge must be picked.
         None if selection.charges => new.clear(),
         None => new.retain(|checked| {
-            named_venture(&ventures, checked).map(|venture| &venture.address) == wanted_books
+            checked.obligation.is_none()
+                && named_venture(&ventures, checked).map(|venture| &venture.address) == wanted_books
         }),
     }
     new.retain(|checked| !selection.except.contains(&checked.row.id));
@@ -334,7 +371,7 @@ pub async fn record_rows(
         false => EntryKind::Income,
     };
     let items = items_of(cx, books, &new, selection.charges).await?;
-    income::draft(cx, books, &Income::of(kind, items), key).await
+    income::draft_with_advance(cx, books, Income::of(kind, items), key).await
 }
 
 async fn items_of(

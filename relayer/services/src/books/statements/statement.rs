@@ -18,6 +18,7 @@ use crate::base::permissions::Operation;
 use crate::base::secret::id_of;
 use crate::books::accounts::dues_reference;
 use crate::books::common::store;
+use crate::books::common::unreadable;
 use crate::books::ledger::records::IncomeItem;
 
 /// How many days before a statement the books are still checked against earlier ones.
@@ -26,6 +27,9 @@ const LOOK_BACK: i32 = 100;
 pub(crate) const KEEP_DAYS: i32 = 2 * LOOK_BACK;
 /// With more days than this between two rows, a statement is probably missing.
 const MAX_GAP: i32 = 31;
+
+/// The ID of the row that stands for the opening balance.
+pub(super) const OPENING_BALANCE: &str = "opening";
 
 /// Counts days, so that dates can be compared cheaply.
 pub(crate) fn day_number(date: Date) -> i32 {
@@ -49,7 +53,7 @@ pub(crate) enum Choice {
     New,
     /// It isn't to be recorded.
     LeftOut,
-    /// It is the sum of the entries with these IDs.
+    /// It is the sum of the entries with these IDs, or part of a single entry.
     Matches(Vec<String>),
 }
 
@@ -100,10 +104,13 @@ impl Row {
             is_imported: true,
             may_be_dues: self.payer.is_some()
                 || self.amount > 0 && suggests_dues(&self.description),
+            opening: None,
+            is_correction: false,
         }
+        .with_opening(self.id == OPENING_BALANCE)
     }
 
-    fn balance_before(&self) -> Option<i64> {
+    pub(super) fn balance_before(&self) -> Option<i64> {
         Some(self.balance?.saturating_sub(self.amount))
     }
 }
@@ -162,13 +169,17 @@ impl Statement {
     pub(crate) async fn load(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
         let stored = store::statement(cx.db, group.address()).await?;
         let (json, reading) = stored.unwrap_or_default();
-        let mut rows: Vec<Row> = serde_json::from_str(&json).unwrap_or_default();
+        let address = group.address();
+        let rows = unreadable::parse(cx.db, address, "bank_statements/lines", &json).await;
+        let understood =
+            unreadable::parse(cx.db, address, "bank_statements/reading", &reading).await;
+        let mut rows: Vec<Row> = rows.unwrap_or_default();
         if reading.is_empty() {
             assign_ids(&mut rows);
         }
         Ok(Self {
             rows,
-            understood: serde_json::from_str(&reading).unwrap_or_default(),
+            understood: understood.unwrap_or_default(),
             json,
         })
     }

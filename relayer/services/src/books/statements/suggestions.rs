@@ -1,7 +1,7 @@
 //! Finds the entries that an unmatched row may be. Only the treasurer can tell, so she is asked before it counts as new.
 
 use std::cell::OnceCell;
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -27,10 +27,12 @@ pub(crate) struct Suggester<'a> {
     pub(crate) covered_from: i32,
     /// Whether the balances rule out that a row of the previous statement appears again.
     pub(crate) continues_previous: bool,
+    /// Earlier rows are part of the opening balance.
+    pub(super) opening_day: Option<i32>,
 }
 
 impl Suggester<'_> {
-    /// Returns the indices of the transactions to ask about, for each row. No transaction is suggested twice.
+    /// Returns the indices of the transactions to ask about, for each row. Only the rows of a batch share one.
     pub(crate) fn all(&self) -> Vec<Vec<usize>> {
         let mut open =
             Vec::from_iter((0..self.expected.len()).filter(|index| self.is_open(*index)));
@@ -44,10 +46,23 @@ impl Suggester<'_> {
         }
         let is_unanswered = |place: &usize| {
             let row = self.rows[*place];
-            !row.is_earlier && row.choice.is_none() && self.pairing.of_row[*place].is_empty()
+            !row.is_earlier
+                && row.choice.is_none()
+                && self.pairing.of_row[*place].is_empty()
+                && Some(row.day()) >= self.opening_day
         };
         let mut waiting = Vec::from_iter((0..self.rows.len()).filter(is_unanswered));
         let mut all = vec![Vec::new(); self.rows.len()];
+        let days: BTreeSet<i32> = waiting
+            .iter()
+            .map(|place| self.rows[*place].day())
+            .collect();
+        open.retain(|index| {
+            let day = self.expected[*index].day;
+            days.range(day - TOLERANCE..=day + BANKING_DELAY)
+                .next()
+                .is_some()
+        });
         // An entry is suggested for its exact copy first. The copy would otherwise count as new.
         waiting.retain(|place| {
             let copied = open
@@ -57,12 +72,39 @@ impl Suggester<'_> {
             copied.is_none()
         });
         let named = vec![OnceCell::new(); self.expected.len()];
-        for place in waiting {
+        for &place in &waiting {
             all[place] = self.for_row(self.rows[place], &open, &named);
             let taken: HashSet<&usize> = all[place].iter().collect();
             open.retain(|index| !taken.contains(index));
         }
+        for index in open {
+            waiting.retain(|place| all[*place].is_empty());
+            for place in self.details_of(index, &waiting) {
+                all[place] = vec![index];
+            }
+        }
         all
+    }
+
+    /// Finds the rows that itemise a batch which was imported as one sum.
+    fn details_of(&self, index: usize, waiting: &[usize]) -> Vec<usize> {
+        let batch = &self.expected[index];
+        if !batch.is_imported()
+            || batch.payer().is_some()
+            || self.pairing.of_expected[index].is_some()
+        {
+            return Vec::new();
+        }
+        let date = batch.date.to_string();
+        let is_part = |place: &usize| {
+            let row = self.rows[*place];
+            row.amount.unsigned_abs() < batch.amount.unsigned_abs()
+                && row.amount.signum() == batch.amount.signum()
+                && row.date == date
+        };
+        let parts: Vec<usize> = waiting.iter().copied().filter(is_part).collect();
+        let amount_of = |place: usize| self.rows[place].amount;
+        run_of(&parts, batch.amount, amount_of).unwrap_or_default()
     }
 
     fn is_copy(&self, row: &Row, index: usize) -> bool {
@@ -78,12 +120,7 @@ impl Suggester<'_> {
         let transaction = &self.expected[index];
         let is_free = self.pairing.of_expected[index]
             .is_none_or(|row| self.rows[row].is_earlier && !self.continues_previous);
-        is_free
-            && transaction.day >= self.covered_from - TOLERANCE
-            && !transaction
-                .item
-                .as_ref()
-                .is_some_and(|item| item.is_opening_balance())
+        is_free && transaction.day >= self.covered_from - TOLERANCE && !transaction.is_opening
     }
 
     /// `named` caches the member whom each transaction's wording names.
@@ -124,8 +161,15 @@ impl Suggester<'_> {
         {
             return vec![*index];
         }
-        near.retain(|index| is_unmatched(*index) && !self.expected[*index].is_imported());
-        self.adding_up(&near, row.amount).unwrap_or_default()
+        near.retain(|index| is_unmatched(*index));
+        // Another file may have itemised a batch that this one shows as a sum.
+        let (imported, typed): (Vec<usize>, Vec<usize>) = near
+            .into_iter()
+            .partition(|index| self.expected[*index].is_imported());
+        self.adding_up(&typed, row.amount)
+            .or_else(|| run_of(&imported, row.amount, |index| self.expected[index].amount))
+            .or_else(|| self.adding_up(&imported, row.amount))
+            .unwrap_or_default()
     }
 
     /// Finds several entries that were banked together: all of them, one day's, or any of the nearest.
@@ -148,4 +192,23 @@ impl Suggester<'_> {
         let whole = std::iter::once(near).chain(days).map(<[usize]>::to_vec);
         whole.chain(combinations).find(adds_up)
     }
+}
+
+/// Finds neighbours that add up to a total. The amounts must all have its sign.
+fn run_of(indices: &[usize], total: i64, amount_of: impl Fn(usize) -> i64) -> Option<Vec<usize>> {
+    let size_of = |place: usize| i128::from(amount_of(indices[place])).abs();
+    let wanted = i128::from(total).abs();
+    let mut start = 0;
+    let mut sum = 0;
+    for end in 0..indices.len() {
+        sum += size_of(end);
+        while sum > wanted {
+            sum -= size_of(start);
+            start += 1;
+        }
+        if sum == wanted {
+            return Some(indices[start..=end].to_vec());
+        }
+    }
+    None
 }

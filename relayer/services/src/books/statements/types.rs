@@ -25,7 +25,7 @@ pub struct StatementView {
     pub signs: Option<String>,
     /// A sentence for each line of the file that isn't a transaction.
     pub left_out: Vec<String>,
-    /// A sentence for each place where the balance shows that the file leaves out transactions.
+    /// A sentence for each place where the file leaves out transactions, and for entries that may count twice.
     #[serde(default)]
     pub warnings: Vec<String>,
     pub totals: Option<StatementTotals>,
@@ -116,6 +116,12 @@ pub struct StatementRow {
     /// Set if a new row names a joint group whose money is in this account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub venture: Option<NamedGroup>,
+    /// Whether the books' opening balance includes it. In a question, that is what is asked.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_opening: bool,
+    /// The ID of the obligation whose reference a new row quotes. Record it as a transfer for that, and not as income.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub obligation: Option<String>,
     /// What it is in the books, or may be.
     pub entries: Vec<OpenEntry>,
 }

@@ -1,6 +1,6 @@
 //! Announces the money that has left the books without a vote. That is what keeps two members from hiding a payment.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
@@ -28,14 +28,14 @@ fn recently_taken_out<'g>(cx: Context<'_>, group: &'g Group) -> Vec<(usize, &'g 
 pub async fn announcements(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let taken_out = recently_taken_out(cx, group);
     let differences = match taken_out.is_empty() {
-        true => BTreeSet::new(),
+        true => BTreeMap::new(),
         false => Box::pin(difference_entries(cx, group)).await?,
     };
     let all = taken_out.into_iter().filter_map(|(index, movement)| {
         require_books(cx, group).ok()?;
         let record = Income::find(cx, group, &movement.other, &movement.coin);
         let key = match record.as_ref().map(|record| &record.kind) {
-            _ if differences.contains(&movement.other) => "update-difference",
+            _ if differences.contains_key(&movement.other) => "update-difference",
             Some(EntryKind::Charge) => "update-charge",
             _ => "update-reversal",
         };

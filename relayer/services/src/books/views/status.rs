@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::Directory;
+use crate::books::balances::load::balances_of;
 use crate::books::common::access::{recorder, require_books};
 use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{bank_of, is_same, with_held};
@@ -19,12 +20,13 @@ use crate::books::common::types::{
     AccountHandover, Debt, EntryToConfirm, HeldBalance, JointSummary, PaymentToMake,
     PaymentToReturn, Reconciliation, RequestToPayIn,
 };
+use crate::books::common::unreadable;
 use crate::books::joint::confirmation::PaymentToCheck;
 use crate::books::joint::{claims, handover_steps, parts, settlement_notes, shares};
 use crate::books::ledger::entries;
 use crate::books::obligations::after_restore::Repeats;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::types::ObligationView;
+use crate::books::obligations::types::{ObligationView, Role};
 use crate::books::obligations::{list as obligations, views as obligation_views};
 use crate::books::payments::paying::Due;
 use crate::books::payments::{cancelling, debts, paying as payments};
@@ -63,6 +65,9 @@ pub struct Status {
     /// Sentences about refunds that are waiting or capped, here or in a venture that the group has left. Omitted if empty.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub settlements: Vec<String>,
+    /// Set if stored records can't be read, so that figures may be incomplete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unreadable: Option<String>,
 }
 
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
@@ -80,7 +85,10 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         if let Some(mut payment) = obligation.check.to_check.clone() {
             payment.warning = repeats.warning(obligation);
             to_check.push(payment);
-        } else if differs && Due::of(group, obligation).is_none() {
+        } else if differs
+            && Due::of(group, obligation).is_none()
+            && obligation.open_balance(Role::Payer, group).is_none()
+        {
             differences.push(obligation_views::view(&repeats, &directory, obligation).await?);
         }
     }
@@ -93,7 +101,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         balance: group.common_fund(&denom),
         may_record: recorder(cx, group).is_some(),
         to_confirm: entries::list(cx, group, &open),
-        held: held(cx, group, &denom, &open),
+        held: held(cx, group, &denom, &open).await?,
         to_pay: payments::list(&repeats, group).await?,
         unconfirmed,
         to_check,
@@ -103,8 +111,9 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         share_requests: shares::requests(cx, group),
         handovers: handover_steps::list(&repeats),
         bank: reconcile::report(cx, group, &denom).await?,
-        joint: parts::joint_summary(cx, group),
-        settlements: settlement_notes::of(cx, group),
+        unreadable: unreadable::warning(cx, group.address()).await?,
+        joint: parts::joint_summary(cx, group).await?,
+        settlements: settlement_notes::of(cx, group).await?,
     })
 }
 
@@ -112,20 +121,27 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
 pub async fn held_balances(cx: Context<'_>, group: &Group) -> Result<Vec<HeldBalance>, Error> {
     let denom = require_books(cx, group)?;
     let open = obligations::open(cx, group).await?;
-    Ok(held(cx, group, &denom, &open))
+    held(cx, group, &denom, &open).await
 }
 
 /// An approved payment has left the joint books, but stays in the account until it is made. Part of a share is in
 /// the account before it is in the books.
-fn held(cx: Context<'_>, group: &Group, denom: &str, open: &[Obligation<'_>]) -> Vec<HeldBalance> {
+async fn held(
+    cx: Context<'_>,
+    group: &Group,
+    denom: &str,
+    open: &[Obligation<'_>],
+) -> Result<Vec<HeldBalance>, Error> {
     let mut all = Vec::new();
     for joint in with_held(cx.chain, group).into_iter().skip(1) {
+        let uncorrected = balances_of(cx, joint).await?.unbooked;
         let sides = open.iter().flat_map(|obligation| &obligation.sides);
         let own = sides.filter(|side| is_same(side.group, joint) && is_same(side.bank, group));
         let own_part =
             claims::last_known_refund(cx, joint).map_or(0, |refund| units(&refund.amount));
         let balance = units(&Coin::new(joint.common_fund(denom), denom)) - own_part;
-        let amount = balance.saturating_add(total(own.map(|side| side.signed(side.unbooked()))));
+        let unbooked = total(own.map(|side| side.signed(side.unbooked())));
+        let amount = total([balance, uncorrected, unbooked]);
         if is_same(bank_of(cx.chain, joint), group) && amount > 0 {
             all.push(HeldBalance {
                 venture: named(joint),
@@ -133,7 +149,7 @@ fn held(cx: Context<'_>, group: &Group, denom: &str, open: &[Obligation<'_>]) ->
             });
         }
     }
-    all
+    Ok(all)
 }
 
 /// Converts a status to the sentences that the commands of earlier releases expect.

@@ -12,10 +12,13 @@ use crate::base::notices::notice::Notice;
 use crate::base::paths;
 use crate::base::permissions::Operation;
 use crate::books::accounts::Directory;
+use crate::books::balances::load::balances_of;
+use crate::books::balances::{corrections, notes};
 use crate::books::common::access::{acts_for, denom, keeper, own_partners};
 use crate::books::common::custody::{bank_of, is_same, joint_groups};
 use crate::books::common::input::date_of;
 use crate::books::common::types::DebtStep;
+use crate::books::common::unreadable;
 use crate::books::joint::{handover_steps, shares, to_check};
 use crate::books::ledger::entries;
 use crate::books::ledger::records::payer_of;
@@ -58,6 +61,12 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
     }
     let mut all = tasks.all;
     all.extend(Box::pin(accounts::review_tasks(cx, home)).await?);
+    if cx.may(home, Operation::KeepBooks)
+        && let Some(warning) = unreadable::warning(cx, home.address()).await?
+    {
+        let path = paths::below(home.address(), "books");
+        all.push(Notice::need(cx, home, "check-figures", "", warning, path));
+    }
     if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
         let about = say!(words, "backup-from", at = words.moment(from, cx.now()));
         let path = paths::below(home.address(), "bank-details");
@@ -171,6 +180,11 @@ impl Tasks<'_> {
             None if obligation.handover.is_some() => {
                 ("hand-over", home, obligation.id(), page("books"))
             }
+            // A balance that has grown is a new task, which is mailed again.
+            None if obligation.is_balance => {
+                let id = format!("{}-{}", obligation.id(), obligation.amount.amount);
+                ("pay", home, id, page("books"))
+            }
             None => ("pay", home, obligation.payment_id(), page("books")),
         };
         let amount = cx.words.money(&obligation.coin(owed));
@@ -223,6 +237,7 @@ impl Tasks<'_> {
             let first = own_partners(cx, joint).first().copied();
             if first.is_some_and(|partner| is_same(bank_of(cx.chain, partner), home)) {
                 self.in_books(joint, &obligations::open(cx, joint).await?);
+                self.correct_books(joint).await?;
             }
         }
         for obligation in open.iter().filter(|obligation| !obligation.is_withheld()) {
@@ -232,6 +247,27 @@ impl Tasks<'_> {
             self.add("return-payment", home, &payment.id, &payment.money.coin());
         }
         self.confirm_settlements(&open).await
+    }
+
+    async fn correct_books(&mut self, joint: &Group) -> Result<(), Error> {
+        let cx = self.cx;
+        let balances = balances_of(cx, joint).await?;
+        if let Some(entry) =
+            corrections::next_entry(cx, joint, &balances).filter(|_| acts_for(cx, joint))
+        {
+            let id = format!("{}-{}", joint.history.entries().len(), entry.total());
+            let about = cx.words.foreign(joint.name());
+            let path = notes::path(joint, joint.address());
+            self.all.push(Notice::need(
+                cx,
+                self.home,
+                "correct-books",
+                &id,
+                about,
+                path,
+            ));
+        }
+        Ok(())
     }
 
     fn confirm_entries(&mut self, group: &Group, open: &[Obligation<'_>]) {
@@ -295,9 +331,10 @@ impl Tasks<'_> {
                 Some((DebtStep::Receive, _)) if is_sent => "record-debt",
                 _ => continue,
             };
+            let rest = obligation.coin(obligation.side(Role::Payee).map_or(0, Side::owed));
             let amount = obligation
                 .awaited_entry()
-                .map_or(&obligation.amount, |entry| &entry.amount);
+                .map_or(&rest, |entry| &entry.amount);
             self.add(what, group, &obligation.id(), amount);
             self.name_payee(obligation);
         }
@@ -318,7 +355,9 @@ impl Tasks<'_> {
 
     fn at_bank(&mut self, obligation: &Obligation<'_>) {
         let home = self.home;
-        if Due::of(home, obligation).is_some() {
+        if Due::of(home, obligation).is_some()
+            || obligation.open_balance(Role::Payer, home).is_some()
+        {
             return self.pay(obligation);
         }
         let awaits_handover = obligation.handover.is_some() && obligation.awaited_entry().is_some();
@@ -337,7 +376,11 @@ impl Tasks<'_> {
             let claimed = obligation
                 .sides
                 .iter()
-                .filter(|other| !side.is_ended && other.is_stated)
+                .filter(|other| {
+                    !side.is_ended
+                        && other.is_stated
+                        && obligation.open_balance(other.role, other.group).is_none()
+                })
                 .find(|other| other.owed() < 0 || (other.role == Role::Payee && other.owed() > 0));
             if let Some(open) = Some(side)
                 .filter(|side| obligation.differs(side))
@@ -345,7 +388,10 @@ impl Tasks<'_> {
             {
                 let amount = open.owed().saturating_add(open.to_enter());
                 self.add_for(
-                    "settle-difference",
+                    match obligation.is_balance {
+                        true => "settle-balance",
+                        false => "settle-difference",
+                    },
                     obligation,
                     amount,
                     &obligation.coin(amount),

@@ -38,6 +38,7 @@ impl DefaultSite {
             description: "Takings".to_owned(),
             payer,
             date: None,
+            opening: None,
         };
         let draft = books::record_income(cx, group, income, &random_token()).await;
         let order = draft.unwrap().order;

@@ -101,3 +101,51 @@ async fn a_bounced_share_leaves_the_register() {
     club.site.confirm("Hugo", &club.address).await;
     assert_eq!(count_as_capital().await, 0);
 }
+
+#[tokio::test]
+async fn a_vote_to_repay_shows_the_losses_and_stops_a_write_down() {
+    let club = Club::new().await;
+    club.pay_share(3, 100_000).await;
+    club.pay_share(2, 300_000).await;
+    club.site
+        .request_payment("Hana", &club.address, 240_000)
+        .await;
+    club.site
+        .decide(&club.address, &club.voters, Choice::Yes)
+        .await;
+    let write_down = json!({ "add": [{ "account": 3, "fund": "capital", "amount": -60_000 }] });
+    assert!(club.correct(write_down.clone()).await);
+    propose_repayment(&club, 100_000).await.unwrap();
+
+    let visit = club.site.visit("Hugo").await;
+    let (_, group) = visit.in_group(&club.address);
+    let text = json!(group.proposals().next_back().unwrap().content.text).to_string();
+    for wanted in [
+        "$4,000 of share capital",
+        "has $1,600",
+        "$400 of this $1,000",
+    ] {
+        assert!(text.contains(wanted), "{text}");
+    }
+    for error in [
+        club.try_to_correct("Hana", write_down).await.unwrap_err(),
+        club.answer("Hedy", true).await.unwrap_err(),
+    ] {
+        assert!(error.detail.contains("would repay $1,000"), "{error}");
+    }
+
+    club.site
+        .decide(&club.address, &club.voters, Choice::Yes)
+        .await;
+    assert_eq!(club.account("Hedy", 3).await.unwrap().capital, 0);
+    club.site.fund(&club.address, &club.voters).await;
+    club.reverse_oldest().await;
+    let repayment = club
+        .site
+        .books("Hana", &club.address)
+        .await
+        .to_pay
+        .pop()
+        .unwrap();
+    assert!(repayment.warning.unwrap().contains("$1,000 more than"));
+}

@@ -165,7 +165,7 @@ async fn erasure_removes_the_name_and_the_reasons_but_no_amount() {
         !shown.contains("Hedy") && !shown.contains("agreed"),
         "{shown}"
     );
-    let query = sqlx::query_scalar("SELECT amount FROM payments_made WHERE reference != ''");
+    let query = sqlx::query_scalar("SELECT amount FROM account_lines WHERE reason != ''");
     let with_reason: Vec<i64> = query.fetch_all(cx.db.readers()).await.unwrap();
     assert_eq!(with_reason, [700]);
 }

@@ -4,6 +4,7 @@ use folkmoot_services::books;
 use harness::club::NewClub;
 use serde_json::{Value, json};
 
+use super::reports::listed;
 use super::{Club, rate};
 use crate::default_site::{DefaultSite, input};
 
@@ -120,6 +121,21 @@ async fn one_answer_for_each_unclear_row_gives_everybody_the_right_debt() {
         club.owed().await,
         [12_000, 0, 0, 0, 0, 12_000, 12_000, 4_000, 0]
     );
+    for reader in ["Ann Lee", "Finn Hart"] {
+        assert_eq!(
+            listed(&club.year_report(reader, None).await.income_by_source),
+            [
+                ("Dues and other payments from members", 68_000),
+                ("Other income", 45_000)
+            ]
+        );
+    }
+    assert_eq!(
+        club.exported().await,
+        [("dues", 68_000), ("income", 45_000), ("opening", 100_000)]
+    );
+    let seen = read_by_finn(&club).await;
+    assert!(!seen.contains("Ida") && !seen.contains("Cleo"), "{seen}");
 }
 
 #[tokio::test]

@@ -71,3 +71,74 @@ async fn an_entry_for_a_share_says_whose_it_is_to_check_and_who_discarded_it() {
     let notice = books::updates(cx, club).await.unwrap().remove(0);
     super::assert_says(&notice.title, "discarded your group's entry");
 }
+
+#[tokio::test]
+async fn the_report_values_a_share_at_the_end_of_its_year() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both = founders(&venture);
+    spend(&both, 30_000).await;
+    finish(&both).await;
+    venture.site.wait_until("2027-02-01T12:00Z").await;
+    spend(&both, 15_000).await;
+    finish(&both).await;
+
+    let visit = venture.site.visit("Hugo").await;
+    let (cx, holder) = visit.in_group(&venture.hikers);
+    for (year, bank, share, held) in [
+        (2026, 90_000, 20_000, 30_000),
+        (2027, 75_000, 10_000, 15_000),
+    ] {
+        let query = books::ReportQuery {
+            year: Some(year),
+            first_month: None,
+        };
+        let position = Box::pin(books::year_report(cx, holder, &query))
+            .await
+            .unwrap()
+            .position
+            .unwrap();
+        let amounts: Vec<_> = position
+            .has
+            .iter()
+            .chain(&position.owes)
+            .map(|row| row.amount)
+            .collect();
+        assert_eq!(amounts, [bank, share, held], "{position:?}");
+        assert_eq!(position.net, 60_000 + share);
+    }
+}
+
+#[tokio::test]
+async fn a_row_with_a_shares_reference_is_not_offered_as_income() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, _] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    paddlers.join(&both).await;
+    let share = paddlers.books(&venture.address).await.debts.remove(0);
+    let details = share.bank_details.unwrap();
+    let reference = details.lines().last().unwrap();
+
+    let visit = venture.site.visit("Hana").await;
+    let (cx, holder) = visit.in_group(&venture.hikers);
+    let today = books::date_of(cx, cx.now());
+    let file = format!("Date,Description,Money in,Money out\n{today},{reference},150.00,");
+    books::import_statement(cx, holder, file.as_bytes())
+        .await
+        .unwrap();
+    let row = Box::pin(books::statement_view(cx, holder))
+        .await
+        .unwrap()
+        .rows
+        .remove(0);
+    assert_eq!((row.obligation, row.venture), (Some(share.id), None));
+    let error = Box::pin(books::record_rows(
+        cx,
+        holder,
+        &books::RowSelection::default(),
+        "key",
+    ))
+    .await
+    .unwrap_err();
+    assert_eq!(error.code, "no-rows-chosen");
+}

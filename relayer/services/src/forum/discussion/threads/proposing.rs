@@ -1,9 +1,10 @@
 //! Links a thread to the proposals that came from it.
 //!
 //! A proposal has no number until it is signed, and in a joint group until a partner has voted to pass it on. So a note
-//! records the title that was prepared, and its author's next proposal with that title is the thread's. Anybody can
-//! propose a shared draft, so a draft's note matches on the title alone.
+//! records the title and the content hash that were prepared, and its author's next such proposal is the thread's.
+//! Anybody can propose a shared draft. A request for payment has no hash yet, and neither has a note of release 0.1.2.
 
+use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use serde_json::json;
@@ -12,6 +13,7 @@ use super::thread::{Thread, read};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::posts::post::{Kind, Post};
+use crate::base::proposal_content::was_prepared;
 use crate::forum::discussion::access::{new_post, read_thread};
 use crate::forum::discussion::store::Posts;
 
@@ -24,10 +26,11 @@ pub async fn note_proposal(
     group: &Group,
     thread: i64,
     title: &str,
+    hash: Option<HexBinary>,
     is_draft: bool,
 ) -> Result<(), Error> {
     read(cx, group, thread).await?;
-    let details = json!({ "reply_to": thread, "by_author": !is_draft }).to_string();
+    let details = json!({ "reply_to": thread, "by_author": !is_draft, "hash": hash }).to_string();
     let mut note = new_post(cx, group, PROPOSED, Kind::Remark, title.to_owned(), details)?;
     // It is compared with the block time at which a proposal opened.
     note.at = cx.now();
@@ -35,10 +38,16 @@ pub async fn note_proposal(
 }
 
 fn proposal_of<'g>(group: &'g Group, note: &Post) -> Option<&'g Proposal> {
+    let details: serde_json::Value = serde_json::from_str(&note.details).ok()?;
+    let hash = details["hash"]
+        .as_str()
+        .and_then(|hex| HexBinary::from_hex(hex).ok());
     let newest_first = group.latest_opened();
     let later = newest_first.take_while(|proposal| proposal.view.opened_at >= note.at);
     later
-        .filter(|proposal| proposal.view.title == note.text && has_proposer(group, note, proposal))
+        .filter(|proposal| {
+            was_prepared(proposal, &note.text, hash.as_ref()) && has_proposer(group, note, proposal)
+        })
         .last()
 }
 
@@ -80,7 +89,7 @@ pub async fn origin_of(
     proposal: &Proposal,
 ) -> Result<Option<Thread>, Error> {
     let is_its_note = |note: &&Post| {
-        note.text == proposal.view.title
+        was_prepared(proposal, &note.text, None)
             && proposal_of(group, note)
                 .is_some_and(|found| found.view.proposal == proposal.view.proposal)
     };

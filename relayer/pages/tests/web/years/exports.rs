@@ -1,0 +1,73 @@
+//! Compares the years' reports with the models, and saves the bookkeeper's downloads for `scripts/years`.
+
+use std::path::PathBuf;
+
+use folkmoot_services::books::YearReport;
+
+use super::History;
+use super::clubs::{Club, dollars};
+
+/// The year in which every history begins.
+const FIRST_YEAR: i16 = 2026;
+
+impl History {
+    /// Returns a club's reports, newest first.
+    async fn reports(&self, club: Club) -> Vec<YearReport> {
+        let treasurer = self.clubs.treasurer(club);
+        let latest: YearReport = treasurer.get(treasurer.home, "books/report").await;
+        let this_year: i16 = latest.first_day[..4].parse().unwrap();
+        let mut all = vec![latest];
+        for year in (FIRST_YEAR..this_year).rev() {
+            all.push(
+                treasurer
+                    .get(treasurer.home, &format!("books/report?year={year}"))
+                    .await,
+            );
+        }
+        all
+    }
+
+    pub(super) async fn check_exports(&self, club: Club, stage: &str) {
+        let reports = self.reports(club).await;
+        let sum = |figure: fn(&YearReport) -> i64| reports.iter().map(figure).sum::<i64>();
+        let (dues, capital) = self.dues.received_by(club);
+        assert_eq!(sum(|report| report.share_capital.unwrap_or(0)), capital);
+        let position = reports[0].position.as_ref().unwrap();
+        let part = if self.fair.partners().contains(&club) {
+            self.fair.part(club)
+        } else {
+            0
+        };
+        assert_eq!(
+            (position.net, position.share_capital),
+            (self.fair.own(club) + part, capital),
+            "the {club:?} report {position:?}"
+        );
+
+        let Some(folder) = std::env::var_os("FOLKMOOT_YEARS_EXPORTS").map(PathBuf::from) else {
+            return;
+        };
+        let treasurer = self.clubs.treasurer(club);
+        let mut tab = treasurer.new_tab();
+        for (table, balance) in [
+            ("bank", self.bank.balance(club)),
+            ("books", self.fair.own(club)),
+        ] {
+            let path = format!("/groups/{}/books?table={table}&format=csv", treasurer.home);
+            let file = folder.join(format!("{}-{stage}-{club:?}-{table}.csv", self.seed));
+            std::fs::write(&file, &tab.open(&path).await.shows(200, "").html).unwrap();
+            let totals = [
+                ("assets:bank", balance),
+                ("income", -sum(|report| report.income)),
+                ("income:dues", -dues),
+                ("expenses", sum(|report| report.spending)),
+                ("equity:shares", -capital),
+            ];
+            let lines = totals.map(|(account, cents)| {
+                let sign = if cents < 0 { "-" } else { "" };
+                format!("{account} {sign}{}\n", dollars(cents.abs()))
+            });
+            std::fs::write(file.with_extension("totals"), lines.concat()).unwrap();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! What a group's parts in joint ventures were worth on a day.
+
+use cosmwasm_std::Coin;
+use folkmoot_journal::Group;
+use jiff::civil::Date;
+
+use super::classification::Classifier;
+use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::common::amounts::{total, units};
+use crate::books::common::category::Category;
+use crate::books::common::custody::joint_groups;
+use crate::books::common::input::date_of;
+use crate::books::common::types::AccountingPeriod;
+use crate::books::joint::parts::joint_summary;
+use crate::books::ledger::index::{self, around};
+use crate::books::ledger::movements;
+
+pub(super) async fn all<'a>(
+    cx: Context<'a>,
+    partner: &Group,
+    denom: &str,
+    day: Date,
+) -> Result<Vec<(&'a Group, i64)>, Error> {
+    let ventures: Vec<&Group> = joint_groups(cx.chain).collect();
+    let mut all = Vec::new();
+    for joint in ventures {
+        let Some(seat) = joint.state.seats.last_of(partner.address()) else {
+            continue;
+        };
+        let has_left = seat.left_at.is_some_and(|at| date_of(cx, at) <= day);
+        if has_left || joint.joint_books().is_none_or(|books| books.denom != denom) {
+            continue;
+        }
+        let Some(summary) = joint_summary(cx, joint).await? else {
+            continue;
+        };
+        let share = Share {
+            cx,
+            partner,
+            joint,
+            denom,
+            day,
+        };
+        let period = summary
+            .periods
+            .iter()
+            .find(|period| period.ended_at.is_none_or(|at| date_of(cx, at) > day));
+        if let Some(period) = period {
+            all.push((joint, share.within(period).await?));
+        } else if summary.periods.is_empty() {
+            // A contract before 0.4.2 keeps no accounts, so only today's refund is known.
+            let own = summary
+                .partners
+                .iter()
+                .find(|other| other.group.address == partner.address());
+            let refund = own.map_or(0, |own| units(&Coin::new(own.refund, denom)));
+            all.push((
+                joint,
+                refund.saturating_sub(share.paid_later(u64::MAX)).max(0),
+            ));
+        }
+    }
+    Ok(all)
+}
+
+#[derive(Clone, Copy)]
+struct Share<'a> {
+    cx: Context<'a>,
+    partner: &'a Group,
+    joint: &'a Group,
+    denom: &'a str,
+    day: Date,
+}
+
+impl Share<'_> {
+    /// Takes the partner's part at the period's end, and undoes the shares, income and costs after the day.
+    async fn within(self, period: &AccountingPeriod) -> Result<i64, Error> {
+        let Some(own) = period
+            .accounts
+            .iter()
+            .find(|account| account.group.address == self.partner.address())
+        else {
+            return Ok(0);
+        };
+        let end = period.ended_at.unwrap_or(u64::MAX);
+        let result = self.later_result(end).await?;
+        let ratios = total(period.accounts.iter().map(|account| account.ratio)).max(1);
+        let own_result = i128::from(result) * i128::from(own.ratio) / i128::from(ratios);
+        let later = self
+            .paid_later(end)
+            .min(own.shares)
+            .saturating_add(own_result.try_into().unwrap_or(result));
+        Ok(own.part.saturating_sub(later).max(0))
+    }
+
+    fn is_later(self, at: u64, end: u64) -> bool {
+        at <= end && date_of(self.cx, at) > self.day
+    }
+
+    fn paid_later(self, end: u64) -> i64 {
+        let positions = movements::positions_to(self.cx, self.partner, self.joint.address());
+        let payments = positions
+            .iter()
+            .map(|position| movements::at(self.partner, position.index));
+        total(
+            payments
+                .filter(|payment| self.is_later(payment.at, end))
+                .map(|payment| units(&payment.coin)),
+        )
+    }
+
+    async fn later_result(self, end: u64) -> Result<i64, Error> {
+        let classifier = Classifier::load(self.cx, self.joint).await?;
+        let (_, lines) = index::during(
+            self.cx,
+            self.joint,
+            self.denom,
+            &around(self.day, Date::MAX),
+        );
+        let later = lines
+            .iter()
+            .filter(|line| self.is_later(line.movement.at, end));
+        let parts = later.flat_map(|line| classifier.parts(line));
+        Ok(total(
+            parts
+                .filter(|part| part.category != Category::Partners)
+                .map(|part| part.amount),
+        ))
+    }
+}

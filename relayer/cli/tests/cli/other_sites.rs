@@ -2,6 +2,7 @@
 
 mod forgery;
 mod hosting;
+mod late_money;
 mod moving;
 mod oversight;
 mod privacy;

@@ -92,6 +92,10 @@ pub struct Remote {
     pub signed: BTreeMap<String, Arc<ContentView>>,
     /// The claims between a joint group's partners, as its site has worked them out.
     pub claims: Vec<super::joint_books::LateClaim>,
+    /// The partners' balances, which replace `claims` unless the joint group's site runs release 0.1.2 or earlier.
+    pub balances: Option<serde_json::Value>,
+    /// False if the group's site, or one on the way, runs release 0.1.2 or earlier.
+    pub reads_balances: bool,
 }
 
 /// Internal. Returns a proposal's number in its own group. A proxy adds an offset for each of its partner's restores.

@@ -2,7 +2,7 @@
 
 use folkmoot_api::joint_books::{ShareRequest, split};
 use folkmoot_api::msg::Text as Written;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::books::{self, Decision, MAX_TEXT};
 use folkmoot_words::say;
 
@@ -46,7 +46,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if let Some(spec) = &spec {
         page.title = req.words.foreign(&spec.title);
         for action in &spec.actions {
+            let dues = books::unpaid_dues(cx, group, action).await?;
             intro.extend(books::consequences(cx, group, action));
+            intro.extend(dues);
         }
     }
     intro.extend(req.proposing_note(group));
@@ -109,4 +111,24 @@ fn read_terms(form: &mut Form<'_>, joint: &Group, denom: &str) -> Option<Decisio
             .map(|(partner, part)| ShareRequest::new(&partner.address, part))
             .collect(),
     })
+}
+
+/// Warns of a venture's unpaid dues on an open vote that changes its partners.
+pub(crate) async fn warn_of_dues(
+    page: &mut Page<'_>,
+    group: &Group,
+    proposal: &Proposal,
+) -> Result<(), Refusal> {
+    let req = page.req;
+    let original = req.model.original(group, proposal);
+    if let Some((home, original)) =
+        original.filter(|(_, original)| !original.view.status.is_final())
+    {
+        for action in &original.content.actions {
+            for sentence in books::unpaid_dues(req.services(), home, action).await? {
+                page.warning(sentence);
+            }
+        }
+    }
+    Ok(())
 }

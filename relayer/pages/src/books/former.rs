@@ -2,9 +2,10 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::books::former;
+use folkmoot_services::books::{balances, former};
 use folkmoot_words::say;
 
+use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, Table, Text};
 
@@ -26,7 +27,7 @@ struct Screen {
     accounts: Table,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let words = &req.words;
     let venture = req.segment("id");
@@ -55,7 +56,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         "former-books-about",
         group = words.quoted(group.name())
     );
-    let periods = former::periods(req.services(), group, venture)?;
+    let periods = former::periods(req.services(), group, venture).await?;
     let accounts = super::parts::table(&mut page, &periods, &req.usual_denom(group));
     page.screen(&Screen {
         title,
@@ -66,13 +67,28 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Returns the address of each venture that a group has left, and the label of the link to its books.
+/// Returns the path and the label of each link to the books and balances of a venture that a group has left.
 pub(super) fn links(req: &RequestContext, group: &Group) -> Vec<(String, String)> {
-    let ventures = former::ventures(req.services(), group).into_iter();
-    let links = ventures.map(|venture| {
-        let name = req.words.quoted(venture.name());
-        let label = say!(req.words, "former-books-title", venture = name);
-        (venture.address().to_owned(), label)
-    });
-    links.collect()
+    let mut all = Vec::new();
+    for venture in former::ventures(req.services(), group) {
+        let label = |message: &str| {
+            say!(
+                req.words,
+                message,
+                venture = req.words.quoted(venture.name())
+            )
+        };
+        let books = paths::below(
+            group.address(),
+            &format!("books/former/{}", venture.address()),
+        );
+        all.push((books, label("former-books-title")));
+        if balances::has_balances(venture) {
+            all.push((
+                balances::path(group, venture.address()),
+                label("balance-title"),
+            ));
+        }
+    }
+    all
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod accounts;
 pub(crate) mod actions;
+pub(crate) mod balances;
 pub(crate) mod bank_account;
 pub(crate) mod bank_details;
 pub(crate) mod cancelling;

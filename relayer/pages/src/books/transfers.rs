@@ -33,6 +33,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     view: &'a ObligationView,
     sections: Vec<Section<'a>>,
+    balances: Option<String>,
     back: String,
 }
 
@@ -257,6 +258,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         view: &view,
         sections,
+        balances: view
+            .is_balance
+            .then(|| books::balances::path(group, &view.payer.address)),
         back: paths::below(group.address(), "books"),
     });
     page.finish()

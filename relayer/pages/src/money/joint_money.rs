@@ -36,6 +36,8 @@ struct Screen<'a> {
     bar: Bar,
     partners: Vec<Partner>,
     accounts: Option<Table>,
+    /// The path of the partners' balances, if the visitor may read them.
+    balances: Option<String>,
     exits: Buttons,
     /// The balances of any coins that the group holds besides.
     coins: Vec<String>,
@@ -110,11 +112,16 @@ pub(super) async fn show(
         partners: partners(req, &joint, &denom),
         accounts: (!joint.periods.is_empty())
             .then(|| parts::table(&mut page, &joint.periods, &denom)),
+        balances: balances_path(group).filter(|_| status.is_some()),
         exits: exits(req, group, partner),
         coins: coins.map(|coin| req.words.money(&coin)).collect(),
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn balances_path(joint: &Group) -> Option<String> {
+    books::balances::has_balances(joint).then(|| books::balances::path(joint, joint.address()))
 }
 
 /// `partner` is the group through which the visitor takes part.

@@ -74,8 +74,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     page.warn_if_frozen(group);
     treasury::export(&mut page, group);
-    if let Some(joint) =
-        joint_summary(req.services(), group).filter(|_| req.query_param("view") != "coins")
+    if let Some(joint) = joint_summary(req.services(), group)
+        .await?
+        .filter(|_| req.query_param("view") != "coins")
     {
         return joint_money::show(page, joint, pending(req, group)).await;
     }

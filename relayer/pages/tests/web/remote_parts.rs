@@ -10,8 +10,25 @@ use super::partner_checks::{funded, request_payment};
 use super::payments_to_check::{confirm_twice, record_fee};
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::at;
-use super::{DAY, between};
+use super::venture::{Venture, at};
+use super::{Browser, DAY, between};
+
+const BALANCE: &str = "Settle your group&#39;s balance with a venture";
+const CORRECT: &str = "Bring a venture&#39;s books up to date";
+
+/// The Hikers, as the only partner left, record and confirm money from the time of both partners.
+async fn record_late(town: &Venture, hikers: &mut [Browser; 3], form: &str, amount: &str) {
+    let fields = [
+        ("amount", amount),
+        ("income-for", "Summer fair"),
+        ("date", "2025-12-31"),
+    ];
+    town.act(&mut hikers[0], &at(&town.venture, "books"), form, &fields)
+        .await;
+    town.complete(&mut hikers[0], CONFIRM, "confirm-entry")
+        .await;
+    town.pass_in(&town.hikers, hikers).await;
+}
 
 #[tokio::test]
 async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
@@ -41,7 +58,7 @@ async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
 }
 
 #[tokio::test]
-async fn a_leaver_confirms_and_claims_from_its_own_site() {
+async fn a_leaver_confirms_an_entry_and_reads_its_balance_on_its_own_site() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
     town.record_tickets(&mut hikers[0], &town.venture, "30")
@@ -73,31 +90,36 @@ async fn a_leaver_confirms_and_claims_from_its_own_site() {
         .await
         .shows(200, "Not on the statement");
     country.receive(&mut swimmers).await;
-    follow(&mut swimmers[0], DIFFERENCE)
+    let balance = at(
+        &country.swimmers,
+        &format!("books/balances/{}", country.venture),
+    );
+    swimmers[0]
+        .open(&balance)
         .await
-        .shows(200, "to $100 from “Hikers”");
+        .shows(200, "Nothing is left to transfer")
+        .shows(200, "Not on the statement");
 
-    save_page(follow(hana, DIFFERENCE).await, "claim");
-    town.complete(hana, DIFFERENCE, "pay-claim").await;
-    town.pass_in(&town.hikers, &mut hikers).await;
-    for (treasurer, club, kind) in [
-        (&mut hikers[0], &town.hikers, "transfer-paid"),
-        (&mut swimmers[0], &country.swimmers, "transfer-arrived"),
-    ] {
-        let day = today(treasurer, club).await;
-        let id = form(follow(treasurer, DIFFERENCE).await, kind);
-        treasurer
-            .send(&id, &[("amount", "100"), ("date", &day)])
+    Box::pin(record_late(town, &mut hikers, "record-income", "300")).await;
+    save_page(
+        follow(&mut hikers[0], CORRECT)
             .await
-            .shows(200, "says it has paid $100");
-        sites.wait(1).await;
-    }
-    country
-        .complete(&mut swimmers[0], DIFFERENCE, "transfer-enter")
+            .shows(200, "show $100 more"),
+        "correction",
+    );
+    town.complete(&mut hikers[0], CORRECT, "correct-books")
         .await;
-    country
-        .complete(&mut swimmers[2], CONFIRM, "confirm-entry")
-        .await;
+    sites.wait(1).await;
+    let sam = swimmers[0].open(&balance).await;
+    assert_plain(
+        sam.shows(200, "The venture owes $100")
+            .shows(200, "Summer fair")
+            .shows(200, "1/3"),
+    );
+    save_page(sam, "balance");
+    pay(&mut hikers[0], "Pay $100").await;
+    sites.wait(1).await;
+    country.receive(&mut swimmers).await;
     assert_balance(&mut swimmers[0], &country.swimmers, "$1,110").await;
     hikers[0]
         .open(&at(&town.hikers, "books"))
@@ -242,41 +264,47 @@ async fn a_holder_on_another_site_shares_a_bill_that_comes_after_closing() {
     .await;
     Box::pin(sites.both_agree(&mut members)).await;
     sites.wait(3 * DAY).await;
-    let ([hana, ..], [sam, sue, _]) = &mut members;
+    let ([hana, ..], [sam, sue, sol]) = &mut members;
     Box::pin(record_fee(country, sam, "90")).await;
     sites.wait(1).await;
     town.complete(hana, CONFIRM, "confirm-entry").await;
     sites.wait(1).await;
-    follow(hana, DIFFERENCE)
-        .await
-        .shows(200, "to $60 from “Hikers”")
-        .shows(200, "A bill of $90")
-        .shows(200, "Fee");
+    hana.open(&at(
+        &town.hikers,
+        &format!("books/balances/{}", town.venture),
+    ))
+    .await
+    .shows(200, "The venture owes $340")
+    .shows(200, "Fee");
     sam.open("/").await.lacks("discarded");
     let books = at(&country.swimmers, "books");
     save_page(
-        sue.open(&books).await.shows(200, "A joint cost of $90"),
+        sue.open(&books).await.shows(200, "An adjustment of $30"),
         "late-cost",
     );
+    confirm_twice(sam, sol, "$340").await;
+    pay(sam, "Pay $340 to “Hikers”").await;
 }
 
 #[tokio::test]
 async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its_claim() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
-    let [hana, _, hedy] = &mut hikers;
-    Box::pin(record_fee(town, hana, "90")).await;
-    sites.wait(1).await;
+
     Box::pin(country.leave(&country.swimmers, &mut swimmers, "$200")).await;
-    sites.wait(31 * DAY).await;
+    sites.wait(1).await;
+    pay(&mut hikers[0], "Pay $200").await;
+    Box::pin(record_late(town, &mut hikers, "record-charge", "90")).await;
+    let [hana, _, hedy] = &mut hikers;
     set_account(hana, hedy, &town.hikers, "Hill Bank").await;
     sites.wait(1).await;
-    follow(&mut swimmers[0], DIFFERENCE)
+    follow(&mut swimmers[0], BALANCE)
         .await
         .shows(200, "Hill Bank");
+    save_page(&swimmers[0], "owed-back");
     let path = swimmers[0].path.clone();
     country
-        .complete(&mut swimmers[0], DIFFERENCE, "pay-claim")
+        .complete(&mut swimmers[0], BALANCE, "pay-claim")
         .await;
     country.pass_in(&country.swimmers, &mut swimmers).await;
     let sam = &mut swimmers[0];
@@ -285,19 +313,9 @@ async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its
     sam.send(&id, &[("amount", "30"), ("date", &day)]).await;
     sites.wait(1).await;
     let day = today(hana, &town.hikers).await;
-    // Her other difference is the fee in her own books.
-    let books = hana.open(&at(&town.hikers, "books")).await.html.clone();
-    for rest in books.split("payments/transfers?id=").skip(1) {
-        let page = format!("payments/transfers?id={}", between(rest, "", "\""));
-        if hana
-            .open(&at(&town.hikers, &page))
-            .await
-            .html
-            .contains("says it has paid $30")
-        {
-            break;
-        }
-    }
+    follow(hana, BALANCE)
+        .await
+        .shows(200, "says it has paid $30");
     let id = form(hana, "transfer-arrived");
     hana.send(&id, &[("amount", "30"), ("date", &day)]).await;
 

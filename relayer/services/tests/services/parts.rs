@@ -1,6 +1,7 @@
 //! The partners' accounts and their settlement. Each club starts with $1,000.
 
 mod clubs;
+mod late_money;
 mod loss_limit;
 mod reporting;
 
@@ -102,59 +103,6 @@ async fn a_refund_waits_for_income_that_was_recorded_before_leaving() {
         "$33.33",
     );
     assert_eq!(finish(&both).await, [60_000, 93_333]);
-}
-
-#[tokio::test]
-async fn income_that_the_holder_never_confirms_stays_a_claim() {
-    let venture = Box::pin(Venture::funded()).await;
-    let both @ [hikers, swimmers] = founders(&venture);
-    swimmers.record(30_000, None).await;
-    swimmers.leave().await;
-    venture.site.wait(30 * DAY).await;
-    let claim = swimmers
-        .books(swimmers.address)
-        .await
-        .differences
-        .remove(0)
-        .id;
-    assert_eq!(hikers.owed(&claim).await, [10_000, 10_000]);
-    assert_eq!(finish(&both).await, [50_000, 110_000]);
-
-    // Counting the same money afterwards gives no second claim.
-    hikers.record(30_000, Some("2026-01-01")).await;
-    hikers.confirm(&venture.address).await;
-    pass(&[hikers]).await;
-    assert_eq!(finish(&both).await, [50_000, 110_000]);
-    assert_eq!(hikers.refunds().await, [70_000]);
-    assert_eq!(hikers.expected_at_bank().await, 120_000);
-    assert_eq!(swimmers.expected_at_bank().await, 110_000);
-}
-
-#[tokio::test]
-async fn a_newcomer_owes_its_fraction_of_earlier_income_to_the_founders() {
-    let venture = Box::pin(Venture::funded()).await;
-    let both @ [hikers, swimmers] = founders(&venture);
-    let third = hikers.found_paddlers().await;
-    let paddlers = hikers.paddlers(&third);
-    paddlers.join(&both).await;
-    let all = [hikers, swimmers, paddlers];
-    finish(&all).await;
-    hikers.record(9_000, Some("2026-01-01")).await;
-    assert_eq!(finish(&all).await, [62_000, 81_000, 67_000]);
-    assert_eq!(hikers.refunds().await, [44_000, 22_000, 33_000]);
-}
-
-#[tokio::test]
-async fn a_charge_that_a_leaver_discards_stays_the_holders_claim() {
-    let venture = Box::pin(Venture::funded()).await;
-    let both @ [hikers, swimmers] = founders(&venture);
-    hikers.record(-300, None).await;
-    swimmers.leave().await;
-    swimmers.discard(swimmers.address).await;
-    let status = swimmers.books(swimmers.address).await;
-    assert_eq!(swimmers.owed(&status.debts[0].id).await, [20_000, 20_000]);
-    assert_eq!(hikers.owed(&status.differences[0].id).await, [100, 100]);
-    assert_eq!(finish(&both).await, [59_800, 99_900]);
 }
 
 #[tokio::test]
@@ -326,7 +274,7 @@ async fn members_are_notified_if_accounts_from_an_upgrade_lower_their_refund() {
 
 #[tokio::test]
 async fn a_higher_invoice_is_shared_even_after_leaving_or_closing() {
-    for (closes, balances) in [(false, [61_000, 82_333]), (true, [64_667, 82_333])] {
+    for (closes, balances) in [(false, [60_000, 82_333]), (true, [64_667, 82_333])] {
         let venture = Box::pin(Venture::funded()).await;
         let both @ [hikers, swimmers] = founders(&venture);
         spend(&both, 50_000).await;
@@ -351,29 +299,6 @@ async fn a_higher_invoice_is_shared_even_after_leaving_or_closing() {
         pass(&[hikers]).await;
         assert_eq!(finish(&both).await, balances);
     }
-}
-
-#[tokio::test]
-async fn a_disputed_entry_that_is_corrected_is_claimed_once() {
-    let venture = Box::pin(Venture::funded()).await;
-    let both @ [hikers, swimmers] = founders(&venture);
-    swimmers.record(30_000, None).await;
-    swimmers.leave().await;
-    hikers.discard(&venture.address).await;
-    hikers.record(29_000, Some("2026-01-01")).await;
-    hikers.confirm(&venture.address).await;
-    pass(&[hikers]).await;
-    assert_eq!(finish(&both).await, [50_000, 110_000]);
-}
-
-#[tokio::test]
-async fn discarding_income_just_before_its_recorder_leaves_gains_nothing() {
-    let venture = Box::pin(Venture::funded()).await;
-    let both @ [hikers, swimmers] = founders(&venture);
-    swimmers.record(30_000, None).await;
-    hikers.discard(&venture.address).await;
-    swimmers.leave().await;
-    assert_eq!(finish(&both).await, [50_000, 110_000]);
 }
 
 #[tokio::test]

@@ -93,6 +93,9 @@ pub async fn record_transfer(args: &TransferArgs) -> Result<Outcome, CliError> {
             .into_iter()
             .find(|handover| handover.id == args.id);
         let is_reversal = debt.as_ref().is_some_and(|debt| debt.is_reversal);
+        let booked = handover
+            .as_ref()
+            .and_then(|handover| handover.booked.clone());
         let (route, step, payee, money) = match (debt, handover) {
             (Some(debt), _) => (
                 routes::RECORD_DEBT,
@@ -115,10 +118,11 @@ pub async fn record_transfer(args: &TransferArgs) -> Result<Outcome, CliError> {
         };
         let prepared = app.call(&route, &[&args.group], &input).await?;
         let entry = entry_for(&prepared, &payee.address, step).ok_or_else(unexpected)?;
-        if entry.reversal != is_reversal || entry.amount != money.coin() {
+        if entry.reversal != is_reversal || entry.amount != booked.as_ref().unwrap_or(&money).coin()
+        {
             return Err(unexpected());
         }
-        let amount = display::locale().money(&entry.amount);
+        let amount = display::locale().money(&money.coin());
         Ok((
             prepared,
             format!("{amount} for {}", display::line(&payee.name)),

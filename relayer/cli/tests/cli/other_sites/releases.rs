@@ -18,7 +18,7 @@ use crate::cli::serve::site::Site;
 const HIKERS: [&str; 2] = ["hana", "hugo"];
 const SWIMMERS: [&str; 2] = ["sam", "sue"];
 
-fn released() -> PathBuf {
+pub(super) fn released() -> PathBuf {
     named_by("FOLKMOOT_RELEASED").expect("set FOLKMOOT_RELEASED to what scripts/released prints")
 }
 

@@ -10,6 +10,7 @@ use super::clubs::Club;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Purpose {
     pub(super) kind: ObligationKind,
+    /// 0 for a partner's balance, whose amount changes.
     pub(super) approved: i64,
     /// `None` stands for somebody else, such as a supplier.
     pub(super) from: Option<Club>,
@@ -28,7 +29,10 @@ impl Purpose {
                 ObligationKind::Expense if obligation.sides.len() == 2 => ObligationKind::Share,
                 kind => kind,
             },
-            approved: super::clubs::cents(obligation.money.amount),
+            approved: match obligation.is_balance {
+                true => 0,
+                false => super::clubs::cents(obligation.money.amount),
+            },
             from: club_in(Role::Payer),
             to: club_in(Role::Payee),
         }

@@ -45,7 +45,8 @@ impl History {
 
     /// Returns a price that the venture can pay, if it has enough money.
     pub(super) async fn affordable_price(&self) -> Option<i64> {
-        let most = cents(self.summary().await.available) - RESERVE;
+        let summary = self.summary().await;
+        let most = cents(summary.available) - cents(summary.reserved) - RESERVE;
         (most > RESERVE).then(|| self.amount(most / 3, most))
     }
 

@@ -19,8 +19,6 @@ struct Partner {
 pub(super) struct Fair {
     /// Each club's money outside the venture.
     own: BTreeMap<Club, i64>,
-    /// The claims that each club has paid for the venture, which it approved no share for.
-    advanced: BTreeMap<Club, i64>,
     /// In the order in which they joined.
     partners: Vec<Partner>,
     /// The venture's income less its costs since the last change of partners.
@@ -48,7 +46,6 @@ impl Fair {
     pub(super) fn new(opening_balance: i64, shares: &[(Club, i64)]) -> Self {
         let mut fair = Self {
             own: Club::ALL.map(|club| (club, opening_balance)).into(),
-            advanced: BTreeMap::new(),
             partners: Vec::new(),
             result: 0,
         };
@@ -85,12 +82,6 @@ impl Fair {
         self.add_own(club, -amount);
     }
 
-    /// The club pays a leaver's claim from its own books, so that amount stays in its part.
-    pub(super) fn advance(&mut self, club: Club, claim: i64) {
-        self.pay_in(club, claim);
-        *self.advanced.entry(club).or_default() += claim;
-    }
-
     pub(super) fn join(&mut self, club: Club, share: i64) {
         self.end_period();
         self.partners.push(Partner {
@@ -103,37 +94,14 @@ impl Fair {
 
     pub(super) fn leave(&mut self, club: Club) {
         self.end_period();
-        self.cover_advance(club);
         let partner = self.partners.remove(self.place_of(club));
         self.add_own(club, partner.capital);
     }
 
     pub(super) fn close(&mut self) {
         self.end_period();
-        for club in self.partners() {
-            self.cover_advance(club);
-        }
         for partner in std::mem::take(&mut self.partners) {
             self.add_own(partner.club, partner.capital);
-        }
-    }
-
-    /// A leaver whose part is less than it advanced would lose more than it approved. The others make that up from
-    /// their own books, as far as their parts go.
-    fn cover_advance(&mut self, leaver: Club) {
-        let clubs = self.partners();
-        let surplus = |club| self.part(club) - self.advanced.get(&club).unwrap_or(&0);
-        let means = Vec::from_iter(clubs.iter().map(|club| surplus(*club).max(0)));
-        let covered = (-surplus(leaver)).min(means.iter().sum());
-        if covered <= 0 {
-            return;
-        }
-        let mut payments = vec![0; clubs.len()];
-        add_by_ratio(&mut payments, covered, &means);
-        payments[self.place_of(leaver)] = -covered;
-        for (club, payment) in clubs.into_iter().zip(payments) {
-            self.add_own(club, -payment);
-            *self.advanced.entry(club).or_default() += payment;
         }
     }
 

@@ -10,7 +10,7 @@ use super::bank::Purpose;
 use super::clubs::{Club, Member, cents};
 use crate::partners::BARBECUE;
 
-async fn propose_plan(member: Member<'_>, group: &str, plan: &str) {
+pub(super) async fn propose_plan(member: Member<'_>, group: &str, plan: &str) {
     let request = json!({ "representative": (group == member.home).then_some(1) });
     let proposal = member
         .post(group, &format!("ventures/{plan}/proposal"), request)
@@ -25,6 +25,7 @@ impl History {
         self.clubs.wait(self.dice.pick(&[0, 0, 25])).await;
         self.catch_up().await;
         self.note_direct_debts().await;
+        Box::pin(self.record_late()).await;
     }
 
     /// A leaver that owes more than its part pays the others directly. That moves money from their parts to their own
@@ -34,6 +35,8 @@ impl History {
             for obligation in self.clubs.treasurer(club).obligations().await {
                 let purpose = Purpose::of(&obligation);
                 if purpose.kind == ObligationKind::Refund
+                    && !obligation.is_balance
+                    && obligation.payer.address == self.clubs.treasurer(club).venture
                     && purpose.to == Some(club)
                     && !self.refunds.contains(&purpose)
                 {
@@ -47,6 +50,7 @@ impl History {
     }
 
     pub(super) async fn invite_rowers(&mut self) {
+        Box::pin(self.overlook_something()).await;
         let share = self.amount(5_000, 30_000);
         println!("the Rowers are invited with {share}");
         let hana = self.clubs.treasurer(Club::Hikers);
@@ -72,7 +76,7 @@ impl History {
         if self.dice.one_in(5) || share > cents(ria.books(ria.home).await.balance) {
             self.clubs.vote(Club::Rowers, "no").await;
             self.has_been_refused = true;
-            return;
+            return Box::pin(self.record_late()).await;
         }
         self.clubs.decide().await;
         self.fair.join(Club::Rowers, share);
@@ -104,17 +108,13 @@ impl History {
             .find(|club| *club != holder)
             .unwrap();
         let amount = self.amount(1_000, 30_000);
-        let part_before = self.fair.part(leaver);
-        self.change_joint_money(amount).await;
-        let claim = self.fair.part(leaver) - part_before;
+        self.overlook(amount).await;
         self.record_entry(self.clubs.treasurer(leaver), amount)
             .await;
         self.vote_to_leave(leaver).await;
         self.fair.leave(leaver);
-        self.fair.advance(holder, claim);
         self.clubs.wait(31).await;
-        self.record_entry(self.clubs.treasurer(holder), amount)
-            .await;
+        Box::pin(self.record_late()).await;
         self.finish_period().await;
     }
 
@@ -122,13 +122,19 @@ impl History {
         if self.fair.partners().len() == 2 && self.has_mishap(4) {
             return Box::pin(self.leave_with_disputed_income()).await;
         }
+        let is_nested = Box::pin(self.perhaps_nest()).await;
         if self.dice.one_in(2) {
             self.book_something().await;
         }
         let club = self.dice.pick(&self.fair.partners());
+        Box::pin(self.perhaps_record_twice(club)).await;
+        Box::pin(self.overlook_something()).await;
         self.vote_to_leave(club).await;
         self.fair.leave(club);
         self.finish_period().await;
+        if is_nested {
+            Box::pin(self.leave_league()).await;
+        }
     }
 
     /// A club ignores joint votes, or its site goes offline. It comes back long after the others have removed it.
@@ -234,6 +240,8 @@ impl History {
         if self.dice.one_in(2) {
             self.check_after_all_tasks("running").await;
         }
+        Box::pin(self.overlook_something()).await;
+        let holder = self.holder().await;
         println!("the venture closes");
         let overlooked = self.wrong_charges_of_sole_partner().await;
         let member = self.any_partner();
@@ -247,6 +255,7 @@ impl History {
         self.clubs.decide().await;
         self.correct_after_closing(overlooked).await;
         self.fair.close();
+        Box::pin(self.record_after_closing(holder)).await;
         self.check_same_debts().await;
         self.check_after_all_tasks("closed").await;
     }

@@ -111,6 +111,7 @@ impl History {
         };
         let moved = self.bank.moved(club, Purpose::of(&obligation));
         match side.version {
+            _ if obligation.is_balance => moved == side.paid + side.owed,
             0 => moved == side.paid + side.owed,
             _ => moved == side.paid,
         }
@@ -224,6 +225,10 @@ impl History {
         let arrived = self.bank.moved(club, purpose);
         if role == Role::Payee && (paid, owed) == (0, 0) && arrived > 0 {
             self.record_transfer(club, obligation, arrived).await;
+            return true;
+        }
+        if role == Role::Payee && obligation.is_balance && arrived > paid {
+            self.record_transfer(club, obligation, arrived - paid).await;
             return true;
         }
         let can_return = role == Role::Payee || purpose.to.is_none();

@@ -208,3 +208,90 @@ async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
     );
     history.clubs.stop().await;
 }
+
+/// The Hikers hold $600, and nobody makes a mistake.
+async fn funded() -> History {
+    let mut history = Box::pin(History::with_holder(0, Dice::new(0), Club::Hikers)).await;
+    history.slow_payer = None;
+    history.catch_up().await;
+    history.has_had_mishap = true;
+    history
+}
+
+/// The holder is warned, and records the refund that it has already paid. Nobody then owes anything.
+async fn assert_is_paid_once(history: History, refund: i64) {
+    let hana = history.clubs.treasurer(Club::Hikers);
+    let sam = history.clubs.treasurer(Club::Swimmers);
+    let to_pay = hana.books(hana.home).await.to_pay;
+    let [payment] = &to_pay[..] else {
+        panic!("{to_pay:#?}")
+    };
+    assert_eq!(cents(payment.money.amount), refund);
+    assert!(
+        payment
+            .warning
+            .as_ref()
+            .is_some_and(|text| text.contains("arrived")),
+        "{payment:#?}"
+    );
+    hana.post(
+        hana.home,
+        "books/mark-paid",
+        json!({ "id": payment.id, "reference": "TX" }),
+    )
+    .await;
+    history.clubs.sync().await;
+    for treasurer in [hana, sam] {
+        let all = treasurer.obligations().await;
+        assert!(all.iter().all(|obligation| !obligation.is_open), "{all:#?}");
+    }
+    assert_eq!(cents(sam.books(sam.home).await.balance), 80_000 + refund);
+    history.clubs.stop().await;
+}
+
+#[tokio::test]
+async fn a_refund_is_paid_once_although_a_restore_lost_the_entry_behind_it() {
+    for (amount, refund) in [(30_000, 30_000), (-50_000, 3_333)] {
+        let book_and_leave = async |history: &mut History| {
+            history.overlook(amount).await;
+            history
+                .record_entry(history.clubs.treasurer(Club::Hikers), amount)
+                .await;
+            history.catch_up().await;
+            history.vote_to_leave(Club::Swimmers).await;
+            history.fair.leave(Club::Swimmers);
+            history.catch_up().await;
+            Lost::Departure(Club::Swimmers)
+        };
+        let (mut history, lost) =
+            Box::pin(Box::pin(funded()).await.lose(Club::Hikers, book_and_leave)).await;
+        Box::pin(history.repeat_if_missing(lost)).await;
+        history.record_overlooked(Club::Hikers).await;
+        let venture = history.clubs.treasurer(Club::Hikers).venture;
+        while history.confirm_entries(Club::Hikers, 0, venture).await {
+            history.correct_books(Club::Hikers, venture).await;
+        }
+        Box::pin(assert_is_paid_once(history, refund)).await;
+    }
+}
+
+#[tokio::test]
+async fn a_refund_that_arrived_while_the_ventures_site_was_down_is_paid_once() {
+    let history = Box::pin(funded()).await;
+    history.clubs.sites.country.set_connected(false).await;
+    history.vote_to_leave(Club::Swimmers).await;
+    history.clubs.wait(2).await;
+    let sam = history.clubs.treasurer(Club::Swimmers);
+    let claim = sam.books(sam.home).await.differences.remove(0);
+    history.update(Club::Swimmers, &claim, record(20_000)).await;
+    sam.act(
+        sam.home,
+        "books/enter-difference",
+        json!({ "id": claim.id, "role": "payee" }),
+    )
+    .await;
+    history.confirm_entries(Club::Swimmers, 2, sam.home).await;
+    history.clubs.sites.country.set_connected(true).await;
+    history.clubs.wait(1).await;
+    Box::pin(assert_is_paid_once(history, 20_000)).await;
+}

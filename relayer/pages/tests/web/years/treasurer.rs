@@ -21,6 +21,8 @@ const HAND_OVER: &str = "Transfer a venture's money to its new account holder";
 const ACCEPT_HANDOVER: &str = "Confirm that a venture's money has arrived";
 const CHECK: &str = "Check a joint payment";
 const PUT_BACK: &str = "Put a cancelled payment back in the books";
+const BALANCE: &str = "Settle your group's balance with a venture";
+const CORRECT: &str = "Bring a venture's books up to date";
 const DIFFERENCE: &str = "Sort out a difference at the bank";
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -102,8 +104,12 @@ impl History {
             }
             HAND_OVER | ACCEPT_HANDOVER => self.hand_over(club, group()).await,
             PUT_BACK => self.put_back(club, group()).await,
-            DIFFERENCE => {
-                assert!(self.has_had_mishap, "nothing has gone wrong: {task:?}");
+            CORRECT => self.correct_books(club, group()).await,
+            DIFFERENCE | BALANCE => {
+                assert!(
+                    self.has_had_mishap || task.title == BALANCE,
+                    "nothing has gone wrong: {task:?}"
+                );
                 let (_, id) = task.url.split_once("?id=").unwrap();
                 self.sort_out(club, id).await
             }
@@ -112,7 +118,7 @@ impl History {
         }
     }
 
-    async fn confirm_entries(&self, club: Club, number: usize, group: &str) -> bool {
+    pub(super) async fn confirm_entries(&self, club: Club, number: usize, group: &str) -> bool {
         let member = self.clubs.member(club, number);
         let mut has_worked = false;
         for entry in member.books(group).await.to_confirm {

@@ -1,4 +1,4 @@
-//! The claims that no contract records: to late or disputed money, and to a refund from a site that no longer answers.
+//! The claims that no contract records: those from a site of release 0.1.2, and a refund from a site that is silent.
 
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::accounts::Exit;
@@ -6,9 +6,9 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, LateClaim};
 use folkmoot_words::say;
 
-use super::{late_money, parts, periods};
+use super::{parts, periods};
 use crate::base::context::Context;
-use crate::base::error::Error;
+use crate::books::balances::load::preview;
 use crate::books::common::access::is_running;
 use crate::books::common::amounts::units;
 use crate::books::common::custody::{bank_of, is_same};
@@ -23,17 +23,28 @@ use crate::books::obligations::types::{ObligationKind, Role};
 /// How long the venture's site has to answer a departure, in seconds.
 const ANSWER_TIME: u64 = 86_400;
 
-/// Returns the claims that arise from a joint group's books.
-pub(crate) async fn of<'a>(
+pub(crate) fn of<'a>(
     cx: Context<'a>,
     venture: &'a Group,
     transfers: &Transfers,
-) -> Result<Vec<Obligation<'a>>, Error> {
+) -> Vec<Obligation<'a>> {
     let mut all = Vec::from_iter(of_leaver(cx, venture, transfers));
-    for claim in late_money::claims(cx, venture, transfers).await? {
-        all.push(to_late_money(cx, venture, &claim, transfers));
+    let old_site = venture.remote().filter(|remote| remote.balances.is_none());
+    for claim in old_site.into_iter().flat_map(|remote| &remote.claims) {
+        all.push(to_late_money(cx, venture, claim, transfers));
     }
-    Ok(all)
+    all
+}
+
+fn key_of(claim: &LateClaim) -> String {
+    let key = Key {
+        payee: &claim.creditor,
+        height: claim.height,
+        proposal: None,
+        amount: claim.amount.amount,
+        suffix: Some(&claim.suffix),
+    };
+    key.to_string()
 }
 
 fn to_late_money<'a>(
@@ -46,7 +57,7 @@ fn to_late_money<'a>(
     let mut new = Obligation::new(
         ObligationKind::Claim,
         venture,
-        late_money::key(claim),
+        key_of(claim),
         claim.amount.clone(),
         claim.at,
     );
@@ -59,7 +70,7 @@ fn to_late_money<'a>(
     });
     let message = match claim.is_disputed {
         _ if is_own_cost => "parts-cost-of-holder",
-        _ if late_money::is_for_deficit(claim) => "parts-claim-deficit",
+        _ if claim.suffix.contains("settlement") => "parts-claim-deficit",
         _ if bill.is_some() => "parts-claim-bill",
         true => "parts-claim-disputed",
         false => "parts-claim-late",
@@ -127,7 +138,7 @@ pub(crate) fn last_known_refund<'a>(
     if !cx.has_reached(due_at.saturating_add(ANSWER_TIME)) {
         return None;
     }
-    let refund = parts::refund(venture, leaver.address(), Exit::Left);
+    let refund = parts::fair_refund(venture, &preview(cx, venture), leaver.address(), Exit::Left);
     (refund > Uint128::zero()).then(|| LastKnownRefund {
         leaver,
         amount: books.coin(refund.u128()),

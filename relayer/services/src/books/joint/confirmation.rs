@@ -17,6 +17,8 @@ use super::holder_evidence::{self, Consent};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::secret::id_of;
+use crate::books::balances::claim::Purpose;
+use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{bank_for, is_same};
 use crate::books::common::names::{member_names, named, quoted};
 use crate::books::common::second_member::{Endorsements, require_voter};
@@ -25,6 +27,7 @@ use crate::books::ledger::key::{Key, PaymentPosition, key};
 use crate::books::ledger::lines;
 use crate::books::ledger::movements::{self, all_payments};
 use crate::books::ledger::records::{EntryKind, Income, Payment};
+use crate::books::obligations::side::Side;
 use crate::books::obligations::transfer_cache::transfers_of;
 use crate::books::obligations::transfers::{TransferKind, standing};
 use crate::books::payments::cancellations::key_in;
@@ -82,6 +85,8 @@ struct Evidence {
     paid: HashMap<String, Uint256>,
     /// The keys of the payments that ended without a transfer.
     ended: Vec<String>,
+    /// What the holder has received for partners' balances, which no entry shows.
+    returned: i64,
 }
 
 /// A transfer that another site asks a group on this site to make.
@@ -191,16 +196,22 @@ impl<'a> Checks<'a> {
         evidence.check(cx, &reported).await
     }
 
-    pub(crate) async fn handover(&mut self, handover: &Handover<'_>) -> Result<Check, Error> {
+    pub(crate) async fn handover(
+        &mut self,
+        handover: &Handover<'_>,
+        change: Option<i64>,
+    ) -> Result<Check, Error> {
         let cx = self.cx;
         let holder = handover.from_bank;
         let payer = handover.joint;
         let is_reported = payer.remote().is_some()
             && holder.remote().is_none()
             && !is_same(holder, handover.to_bank);
-        let Some(entry) = handover.waiting.filter(|_| is_reported) else {
+        if !is_reported || (handover.waiting.is_none() && change.is_none()) {
             return Ok(Check::default());
-        };
+        }
+        let waiting = handover.waiting.map_or(0, |entry| units(&entry.amount));
+        let own_part = waiting.saturating_add(change.unwrap_or(0)).max(0);
         let evidence = self.evidence(holder, payer).await?;
         let was_approved = evidence.consents.iter().any(|consent| {
             consent.cause == Cause::Handover
@@ -213,10 +224,39 @@ impl<'a> Checks<'a> {
             key: handover.key.clone(),
             payee: quoted(cx, handover.to_bank),
             amount: &handover.amount,
-            own_part: entry.amount.amount,
+            own_part: own_part.unsigned_abs().into(),
             proposal: None,
             doubt: (!was_approved).then_some("check-why-handover"),
         };
+        evidence.check(cx, &reported).await
+    }
+
+    pub(crate) async fn balance(
+        &mut self,
+        payer: &Group,
+        sent: &Side<'_>,
+        key: &str,
+        amount: &Coin,
+    ) -> Result<Check, Error> {
+        let cx = self.cx;
+        if payer.remote().is_none() || sent.bank.remote().is_some() {
+            return Ok(Check::default());
+        }
+        let payee = Key::parse(key).and_then(|key| cx.chain.group(key.payee));
+        let reported = Reported {
+            holder: sent.bank,
+            payer,
+            key: key.to_owned(),
+            payee: quoted(cx, payee.unwrap_or(payer)),
+            amount,
+            own_part: match is_same(sent.group, payer) {
+                true => amount.amount,
+                false => Uint256::zero(),
+            },
+            proposal: None,
+            doubt: Some("check-why-refund"),
+        };
+        let evidence = self.evidence(sent.bank, payer).await?;
         evidence.check(cx, &reported).await
     }
 
@@ -231,6 +271,7 @@ impl<'a> Checks<'a> {
                 consents,
                 paid: paid(cx, holder, payer).await?,
                 ended: ended_unpaid(cx, payer).await?,
+                returned: returned(cx, holder, payer).await?,
             };
             self.by_payer.insert(payer.address().to_owned(), evidence);
         }
@@ -247,7 +288,13 @@ async fn paid(
     let mut all = HashMap::new();
     let transfers = transfers_of(cx, payer).await?;
     for key in transfers.keys() {
-        if let Ok(amount @ 1..) = u64::try_from(transfers.paid(key)) {
+        let is_own = transfers
+            .side(key, "")
+            .iter()
+            .any(|row| row.source == holder.address());
+        if (is_own || purpose_of(key).is_none())
+            && let Ok(amount @ 1..) = u64::try_from(transfers.paid(key))
+        {
             all.insert(key.to_owned(), Uint256::from(amount));
         }
     }
@@ -265,6 +312,24 @@ async fn paid(
         }
     }
     Ok(all)
+}
+
+fn purpose_of(key: &str) -> Option<Purpose> {
+    Purpose::of(Key::parse(key)?.suffix?)
+}
+
+async fn returned(cx: Context<'_>, holder: &Group, payer: &Group) -> Result<i64, Error> {
+    let transfers = transfers_of(cx, payer).await?;
+    let mut amounts = Vec::new();
+    for key in &transfers.unmatched {
+        let rows = standing(&transfers.side(key, holder.address()));
+        let accepted = rows.iter().rfind(|row| row.kind == TransferKind::Agreed);
+        amounts.extend(accepted.map(|row| row.amount));
+        if purpose_of(key) == Some(Purpose::Return) {
+            amounts.extend(rows.iter().map(|row| row.paid()));
+        }
+    }
+    Ok(total(amounts))
 }
 
 /// Returns the keys of payments that were cancelled or settled outside the site, which the other site may no longer list.
@@ -348,7 +413,8 @@ impl Evidence {
     /// Returns the sentence about the holder's own records, and whether the payment exceeds them.
     fn figure(&self, cx: Context<'_>, reported: &Reported<'_>) -> (String, bool) {
         let denom = reported.amount.denom.as_str();
-        let recorded = holder_evidence::recorded(cx, reported.holder, reported.payer, denom);
+        let recorded =
+            holder_evidence::recorded(cx, reported.holder, reported.payer, denom, self.returned);
         let paid = self
             .paid
             .values()

@@ -11,6 +11,7 @@ use crate::base::error::Error;
 use crate::base::membership::has_joined;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::base::permissions::Operation;
+use crate::books::balances::load::balances_of;
 use crate::books::common::types::{AccountingPeriod, Money};
 use crate::books::ledger::lines::{Line, itemise};
 use crate::books::ledger::movements::movements_for;
@@ -40,7 +41,7 @@ pub fn ledger(cx: Context<'_>, group: &Group, venture: &str) -> Result<Vec<Forme
 }
 
 /// Returns the accounts of the periods in which the group was a partner.
-pub fn periods(
+pub async fn periods(
     cx: Context<'_>,
     group: &Group,
     venture: &str,
@@ -50,7 +51,8 @@ pub fn periods(
         .chain
         .group(venture)
         .ok_or_else(|| Error::missing("no-books"))?;
-    Ok(parts::history(cx, joint, |period| {
+    let balances = balances_of(cx, joint).await?;
+    Ok(parts::history(cx, joint, &balances, |period| {
         period.partner(group.address()).is_some()
     }))
 }

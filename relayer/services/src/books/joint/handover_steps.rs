@@ -16,6 +16,8 @@ use crate::books::common::types::{AccountHandover, Order};
 use crate::books::obligations::after_restore::Repeats;
 use crate::books::obligations::list as obligations;
 use crate::books::obligations::obligation::Obligation;
+use crate::books::obligations::transfer_steps::Target;
+use crate::books::obligations::transfers::TransferKind;
 use crate::books::obligations::types::Role;
 use crate::books::obligations::views::progress;
 
@@ -86,6 +88,10 @@ pub(crate) fn list(repeats: &Repeats<'_>) -> Vec<AccountHandover> {
             ),
             money: (&handover.amount).into(),
             venture: named(handover.joint),
+            booked: obligation
+                .change
+                .and(handover.waiting)
+                .map(|entry| (&entry.amount).into()),
             from: named(handover.from_bank),
             to: named(handover.to_bank),
             may_accept: acts_for(cx, handover.successor)
@@ -120,6 +126,12 @@ pub async fn accept_handover(cx: Context<'_>, group: &Group, id: &str) -> Result
         None if obligation.is_incomplete() => return Err(Error::conflict("transfers-incomplete")),
         None => entry.clone(),
     };
+    // The contract knows only its own amount, so a row says what the acceptance stands for.
+    let change = obligation.change.unwrap_or(0);
+    if change != obligation.agreed_change() {
+        let target = Target::new(cx, obligation, Role::Payee)?;
+        target.add(TransferKind::Agreed, change, "").await?;
+    }
     Ok(joint_order(
         cx,
         joint,

@@ -203,16 +203,25 @@ fn booked_elsewhere<'a>(cx: Context<'_>, holder: &Group, copy: &'a Group) -> Vec
 
 /// Returns the money that this site's treasurer has entered in a copy's books, less the confirmed charges.
 /// An entry from another account holder's time doesn't count, because the handover has whatever was left of it.
-pub(crate) fn recorded(cx: Context<'_>, holder: &Group, copy: &Group, denom: &str) -> Uint256 {
+/// `returned` is the money that arrived without an entry.
+pub(crate) fn recorded(
+    cx: Context<'_>,
+    holder: &Group,
+    copy: &Group,
+    denom: &str,
+    returned: i64,
+) -> Uint256 {
     let mut elsewhere = booked_elsewhere(cx, holder, copy);
-    let mut income = Uint256::zero();
-    let mut charges = Uint256::zero();
+    let mut income = Uint256::from(returned.max(0).unsigned_abs());
+    let mut charges = Uint256::from(returned.min(0).unsigned_abs());
     for (path, entry) in own_entries(cx, copy) {
         let is_here = end_of_path(cx, copy, path).is_some_and(|books| is_same(books, copy));
-        // A cancelled payment never left the bank account.
+        // A cancelled payment never left the bank account, and a correction never reaches it.
         let record = Income::find(cx, copy, &entry.reference, &entry.amount);
-        let is_return = record.is_some_and(|record| matches!(record.kind, EntryKind::Return(_)));
-        if !is_here || is_return || entry.amount.denom != denom {
+        let is_only_booked = record.is_some_and(|record| {
+            record.is_correction() || matches!(record.kind, EntryKind::Return(_))
+        });
+        if !is_here || is_only_booked || entry.amount.denom != denom {
             continue;
         }
         let reference = local_reference(copy, entry);

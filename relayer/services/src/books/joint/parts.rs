@@ -1,21 +1,30 @@
 //! Each partner's account as a sum, and what it would get back.
 
 use cosmwasm_std::{Uint128, Uint256};
-use folkmoot_api::accounts::{Account, Exit, Period, Refund};
+use folkmoot_api::accounts::{Account, Accounts, Exit, Period, Refund};
 use folkmoot_journal::Group;
 
 use super::periods::{self, unspent};
 use super::ratio::ratio;
 use super::shares::with_all_partners;
 use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::balances::load::balances_of;
+use crate::books::balances::types::Balances;
 use crate::books::common::access::is_running;
 use crate::books::common::amounts::signed;
 use crate::books::common::names::partner_named;
 use crate::books::common::types::{AccountingPeriod, CapitalAccount, JointSummary, PartnerSummary};
 
-fn describe(cx: Context<'_>, joint: &Group, period: &Period) -> AccountingPeriod {
+fn describe(
+    cx: Context<'_>,
+    joint: &Group,
+    balances: &Balances,
+    booked: &Period,
+) -> AccountingPeriod {
+    let period = balances.fair(booked);
     let ratio = ratio(period);
-    let results = period.results();
+    let results = booked.results();
     let mut accounts = Vec::new();
     for (index, (account, part)) in period.accounts.iter().zip(period.parts()).enumerate() {
         if account.is_withheld && account.opening.is_zero() {
@@ -48,6 +57,7 @@ fn describe(cx: Context<'_>, joint: &Group, period: &Period) -> AccountingPeriod
 pub(crate) fn history(
     cx: Context<'_>,
     joint: &Group,
+    balances: &Balances,
     is_wanted: impl Fn(&Period) -> bool,
 ) -> Vec<AccountingPeriod> {
     // The last period of closed books is among the live ones.
@@ -55,19 +65,25 @@ pub(crate) fn history(
         periods::settled(joint).filter(|period| period.accounts.iter().any(Account::stays));
     let shown = earlier.chain(periods::live(joint)).filter(|period| {
         let has_changes = period.total != period.capital()
+            || balances.fair(period).total != balances.fair(period).capital()
             || period
                 .accounts
                 .iter()
                 .any(|account| account.exit.is_some() || !account.shares.is_zero());
         is_wanted(period) && (has_changes || period.ended_at.is_none())
     });
-    shown.map(|period| describe(cx, joint, period)).collect()
+    shown
+        .map(|period| describe(cx, joint, balances, period))
+        .collect()
 }
 
 /// Returns the settlement that would end a partner's account today, or the one that it is waiting for.
 pub(crate) fn settlement(joint: &Group, partner: &str, exit: Exit) -> Option<Vec<Refund>> {
+    settle(joint, joint.accounts()?, partner, exit)
+}
+
+fn settle(joint: &Group, accounts: &Accounts, partner: &str, exit: Exit) -> Option<Vec<Refund>> {
     let books = joint.joint_books()?;
-    let accounts = joint.accounts()?;
     if accounts.current.partner(partner).is_some() {
         let staying = accounts
             .current
@@ -93,12 +109,27 @@ pub(crate) fn settlement(joint: &Group, partner: &str, exit: Exit) -> Option<Vec
     Some(accounts.settle_oldest(&mut books))
 }
 
-/// Returns a partner's part less its unpaid shares, or 0.
+/// Returns the contract's figure for a partner's part less its unpaid shares, or 0.
 pub(crate) fn refund(joint: &Group, partner: &str, exit: Exit) -> Uint128 {
-    if joint.accounts().is_none() {
+    fair_refund(joint, &Balances::default(), partner, exit)
+}
+
+/// Like [`refund`], with each late entry in its own period.
+pub(crate) fn fair_refund(
+    joint: &Group,
+    balances: &Balances,
+    partner: &str,
+    exit: Exit,
+) -> Uint128 {
+    let Some(booked) = joint.accounts() else {
         return old_refund(joint, partner, exit).unwrap_or_default();
+    };
+    let mut accounts = balances.fair_accounts(booked);
+    // Once closed books are shared out, any difference is in the partners' balances.
+    if booked.current.shared_out.is_some() {
+        accounts.clone_from(booked);
     }
-    let refunds = settlement(joint, partner, exit)
+    let refunds = settle(joint, &accounts, partner, exit)
         .unwrap_or_default()
         .into_iter();
     let own = refunds.filter(|refund| {
@@ -123,8 +154,16 @@ pub(crate) fn old_refund(joint: &Group, partner: &str, exit: Exit) -> Option<Uin
     (is_closing || !share.paid_in.is_zero()).then_some(refund.into())
 }
 
-/// Returns `None` unless the group keeps joint books. The summary has only what the chain shows anybody.
-pub fn joint_summary(cx: Context<'_>, joint: &Group) -> Option<JointSummary> {
+/// Returns `None` unless the group keeps joint books. Entries' dates are private, so an outsider gets the contract's figures.
+pub async fn joint_summary(cx: Context<'_>, joint: &Group) -> Result<Option<JointSummary>, Error> {
+    if !cx.readable.contains_key(joint.address()) {
+        return Ok(summarise(cx, joint, &Balances::default()));
+    }
+    let balances = balances_of(cx, joint).await?;
+    Ok(summarise(cx, joint, &balances))
+}
+
+fn summarise(cx: Context<'_>, joint: &Group, balances: &Balances) -> Option<JointSummary> {
     let books = with_all_partners(joint)?;
     let available = unspent(joint, &books.denom);
     let current = books
@@ -134,15 +173,17 @@ pub fn joint_summary(cx: Context<'_>, joint: &Group) -> Option<JointSummary> {
     let partners = current.map(|partner| PartnerSummary {
         group: partner_named(cx, joint, &partner.group),
         paid_in: partner.paid_in.into(),
-        refund: refund(joint, &partner.group, Exit::Left).into(),
+        refund: fair_refund(joint, balances, &partner.group, Exit::Left).into(),
         unpaid: Uint256::from(books.unpaid(&partner.group)),
     });
+    let free = periods::spendable(joint, &books.denom)
+        .saturating_sub(balances.reserved.unsigned_abs().into());
     Some(JointSummary {
         stage: books.stage,
         account_holder: partner_named(cx, joint, &books.account_holder),
         available,
-        reserved: available.saturating_sub(periods::spendable(joint, &books.denom)),
+        reserved: available.saturating_sub(free),
         partners: partners.collect(),
-        periods: history(cx, joint, |_| true),
+        periods: history(cx, joint, balances, |_| true),
     })
 }

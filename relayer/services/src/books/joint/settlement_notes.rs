@@ -12,6 +12,9 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
+use crate::books::balances::load::balances_of;
+use crate::books::balances::notes;
+use crate::books::balances::types::Balances;
 use crate::books::common::access::is_running;
 use crate::books::common::names::{partner_named, quoted};
 use crate::books::common::store::Setting;
@@ -29,18 +32,27 @@ pub(crate) fn rule(cx: Context<'_>, joint: &Group) -> Option<String> {
 }
 
 /// Returns the notes on a group's own settlements, and on those of the joint groups that it has left.
-pub(crate) fn of(cx: Context<'_>, group: &Group) -> Vec<String> {
+pub(crate) async fn of(cx: Context<'_>, group: &Group) -> Result<Vec<String>, Error> {
+    let balances = balances_of(cx, group).await?;
     let mut all = Vec::from_iter(rule(cx, group));
-    all.extend(unsettled(cx, group, None));
+    all.extend(unsettled(cx, group, &balances, None));
     all.extend(periods::awaits_holder(group).then(|| say!(cx.words, "parts-awaits-holder")));
+    all.extend(notes::on_old_partners(cx, group, &balances));
     for joint in former::ventures(cx, group) {
-        all.extend(unsettled(cx, joint, Some(group.address())));
+        let balances = balances_of(cx, joint).await?;
+        all.extend(unsettled(cx, joint, &balances, Some(group.address())));
+        all.extend(notes::on_unconfirmed(cx, joint, &balances, group.address()));
     }
-    all
+    Ok(all)
 }
 
 /// Describes what one former partner has yet to get, or what all of them have.
-fn unsettled(cx: Context<'_>, joint: &Group, partner: Option<&str>) -> Vec<String> {
+fn unsettled(
+    cx: Context<'_>,
+    joint: &Group,
+    balances: &Balances,
+    partner: Option<&str>,
+) -> Vec<String> {
     let words = cx.words;
     let mut all = Vec::new();
     let Some(books) = joint.joint_books() else {
@@ -49,7 +61,8 @@ fn unsettled(cx: Context<'_>, joint: &Group, partner: Option<&str>) -> Vec<Strin
     let mut latest = 0;
     for period in periods::live(joint).filter(|period| period.shared_out.is_none()) {
         latest = latest.max(period.settles_at(books).unwrap_or_default());
-        for account in period
+        for account in balances
+            .fair(period)
             .accounts
             .iter()
             .filter(|account| partner.is_none_or(|own| own == account.group))
@@ -57,7 +70,7 @@ fn unsettled(cx: Context<'_>, joint: &Group, partner: Option<&str>) -> Vec<Strin
             let (message, amount) = match account.exit {
                 Some(exit) if !account.is_withheld => (
                     "parts-refund-waits",
-                    parts::refund(joint, &account.group, exit),
+                    parts::fair_refund(joint, balances, &account.group, exit),
                 ),
                 None if account.is_withheld
                     && period.ended_at.is_none()

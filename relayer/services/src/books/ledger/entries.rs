@@ -13,6 +13,7 @@ use crate::base::error::Error;
 use crate::base::member_names::member_name;
 use crate::base::membership::has_joined;
 use crate::base::permissions::Operation;
+use crate::books::balances::notes;
 use crate::books::common::access::{
     is_account_holder, is_frozen, joint_order, not_the_treasurer, own_order, own_partners_in,
     require_books,
@@ -202,7 +203,9 @@ pub(crate) fn list(
     let items = waiting(cx, viewed).into_iter().map(|(group, recorded)| {
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
+        let is_correction = record.as_ref().is_some_and(Income::is_correction);
         let key = match (record.map(|record| record.kind), entry.reversal) {
+            _ if is_correction => "pending-correction",
             (Some(EntryKind::Charge), true) => "pending-charge",
             (Some(EntryKind::Charge), false) => "pending-charge-reversal",
             (Some(EntryKind::Return(_)), false) => "pending-return",
@@ -213,6 +216,7 @@ pub(crate) fn list(
             is_for(obligation, entry) && obligation.sides.iter().any(|side| side.due != 0)
         });
         let mut details = details(cx, group, recorded);
+        details.extend(notes::on_entry(cx, group, recorded));
         if group.address() != viewed.address() {
             details.push(say!(
                 cx.words,

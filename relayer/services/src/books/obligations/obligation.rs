@@ -60,6 +60,12 @@ pub(crate) struct Obligation<'a> {
     /// Says how a claim arose or that a correction is waiting, in the caller's language.
     pub(crate) explanation: Option<String>,
     pub(crate) is_cancelled: bool,
+    /// Whether it is a partner's balance with a venture, which no contract records.
+    pub(crate) is_balance: bool,
+    /// Set for a refund or a handover whose amount a balance has changed.
+    pub(crate) change: Option<i64>,
+    /// The IDs of the refunds and claims that a balance has replaced.
+    pub(crate) earlier_ids: Vec<String>,
     /// Whether the next entry is for part of a share, or takes back a share that has bounced.
     pub(crate) is_partial: bool,
     /// The account holder's check of what another site reports.
@@ -90,6 +96,9 @@ impl<'a> Obligation<'a> {
             member: None,
             explanation: None,
             is_cancelled: false,
+            is_balance: false,
+            change: None,
+            earlier_ids: Vec::new(),
             is_partial: false,
             check: Check::default(),
             pay_to: None,
@@ -402,7 +411,8 @@ impl<'a> Obligation<'a> {
         let Some(between) = &self.between else {
             return self.handover.as_ref()?.waiting;
         };
-        self.side(Role::Payee).filter(|side| !side.is_ended)?;
+        self.side(Role::Payee)
+            .filter(|side| !side.is_ended && !side.enters_transfers)?;
         (self.is_partial || (between.rest() > 0 && self.is_claimed(between)))
             .then_some(&between.entry)
     }
@@ -423,8 +433,12 @@ impl<'a> Obligation<'a> {
         let is_unusual = side.is_stated
             || side.owed() < 0
             || self.is_incomplete()
+            || self.is_balance
+            || side.enters_transfers
             || self.kind == ObligationKind::Claim;
-        side.to_enter() != 0 || (side.owed() != 0 && is_unusual)
+        // A balance can grow after it was paid, and is then listed as a new payment.
+        let is_listed = self.open_balance(side.role, side.group).is_some();
+        side.to_enter() != 0 || (side.owed() != 0 && is_unusual && !is_listed)
     }
 
     pub(crate) fn is_open(&self) -> bool {

@@ -34,6 +34,8 @@ pub(crate) struct Side<'a> {
     pub(crate) drafts: Vec<String>,
     /// Whether it has been settled outside the site, or the other side has written off the rest.
     pub(crate) is_ended: bool,
+    /// Whether no entry of the contract stands for it, so that the books enter what has moved once nothing is owed.
+    pub(crate) enters_transfers: bool,
 }
 
 impl<'a> Side<'a> {
@@ -62,6 +64,7 @@ impl<'a> Side<'a> {
             is_stated: stored.iter().any(|row| row.paid() != 0),
             drafts: Vec::new(),
             is_ended: false,
+            enters_transfers: false,
         };
         for row in standing(&stored) {
             side.add(cx, row);
@@ -104,6 +107,15 @@ impl<'a> Side<'a> {
         if !self.is_stated && amount > 0 {
             let row = self.row(payer, key, TransferKind::Moved, at);
             self.rows.push(Transfer { amount, ..row });
+        }
+    }
+
+    /// A partner's own books then enter what has moved. A venture's books get a correction instead.
+    pub(crate) const fn change_due(&mut self, change: i64, is_own_money: bool) {
+        self.due = self.due.saturating_add(change);
+        match is_own_money {
+            true => self.enters_transfers = true,
+            false => self.booked = self.booked.saturating_add(change),
         }
     }
 
@@ -172,7 +184,8 @@ impl<'a> Side<'a> {
         match self.is_ended {
             _ if self.bank.remote().is_some() => 0,
             true => self.unbooked(),
-            false if self.lacks() == 0 => 0,
+            false if self.enters_transfers && self.owed() == 0 => self.unbooked(),
+            false if self.enters_transfers || self.lacks() == 0 => 0,
             false => self.sum(TransferKind::Entered).saturating_neg(),
         }
     }

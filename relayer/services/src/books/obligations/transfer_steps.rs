@@ -89,6 +89,8 @@ impl<'a> Target<'a> {
             return false;
         }
         match row.kind {
+            // Such a row only repeats another obligation's transfer.
+            TransferKind::Carried if row.number > self.side.next_number => false,
             TransferKind::Moved | TransferKind::Marked | TransferKind::Carried => {
                 self.is_treasurer()
             }
@@ -295,7 +297,12 @@ impl<'a> Target<'a> {
         if !self.can_settle() {
             return Err(Error::missing("not-waiting"));
         }
-        let rows = self.rows(TransferKind::Settled, 0, reason, self.cx.now())?;
+        let rows = self.rows(
+            TransferKind::Settled,
+            self.side.owed(),
+            reason,
+            self.cx.now(),
+        )?;
         if let Some(row) = rows.last() {
             second_member::endorse(self.cx, self.side.bank, &row.subject()).await?;
         }

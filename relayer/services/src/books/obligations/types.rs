@@ -22,7 +22,7 @@ pub enum ObligationKind {
     Dues,
     /// A joint group's money on its way to a new account holder.
     Handover,
-    /// A partner's fraction of late or disputed money, or its last known refund from a venture whose site is silent.
+    /// A balance that a partner owes back, a claim of release 0.1.2, or the last known refund from a silent site.
     Claim,
     /// Transfers for an obligation that the books no longer have, usually after a restore.
     Lost,
@@ -46,6 +46,9 @@ pub struct ObligationView {
     pub money: Money,
     pub payer: NamedGroup,
     pub is_open: bool,
+    /// Whether it is a partner's balance with the venture in `payer`, whose amount can change.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_balance: bool,
     /// Sentences that say what each side has recorded, and what is left.
     pub progress: Vec<String>,
     /// Set if the transfer may have been made already.

@@ -76,6 +76,8 @@ pub(crate) fn heading(
     say!(
         words,
         match obligation.kind {
+            _ if obligation.own_adjustment().is_some() => "balance-own-heading",
+            _ if obligation.is_balance => "balance-heading",
             ObligationKind::Claim
                 if obligation.debtor().address() == obligation.payee_address() =>
                 "parts-cost-heading",
@@ -130,7 +132,9 @@ fn notes(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
 pub(crate) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
     let words = cx.words;
     let mut all = notes(cx, obligation);
-    for side in obligation.sides.iter().filter(|side| side.next_number > 0) {
+    for side in obligation.sides.iter().filter(|side| {
+        side.next_number > 0 && (side.is_stated || side.due != 0 || !obligation.is_balance)
+    }) {
         let mut parts = vec![match side.role {
             Role::Payer => ("transfer-says-paid", side.paid()),
             Role::Payee => ("transfer-says-arrived", side.paid()),
@@ -260,7 +264,12 @@ pub(crate) async fn view(
             paid: side.paid(),
             owed: side.owed(),
             to_enter: side.signed(side.to_enter()),
-            rows: side.rows.iter().map(|row| row_view(target, row)).collect(),
+            rows: side
+                .rows
+                .iter()
+                .filter(|row| row.kind != TransferKind::Agreed)
+                .map(|row| row_view(target, row))
+                .collect(),
             earlier: earlier.collect(),
             set_off: target.opposite_debt(repeats.list).map(|(_, amount)| amount),
             may_record,
@@ -277,6 +286,7 @@ pub(crate) async fn view(
         money: (&obligation.amount).into(),
         payer: named(obligation.payer),
         is_open: obligation.is_open(),
+        is_balance: obligation.is_balance,
         bank_details: obligation.bank_details(),
         reference: bank_account::reference(obligation),
         progress: progress(cx, obligation),
@@ -323,7 +333,7 @@ pub async fn obligations_page(
             || obligation
                 .sides
                 .iter()
-                .any(|side| side.due != 0 || side.is_stated);
+                .any(|side| side.due != 0 || side.is_stated || side.to_enter() != 0);
         if needs_bank && page.after.as_ref().is_none_or(|after| cursor < *after) {
             sorted.push((cursor, index));
         }

@@ -15,6 +15,7 @@ use crate::base::error::Error;
 use crate::base::membership::proposer;
 use crate::base::photos;
 use crate::base::register::{PrivateText, TextKind, add_texts};
+use crate::books::balances::corrections::require_free;
 use crate::books::common::access::{denom, is_running, own_order, require_running};
 use crate::books::common::custody::{is_same, share_budget};
 use crate::books::common::decisions::propose;
@@ -133,6 +134,8 @@ async fn store_request(
     request: &PaymentRequest,
 ) -> Result<String, Error> {
     check_amount(request.amount)?;
+    let amount = Coin::new(request.amount, denom(cx, group).unwrap_or_default());
+    require_free(cx, group, &amount).await?;
     check_line("description", &request.description, MAX_TITLE)?;
     check_text(
         "text",

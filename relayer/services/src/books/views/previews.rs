@@ -9,6 +9,10 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::base::context::Context;
+use crate::base::error::Error;
+use crate::books::accounts::dues_of_group;
+use crate::books::balances::load::{balances_of, preview};
+use crate::books::balances::notes;
 use crate::books::common::access::{is_running, require_books};
 use crate::books::common::amounts::total;
 use crate::books::common::names::partner_named;
@@ -18,6 +22,7 @@ use crate::books::joint::shares::partners;
 use crate::books::joint::{parts, periods, settlement_notes};
 use crate::books::ledger::entries;
 use crate::books::ledger::records::Income;
+use crate::books::obligations::side::Side;
 use crate::books::payments::{cancellations, repeats};
 
 /// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
@@ -57,6 +62,43 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
     sentences.unwrap_or_default()
 }
 
+/// Names the dues that a venture still owes, if an action of this group would change that venture's partners.
+///
+/// Call it before [`consequences`], for which it also reads the venture's transfers.
+pub async fn unpaid_dues(
+    cx: Context<'_>,
+    group: &Group,
+    action: &Action,
+) -> Result<Vec<String>, Error> {
+    let address = match action {
+        Action::Join { group: joint, .. } | Action::Leave { group: joint } => joint.as_str(),
+        Action::AdmitSeat { .. } | Action::RemoveSeat { .. } | Action::CloseVenture {} => {
+            group.address()
+        }
+        _ => return Ok(Vec::new()),
+    };
+    let Some(joint) = cx
+        .chain
+        .group(address)
+        .filter(|joint| joint.accounts().is_some())
+    else {
+        return Ok(Vec::new());
+    };
+    balances_of(cx, joint).await?;
+    let mut all = Vec::new();
+    for dues in Box::pin(dues_of_group(cx, joint)).await? {
+        if let Some(owed @ 1..) = dues.sides.first().map(Side::owed) {
+            all.push(say!(
+                cx.words,
+                "balance-unpaid-dues",
+                amount = cx.words.money(&dues.coin(owed)),
+                group = cx.words.quoted(dues.payer.name())
+            ));
+        }
+    }
+    Ok(all)
+}
+
 fn joining(cx: Context<'_>, joint: &Group) -> Vec<String> {
     let mut all = Vec::new();
     if let Some(accounts) = joint.accounts() {
@@ -69,6 +111,7 @@ fn joining(cx: Context<'_>, joint: &Group) -> Vec<String> {
             amount = amount.unwrap_or_default()
         ));
     }
+    all.extend(notes::before_change(cx, joint));
     all.extend(settlement_notes::rule(cx, joint));
     all
 }
@@ -85,7 +128,7 @@ fn with_partner(cx: Context<'_>, joint: &Group, partner: &str) -> Option<Account
         }
         return Some(accounts);
     }
-    let mut accounts = joint.accounts()?.clone();
+    let mut accounts = preview(cx, joint).fair_accounts(joint.accounts()?);
     if accounts.current.partner(partner).is_none() {
         accounts.join(joint.state.seats.of(partner)?.seat, partner, cx.now());
     }
@@ -153,14 +196,27 @@ fn refunds(
     let hands_over = leaver == Some(books.account_holder.as_str()) && leavers.len() > 1;
     leavers.retain(|partner| leaver.is_none_or(|address| address == partner.address));
     let mut all = Vec::new();
+    let balances = preview(cx, joint);
     for partner in &leavers {
-        let amount = money(parts::refund(joint, &partner.address, exit));
+        let amount = money(parts::fair_refund(joint, &balances, &partner.address, exit));
         all.push(say!(
             words,
             "books-would-get-back",
             group = name(&partner.address),
             amount = amount
         ));
+        let part = parts::fair_refund(joint, &balances, &partner.address, Exit::Closed);
+        if settlement_notes::rule(cx, joint).is_some()
+            && joint.accounts().is_some()
+            && part > parts::fair_refund(joint, &balances, &partner.address, exit)
+        {
+            all.push(say!(
+                words,
+                "balance-capped-refund",
+                group = name(&partner.address),
+                part = money(part)
+            ));
+        }
     }
     for refund in parts::settlement(joint, &leavers.first()?.address, exit).unwrap_or_default() {
         let Some(debt) = refund.debt else {
@@ -179,6 +235,7 @@ fn refunds(
         ));
     }
     all.push(say!(words, "parts-would-keep-debts"));
+    all.extend(notes::before_change(cx, joint));
     let is_waiting = joint.history.pending_entries().next().is_some()
         || periods::live(joint).any(|period| !period.payments.is_empty());
     if is_waiting && joint.accounts().is_some() {

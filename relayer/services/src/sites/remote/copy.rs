@@ -202,6 +202,9 @@ impl Builder<'_> {
         };
         shared.mark_refunds(&mut books);
         remote.claims = shared.claims;
+        remote.balances = shared
+            .balances
+            .and_then(|balances| serde_json::to_value(balances).ok());
         let mut copy = Group::copy(state, history, books, remote);
         copy.set_accounts(Some(shared.accounts), shared.settlements);
         Some(copy)
@@ -215,6 +218,7 @@ impl Builder<'_> {
         remote.refused_share_at = head.refused_share_at;
         remote.filled_roles.clone_from(&head.filled_roles);
         remote.reads_special_rules = head.reads_special_rules;
+        remote.reads_balances = head.reads_balances;
         remote.privacy.clone_from(&head.privacy);
         remote.currency.clone_from(&head.currency);
         let pair = |(home, there): (&str, &str)| (home.to_owned(), local_address(proxy, there));

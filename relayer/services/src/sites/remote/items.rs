@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 
 use crate::base::posts::post::Kind;
 use crate::books::accounts::SharedDues;
+use crate::books::balances::types::Balances;
 use crate::books::obligations::transfers::TransferKind;
 use crate::governance::ventures::forwarding::items::SharedAnswer;
 use crate::links::json::from_json;
@@ -69,6 +70,9 @@ pub(super) struct GroupSummary {
     /// Release 0.1.1 neither sets this nor passes it on.
     #[serde(default)]
     pub(super) reads_special_rules: bool,
+    /// Release 0.1.2 neither sets this nor passes it on.
+    #[serde(default)]
+    pub(super) reads_balances: bool,
     /// A joint group's roles that have a holder.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) filled_roles: Vec<String>,
@@ -206,6 +210,9 @@ pub(super) struct SharedParts {
     pub(super) accounts: Accounts,
     pub(super) settlements: Settlements,
     pub(super) claims: Vec<LateClaim>,
+    /// Release 0.1.2 neither sends nor reads this. It knows only `claims`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) balances: Option<Balances>,
 }
 
 /// One attachment. Its variant is the attachment's kind.

@@ -1,4 +1,4 @@
-//! Shares a joint group's capital accounts, its settlements and the claims between its partners.
+//! Shares a joint group's capital accounts, its settlements and its partners' balances.
 
 use folkmoot_api::accounts::Period;
 use folkmoot_api::msg::LinkSide;
@@ -7,9 +7,10 @@ use folkmoot_journal::{BooksHistory, Group, Movement};
 use super::items::{Item, SharedParts};
 use super::scope::Scope;
 use crate::base::context::Context;
-use crate::books::joint::late_money;
+use crate::books::balances::has_balances;
+use crate::books::balances::load::balances_of;
+use crate::books::balances::types::Balances;
 use crate::books::ledger::movements::movements_for;
-use crate::books::transfers_of;
 use crate::links::addresses::{Incoming, local_address, replace_in};
 use crate::links::json::to_json;
 
@@ -30,12 +31,17 @@ pub(super) async fn to_send(
         else {
             continue;
         };
-        let transfers = transfers_of(cx, joint).await?;
+        let balances = balances_of(cx, joint).await?;
+        let denom = joint.joint_books().map_or("", |books| &books.denom);
         let mut parts = SharedParts {
             group: joint.address().to_owned(),
             accounts: accounts.clone(),
             settlements: joint.history.settlements().clone(),
-            claims: late_money::claims(cx, joint, &transfers).await?,
+            claims: match joint.remote() {
+                Some(remote) => remote.claims.clone(),
+                None => balances.released_claims(denom),
+            },
+            balances: has_balances(joint).then(|| Balances::clone(&balances)),
         };
         if scope.until == 0 || scope.is_former() {
             parts.keep_own(scope, joint);
@@ -64,6 +70,9 @@ impl SharedParts {
         }
         self.claims
             .retain(|claim| claim.debtor == partner || claim.creditor == partner);
+        if let Some(balances) = &mut self.balances {
+            balances.keep_own(partner, !scope.is_former());
+        }
         let settlements = &mut self.settlements;
         settlements
             .periods
@@ -97,12 +106,15 @@ impl SharedParts {
             .periods
             .iter()
             .map(|settled| &settled.period);
+        let fair = self.balances.iter().flat_map(|balances| &balances.periods);
         let mut periods = settled
+            .chain(fair.map(|period| &period.fair))
             .chain(&self.accounts.waiting)
             .chain([&self.accounts.current]);
         let is_allowed = proxy.side == LinkSide::Below
             && (self.group == proxy.partner().group
                 || !to_json(self).contains(&proxy.partner().proxy))
+            && self.balances.as_ref().is_none_or(Balances::is_plausible)
             && self.accounts.waiting.len() <= MAX_WAITING
             && periods.all(|period| period.accounts.len() <= MAX_ACCOUNTS);
         let mut parts =
@@ -110,6 +122,11 @@ impl SharedParts {
         // The keys of transfers name a creditor in this way, even if this site has no copy of it.
         for (claim, sent) in parts.claims.iter_mut().zip(&self.claims) {
             claim.creditor = local_address(proxy, &sent.creditor);
+        }
+        if let Some((balances, sent)) = parts.balances.as_mut().zip(self.balances.as_ref()) {
+            for (claim, sent) in balances.claims.iter_mut().zip(&sent.claims) {
+                claim.creditor = local_address(proxy, &sent.creditor);
+            }
         }
         Some(parts)
     }

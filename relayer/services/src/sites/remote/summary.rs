@@ -148,6 +148,7 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         refused_share_at: None,
         special_rules: None,
         reads_special_rules: reads_special_rules(group),
+        reads_balances: reads_balances(group),
         filled_roles: Vec::new(),
     };
     Summary {
@@ -239,6 +240,7 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         special_rules: (is_joint && *special_rules != SpecialRules::default())
             .then(|| special_rules.clone()),
         reads_special_rules: reads_special_rules(group),
+        reads_balances: reads_balances(group),
         filled_roles: match is_joint {
             true => filled_roles(group, scope.chain.now.at),
             false => Vec::new(),
@@ -395,4 +397,8 @@ fn joint_payments(scope: &Scope<'_>, group: &Group) -> BooksHistory {
 fn reads_special_rules(group: &Group) -> bool {
     let remote = group.remote();
     remote.is_none_or(|remote| remote.reads_special_rules)
+}
+
+fn reads_balances(group: &Group) -> bool {
+    group.remote().is_none_or(|remote| remote.reads_balances)
 }

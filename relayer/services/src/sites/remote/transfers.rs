@@ -11,7 +11,7 @@ use super::marks::{MAX_KEY, groups, has_held};
 use super::scope::Scope;
 use crate::base::database::Database;
 use crate::base::secret::id_of;
-use crate::books::joint::late_money::is_debtor;
+use crate::books::balances::claim::is_debtor;
 use crate::books::ledger::key::{HANDOVER, Key};
 use crate::books::obligations::transfers::{MAX_ROWS, Transfer, TransferKind, by_side, concerning};
 use crate::books::written_off;

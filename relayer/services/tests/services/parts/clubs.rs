@@ -5,6 +5,7 @@ use folkmoot_rules::Choice;
 use folkmoot_services::books::{
     self, Decision, ObligationSide, ObligationView, Order, Role, Status,
 };
+use folkmoot_services::preflight::Mode;
 use folkmoot_services::secret::random_token;
 use folkmoot_services::ventures;
 use harness::builders::DAY;
@@ -112,11 +113,15 @@ impl<'a> Club<'a> {
     pub async fn submit(self, group: &str, spec: ProposalSpec) -> String {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, group) = visit.in_group(group);
-        let preview = String::from_iter(
-            spec.actions
-                .iter()
-                .flat_map(|action| books::consequences(cx, group, action)),
-        );
+        let mut preview = String::new();
+        for action in &spec.actions {
+            preview.extend(
+                Box::pin(books::unpaid_dues(cx, group, action))
+                    .await
+                    .unwrap(),
+            );
+            preview.extend(books::consequences(cx, group, action));
+        }
         self.sign(books::propose(cx, group, spec).unwrap()).await;
         preview.replace(['\u{2068}', '\u{2069}'], "")
     }
@@ -195,8 +200,8 @@ impl<'a> Club<'a> {
         let id = self.books(group).await.to_confirm.remove(0).id;
         let visit = self.site.visit(self.members[0]).await;
         let (cx, group) = visit.in_group(group);
-        self.sign(books::discard_entry(cx, group, &id).unwrap())
-            .await;
+        let order = books::discard_with_reason(cx, group, &id, "Already recorded", Mode::Store);
+        self.sign(Box::pin(order).await.unwrap()).await;
     }
 
     pub async fn record_debt(self, group: &str, id: &str) {
@@ -275,8 +280,15 @@ impl<'a> Club<'a> {
         };
         let status = self.books(address).await;
         let chair = Box::pin(self.site.books(self.members[2], address)).await;
-        if status.to_confirm.iter().any(|entry| entry.may_confirm) {
+        if let Some(entry) = status.to_confirm.iter().find(|entry| entry.may_confirm) {
             Box::pin(self.site.confirm(self.members[0], address)).await;
+            if entry.needs_decision {
+                pass(&[self]).await;
+            }
+        } else if let Ok(draft) =
+            Box::pin(books::balances::correct_books(cx, group, &random_token())).await
+        {
+            self.sign(draft.order).await;
         } else if chair.to_confirm.iter().any(|entry| entry.may_confirm) {
             Box::pin(self.site.confirm(self.members[2], address)).await;
         } else if let Some(payment) = status.to_pay.iter().find(|payment| payment.may_pay) {

@@ -26,7 +26,7 @@ async fn a_leaver_owes_at_most_its_refund_for_a_cost_of_an_earlier_period() {
 }
 
 #[tokio::test]
-async fn a_paid_claim_comes_back_if_the_venture_then_spends_the_same_money() {
+async fn spending_everything_after_a_late_cost_takes_only_the_shares() {
     let venture = Box::pin(Venture::funded()).await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
@@ -35,7 +35,7 @@ async fn a_paid_claim_comes_back_if_the_venture_then_spends_the_same_money() {
     let all = [hikers, swimmers, paddlers];
     finish(&all).await;
     hikers.record(-27_000, FIRST_PERIOD).await;
-    assert_eq!(finish(&all).await, [54_000, 77_000, 79_000]);
+    assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
     spend(&all, 63_000).await;
     hikers.propose(&venture.address, Decision::Close {}).await;
     pass(&all).await;

@@ -27,41 +27,83 @@ fn claims_of(treasurer: &Member<'_>, club: &str) -> Vec<Value> {
     claims
 }
 
-fn assert_sees_its_claims(treasurer: &Member<'_>, club: &str) {
+/// A claim keeps what was paid for it, and asks for nothing more.
+fn assert_sees_its_transfers(treasurer: &Member<'_>, club: &str) {
     let mut expected = CLAIMS.to_vec();
-    expected.retain(|&(debtor, creditor, ..)| debtor == club || creditor == club);
+    expected
+        .retain(|&(debtor, creditor, _, paid)| paid > 0 && (debtor == club || creditor == club));
     let claims = claims_of(treasurer, club);
     assert_eq!(claims.len(), expected.len(), "{claims:?}");
     for (claim, (debtor, creditor, amount, paid)) in claims.iter().zip(expected) {
-        assert_eq!(claim["is_open"], paid < amount, "{claim}");
+        // The debtor's members approved the whole claim, and the creditor entered only a full payment.
+        let to_enter = [amount - paid, if paid < amount { paid } else { 0 }];
         for (index, partner) in [debtor, creditor].into_iter().enumerate() {
             let side = &claim["sides"][index];
             assert_eq!(side["account_holder"]["name"], partner, "{claim}");
             assert_eq!(side["paid"], paid, "{claim}");
-            assert_eq!(side["owed"], amount - paid, "{claim}");
+            assert_eq!(side["owed"], 0, "{claim}");
+            assert_eq!(side["to_enter"], to_enter[index], "{claim}");
         }
     }
 }
 
 #[test]
-fn open_partly_paid_and_paid_claims_are_kept_and_the_rest_of_one_can_be_paid() {
+fn open_claims_become_one_balance_and_every_transfer_counts() {
     let (site, _mailbox) = start(Release::named("80006bb4"));
     let [hana, sam, ria] = ["Hana", "Sam", "Ria"].map(|name| Member::signed_in(&site, name));
-    assert_sees_its_claims(&hana, "Hikers");
-    assert_sees_its_claims(&sam, "Swimmers");
-    assert_sees_its_claims(&ria, "Paddlers");
+    for (treasurer, club) in [(&hana, "Hikers"), (&sam, "Swimmers"), (&ria, "Paddlers")] {
+        assert_sees_its_transfers(treasurer, club);
+        let inbox = treasurer.inbox().to_string();
+        assert!(inbox.contains("now has one balance"), "{inbox}");
+    }
 
-    for (index, (treasurer, club)) in [(ria, "paddlers"), (hana, "hikers")].iter().enumerate() {
-        let grant = claims_of(treasurer, club).pop().unwrap();
-        let side = &grant["sides"][index];
-        let transfer = json!({
-            "id": grant["id"],
-            "role": side["role"],
-            "version": side["version"],
-            "step": { "record": { "amount": 15_000 } },
-        });
-        let after = treasurer.post(club, "books/transfers", &transfer);
-        assert_eq!(after["sides"][index]["paid"], 20_000);
-        assert_eq!(after["sides"][index]["owed"], 0);
+    // The Swimmers' fair refund is €551. They have had €298, and €205 for claims.
+    let to_pay = hana.get("hikers", "books")["to_pay"].take();
+    let [payment] = &to_pay.as_array().unwrap()[..] else {
+        panic!("{to_pay}")
+    };
+    assert_eq!(payment["amount"], "4800");
+    let route = format!(
+        "books/balances/{}",
+        payment["payer"]["address"].as_str().unwrap()
+    );
+    let view = hana.get("hikers", &route);
+    assert_eq!(view["correction"]["amount"], -25_300, "{view}");
+    for (index, part, paid) in [(0, 110_200, "30"), (2, 53_100, "175")] {
+        let partner = &view["partners"][index];
+        assert_eq!(partner["part"], part, "{view}");
+        assert!(
+            partner["notes"]
+                .to_string()
+                .contains(&format!("{paid} more")),
+            "{view}"
+        );
+    }
+
+    hana.post(
+        "hikers",
+        "books/mark-paid",
+        &json!({ "id": payment["id"], "reference": "HK-3" }),
+    );
+    assert_eq!(sam.get("swimmers", &route)["partners"][0]["owed"], 0);
+}
+
+#[test]
+fn the_id_of_a_leavers_open_claim_names_its_balance() {
+    let (site, _mailbox) = start(Release::named("80006bb4"));
+    let sam = Member::signed_in(&site, "Sam");
+    let path = format!("{}/books/obligations", site.group("swimmers"));
+    let answers = site.read("answers.jsonl");
+    let recorded: Value =
+        serde_json::from_str(answers.lines().find(|line| line.contains(&path)).unwrap()).unwrap();
+    for amount in ["100", "600", "800"] {
+        let mut claims = recorded["answer"]["items"].as_array().unwrap().iter();
+        let id = claims.find(|claim| claim["amount"] == amount).unwrap()["id"]
+            .as_str()
+            .unwrap();
+        assert_eq!(
+            sam.get("swimmers", &format!("books/obligations/{id}"))["amount"],
+            "4800"
+        );
     }
 }

@@ -56,6 +56,10 @@ impl<'a> Member<'a> {
         answer
     }
 
+    pub fn inbox(&self) -> Value {
+        block_on(self.browser.api_get("/api/v1/inbox?limit=200")).1
+    }
+
     pub fn vote_yes(&self, group: &str, proposal: u64) {
         let name = self.browser.name();
         let mut ballot = json!({ "wallet": key_of(name), "choice": "yes" });

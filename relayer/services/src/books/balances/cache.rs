@@ -1,39 +1,44 @@
-//! Keeps a joint group's claims to late money, which every sync, page and list of tasks needs.
+//! Keeps a joint group's balances, which every sync, page and list of tasks needs.
 
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
-use folkmoot_journal::{LateClaim, Model};
+use folkmoot_journal::Model;
+use tokio::sync::OnceCell;
 
+use super::types::Balances;
 use crate::base::register::Register;
 
 /// Belongs to one revision of the group's transfers.
 #[derive(Default)]
-pub struct ClaimsCache(Mutex<Computed>);
+pub struct BalancesCache {
+    computed: Mutex<Computed>,
+    pub(super) upgraded_at: OnceCell<Option<u64>>,
+}
 
 #[derive(Default)]
 struct Computed {
     chain: Weak<Model>,
     register: Weak<Register>,
-    claims: Vec<LateClaim>,
+    balances: Arc<Balances>,
 }
 
-impl ClaimsCache {
+impl BalancesCache {
     pub fn get(
         &self,
         chain: &Arc<Model>,
         register: &Arc<Register>,
-        compute: impl FnOnce() -> Vec<LateClaim>,
-    ) -> Vec<LateClaim> {
+        compute: impl FnOnce() -> Balances,
+    ) -> Arc<Balances> {
         let chain = Arc::downgrade(chain);
         let register = Arc::downgrade(register);
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.computed.lock().unwrap_or_else(PoisonError::into_inner);
         if !known.chain.ptr_eq(&chain) || !known.register.ptr_eq(&register) {
             *known = Computed {
                 chain,
                 register,
-                claims: compute(),
+                balances: Arc::new(compute()),
             };
         }
-        known.claims.clone()
+        Arc::clone(&known.balances)
     }
 }

@@ -1,0 +1,167 @@
+//! Money that is recorded late or twice, and a share in a larger venture. None of them may change a fair amount.
+
+use folkmoot_services::books::balances::VentureBalances;
+use serde_json::json;
+
+use super::History;
+use super::clubs::{Club, cents};
+use super::partners::propose_plan;
+
+const LEAGUE: &str = "League";
+
+impl History {
+    /// Returns an amount from 1,000 to `most`, unless `most` is too small.
+    fn late_amount(&self, most: i64) -> Option<i64> {
+        let range = usize::try_from(most - 1_000).ok()?;
+        Some(1_000 + i64::try_from(self.late_dice.below(range + 1)).unwrap())
+    }
+
+    async fn free_money(&self) -> i64 {
+        let summary = self.summary().await;
+        cents(summary.available) - cents(summary.reserved)
+    }
+
+    /// Money moves today, and a day passes without an entry.
+    pub(super) async fn overlook(&mut self, amount: i64) {
+        let now = self.clubs.sites.town.club.world.now().await;
+        let time = jiff::Timestamp::from_second(now.cast_signed())
+            .unwrap()
+            .to_string();
+        println!("nobody notices {amount} at {time}");
+        self.unrecorded = Some((amount, time[..10].to_owned()));
+        self.fair.add_joint(amount);
+        self.clubs.wait(1).await;
+    }
+
+    pub(super) async fn overlook_something(&mut self) {
+        let amount = match self.late_dice.below(3) {
+            0 => self
+                .late_amount(self.free_money().await / 2)
+                .map(|cost| -cost),
+            1 => self.late_amount(90_000),
+            _ => None,
+        };
+        if let Some(amount) = amount {
+            // A date can't say whether money moved before or after a change on the same day.
+            self.clubs.wait(1).await;
+            self.overlook(amount).await;
+        }
+    }
+
+    /// A former holder has passed the money on to this one.
+    pub(super) async fn record_overlooked(&mut self, holder: Club) {
+        let Some((amount, date)) = self.unrecorded.take() else {
+            return;
+        };
+        self.bank.add(holder, amount);
+        let route = if amount < 0 {
+            "books/charges"
+        } else {
+            "books/income"
+        };
+        let entry =
+            json!({ "amount": amount.abs(), "description": "From the statement", "date": date });
+        let treasurer = self.clubs.treasurer(holder);
+        treasurer.act(treasurer.venture, route, entry).await;
+        self.clubs.sync().await;
+    }
+
+    pub(super) async fn record_late(&mut self) {
+        if self.unrecorded.is_some() {
+            self.record_overlooked(self.holder().await).await;
+            self.catch_up().await;
+        }
+    }
+
+    /// A sole partner's entry counts after 30 days.
+    pub(super) async fn record_after_closing(&mut self, holder: Club) {
+        if self.unrecorded.is_some() {
+            self.catch_up().await;
+            self.record_overlooked(holder).await;
+            self.let_some_work().await;
+            self.clubs.wait(31).await;
+        }
+    }
+
+    pub(super) async fn correct_books(&self, club: Club, venture: &str) -> bool {
+        let treasurer = self.clubs.treasurer(club);
+        let view: VentureBalances = treasurer
+            .get(venture, &format!("books/balances/{venture}"))
+            .await;
+        if view.correction.is_some() {
+            treasurer.act(venture, "books/correct", json!({})).await;
+        }
+        view.correction.is_some()
+    }
+
+    /// A club that is about to leave records income that already counts, and its entry is discarded.
+    pub(super) async fn perhaps_record_twice(&mut self, leaver: Club) {
+        let Some(amount) = self
+            .late_amount(30_000)
+            .filter(|_| self.late_dice.one_in(3))
+        else {
+            return;
+        };
+        println!("{amount} is recorded twice");
+        self.change_joint_money(amount).await;
+        self.record_entry(self.clubs.treasurer(self.holder().await), amount)
+            .await;
+        self.catch_up().await;
+        self.wrong_entries.push(amount);
+        self.record_entry(self.clubs.treasurer(leaver), amount)
+            .await;
+        self.catch_up().await;
+        self.wrong_entries.pop();
+    }
+
+    /// Returns whether the venture has put a share into a league, whose money the Rowers hold.
+    pub(super) async fn perhaps_nest(&mut self) -> bool {
+        if self.fair.partners() != [Club::Hikers, Club::Swimmers] || self.late_dice.one_in(3) {
+            return false;
+        }
+        self.slow_payer = None;
+        self.catch_up().await;
+        let Some(share) = self.late_amount(self.free_money().await / 2) else {
+            return false;
+        };
+        println!("the venture puts {share} into a league");
+        let hana = self.clubs.treasurer(Club::Hikers);
+        let ria = self.clubs.treasurer(Club::Rowers);
+        let terms = json!({ "name": LEAGUE, "share": "0", "partners": [{ "name": "Summer", "share": share.to_string() }] });
+        let plan = ria.post(ria.home, "ventures", terms).await;
+        let id = plan["id"].as_str().unwrap();
+        let (_, secret) = plan["links"][0]["link"]
+            .as_str()
+            .unwrap()
+            .rsplit_once('/')
+            .unwrap();
+        hana.post(hana.venture, "partner-links", json!({ "secret": secret }))
+            .await;
+        self.clubs.sync().await;
+        propose_plan(hana, hana.venture, id).await;
+        propose_plan(ria, ria.home, id).await;
+        self.clubs.decide().await;
+        self.catch_up().await;
+        true
+    }
+
+    pub(super) async fn leave_league(&mut self) {
+        println!("the venture leaves the league");
+        let member = self.any_partner();
+        let (_, groups) = member.browser.api_get("/api/v1/groups").await;
+        let mut all = groups["items"].as_array().unwrap().iter();
+        let league = all
+            .find(|group| group["name"] == LEAGUE)
+            .unwrap_or_else(|| panic!("{groups}"));
+        let decision = json!({ "leave": { "venture": league["address"] } });
+        member
+            .act(
+                member.venture,
+                "books/decisions",
+                json!({ "decision": decision }),
+            )
+            .await;
+        self.clubs.decide().await;
+        self.catch_up().await;
+    }
+}

@@ -1,0 +1,63 @@
+//! Lets joint books take a charge above their balance. The account holder has advanced the difference.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::base::context::Context;
+use crate::books::common::input::date_of;
+use crate::books::ledger::movements::was_confirmed;
+use crate::books::ledger::records::{EntryKind, Income, IncomeItem};
+
+/// Builds the record of a correction, which lowers the balance if the amount is negative.
+pub(super) fn correction(cx: Context<'_>, amount: i64, description: String) -> Income {
+    let item = IncomeItem {
+        date: date_of(cx, cx.now()).to_string(),
+        amount: amount.unsigned_abs(),
+        description,
+        is_correction: true,
+        payer: None,
+        is_imported: false,
+        may_be_dues: false,
+        opening: None,
+    };
+    let kind = if amount < 0 {
+        EntryKind::Charge
+    } else {
+        EntryKind::Income
+    };
+    Income::of(kind, vec![item])
+}
+
+/// Builds the correction that adds the missing amount. It keeps the charge, so that nobody has to type that again.
+pub(crate) fn before(cx: Context<'_>, charge: Income, missing: i64) -> Income {
+    Income {
+        charges_to_follow: charge.items,
+        ..correction(cx, missing, say!(cx.words, "balance-advance-entry"))
+    }
+}
+
+/// Returns the charge for which the latest entry is an advance.
+pub(super) fn waiting_charge(cx: Context<'_>, joint: &Group) -> Option<Income> {
+    let latest = joint.history.entries().last()?;
+    let stands = latest.ended.is_none() || was_confirmed(joint, latest);
+    let items =
+        Income::find(cx, joint, &latest.entry.reference, &latest.entry.amount)?.charges_to_follow;
+    (stands && !items.is_empty()).then(|| Income::of(EntryKind::Charge, items))
+}
+
+/// Returns the venture's address with the reference of each of its corrections, for which no bank has a row.
+pub(crate) fn recorded_corrections(cx: Context<'_>, joint: &Group) -> Vec<(String, String)> {
+    let entries = joint
+        .joint_books()
+        .map_or(&[][..], |_| joint.history.entries());
+    let corrections = entries
+        .iter()
+        .map(|recorded| &recorded.entry)
+        .filter(|entry| {
+            Income::find(cx, joint, &entry.reference, &entry.amount)
+                .is_some_and(|record| record.is_correction())
+        });
+    corrections
+        .map(|entry| (joint.address().to_owned(), entry.reference.clone()))
+        .collect()
+}

@@ -1,0 +1,186 @@
+//! The result of the calculation, which the venture's site sends to its partners.
+//!
+//! Amounts are in the currency's smallest unit, times in Unix seconds, and groups are named by address.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::accounts::{Accounts, Period};
+use folkmoot_journal::LateClaim;
+use serde::{Deserialize, Serialize};
+
+use super::claim::Claim;
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Balances {
+    /// Only the periods whose figures differ from the contract's.
+    pub(crate) periods: Vec<FairPeriod>,
+    pub(crate) items: Vec<DatedItem>,
+    pub(crate) partners: Vec<Standing>,
+    pub(crate) changes: Vec<Change>,
+    pub(crate) claims: Vec<Claim>,
+    /// The entry that would bring running books to the free money.
+    pub(crate) correction: i64,
+    /// The part of the contract's spendable money that isn't free.
+    pub(crate) reserved: i64,
+    /// How much more the holder's bank account has than the books, once every balance is paid.
+    pub(crate) unbooked: i64,
+    /// The claims on itself by which a holder on release 0.1.2 enters the costs of closed books.
+    #[serde(skip)]
+    pub(super) old_costs: Vec<Claim>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct FairPeriod {
+    pub(crate) booked: Period,
+    pub(crate) fair: Period,
+}
+
+/// Money that counts in another way than the contract says, or an entry that never counted.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct DatedItem {
+    /// Such as `2027-01-04`.
+    pub(crate) date: String,
+    pub(super) recorded_at: u64,
+    pub(crate) description: String,
+    /// Negative for a cost.
+    pub(crate) amount: i64,
+    /// The partners of its period, with their numbers in the ratio.
+    pub(super) ratio: Vec<(String, i64)>,
+    /// The partners of that period and of every later one.
+    pub(super) readers: Vec<String>,
+    pub(crate) outcome: Outcome,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Outcome {
+    Late,
+    /// Closed books can't take a cost, so only this item says that it has left the holder's bank account.
+    PaidAfterClosing {
+        holder: String,
+    },
+    Discarded {
+        reason: String,
+    },
+    Lapsed,
+}
+
+impl DatedItem {
+    pub(super) const fn counts(&self) -> bool {
+        matches!(
+            self.outcome,
+            Outcome::Late | Outcome::PaidAfterClosing { .. }
+        )
+    }
+
+    pub(super) fn concerns(&self, group: &str) -> bool {
+        self.readers.iter().any(|reader| reader == group)
+    }
+}
+
+/// One group's figures.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Standing {
+    pub(super) group: String,
+    pub(super) has_left: bool,
+    pub(super) booked_refunds: i64,
+    pub(super) adjustment: i64,
+    pub(super) borne: i64,
+    /// What has yet to be transferred to it. Negative if it owes money.
+    pub(super) owed: i64,
+    /// Whether a claim has replaced the unpaid part of the contract's refunds.
+    pub(super) is_netted: bool,
+    /// What its own books must enter without a transfer, because it holds or held the money.
+    pub(super) own_gain: i64,
+    /// What it has received for old claims, which counts once it leaves.
+    pub(super) deferred: i64,
+    /// A debt that only the upgrade created, and that doesn't count yet.
+    pub(super) unconfirmed: i64,
+    /// The two treasurers confirm that debt under this claim's key.
+    pub(super) confirmation: Option<Claim>,
+    /// Set if the upgrade changed how its money is counted.
+    pub(super) upgraded_at: Option<u64>,
+    /// The open claims of release 0.1.2 that its balance has replaced.
+    pub(super) replaced: Vec<Claim>,
+}
+
+/// How much more is due for one of the contract's refunds or handovers.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Change {
+    pub(super) key: String,
+    pub(super) from: String,
+    pub(super) to: String,
+    pub(super) amount: i64,
+}
+
+impl Balances {
+    pub(super) fn standing(&self, group: &str) -> Option<&Standing> {
+        self.partners
+            .iter()
+            .find(|standing| standing.group == group)
+    }
+
+    pub(crate) fn fair<'p>(&'p self, booked: &'p Period) -> &'p Period {
+        let found = self.periods.iter().find(|period| period.booked == *booked);
+        found.map_or(booked, |period| &period.fair)
+    }
+
+    pub(crate) fn fair_accounts(&self, booked: &Accounts) -> Accounts {
+        let mut accounts = booked.clone();
+        for period in accounts.waiting.iter_mut().chain([&mut accounts.current]) {
+            *period = self.fair(period).clone();
+        }
+        accounts
+    }
+
+    /// Whether another site's figures are safe to calculate with.
+    pub(crate) fn is_plausible(&self) -> bool {
+        const MAX_DEBTS: usize = 2_000;
+        [self.partners.len(), self.claims.len(), self.changes.len()]
+            .iter()
+            .all(|count| *count <= MAX_DEBTS)
+            && self
+                .periods
+                .iter()
+                .all(|period| period.fair.accounts.len() == period.booked.accounts.len())
+    }
+
+    /// Keeps only what a former or an invited partner may read.
+    pub(crate) fn keep_own(&mut self, partner: &str, is_invited: bool) {
+        self.periods.retain(|period| {
+            period.booked.partner(partner).is_some()
+                || (is_invited && period.booked.ended_at.is_none())
+        });
+        self.items.retain(|item| item.concerns(partner));
+        for item in &mut self.items {
+            item.readers.retain(|reader| reader == partner);
+        }
+        self.partners.retain(|standing| standing.group == partner);
+        self.changes
+            .retain(|change| change.from == partner || change.to == partner);
+        self.claims.retain(|claim| claim.involves(partner));
+        self.correction = 0;
+        self.reserved = 0;
+        self.unbooked = 0;
+    }
+
+    /// Returns the claims that a site of release 0.1.2 can read.
+    pub(crate) fn released_claims(&self, denom: &str) -> Vec<LateClaim> {
+        let all = self.claims.iter().chain(&self.old_costs);
+        let fixed = all.filter(|claim| claim.fixed_amount > 0).map(|claim| {
+            let amount = Coin::new(claim.fixed_amount.unsigned_abs(), denom);
+            LateClaim {
+                debtor: claim.debtor.clone(),
+                creditor: claim.creditor.clone(),
+                whole: amount.clone(),
+                amount,
+                is_disputed: false,
+                at: claim.at,
+                height: claim.height,
+                suffix: claim.suffix.clone(),
+            }
+        });
+        fixed.collect()
+    }
+}

@@ -1,0 +1,372 @@
+//! Each partner's balance after money that was recorded late. The Hikers put in $400, and hold the Swimmers' $200.
+
+use folkmoot_services::books::balances::{self, VentureBalances};
+use folkmoot_services::books::{self, Decision, ObligationKind};
+use folkmoot_services::ventures;
+use harness::builders::DAY;
+use serde_json::json;
+
+use super::assert_says;
+use super::clubs::{Club, finish, founders, pass, spend};
+use crate::default_site::input;
+use crate::ventures::Venture;
+
+/// A day before any change of partners.
+const EARLIER: Option<&str> = Some("2025-12-31");
+
+impl Club<'_> {
+    async fn balances(self) -> VentureBalances {
+        let visit = self.site.visit(self.members[0]).await;
+        let (cx, club) = visit.in_group(self.address);
+        Box::pin(balances::view(cx, club, self.venture))
+            .await
+            .unwrap()
+    }
+
+    async fn balance(self) -> i64 {
+        self.balances().await.partners[0].owed
+    }
+
+    async fn correction(self) -> i64 {
+        self.balances().await.correction.unwrap().amount
+    }
+
+    /// Records an entry as the sole partner, whose members confirm it.
+    async fn book_alone(self, amount: i64, date: Option<&str>) {
+        self.record(amount, date).await;
+        self.confirm(self.venture).await;
+        pass(&[self]).await;
+    }
+
+    async fn to_pay(self) -> Vec<String> {
+        let payments = self.books(self.address).await.to_pay;
+        payments
+            .iter()
+            .map(|payment| payment.money.amount.to_string())
+            .collect()
+    }
+}
+
+async fn close(clubs: &[Club<'_>]) {
+    clubs[0].propose(clubs[0].venture, Decision::Close {}).await;
+    pass(clubs).await;
+}
+
+/// After a barbecue of $500 the Paddlers join, and an earlier fee and grant are then recorded.
+async fn with_late_grant<'a>(venture: &'a Venture, third: &'a str) -> [Club<'a>; 3] {
+    let both @ [hikers, swimmers] = founders(venture);
+    let all = [hikers, swimmers, hikers.paddlers(third)];
+    spend(&both, 50_000).await;
+    assert_says(
+        &all[2].join(&both).await,
+        "bring the venture's books up to date",
+    );
+    finish(&all).await;
+    hikers.record(-300, EARLIER).await;
+    hikers.record(300_000, EARLIER).await;
+    let entry = swimmers.books(&venture.address).await.to_confirm.remove(0);
+    assert_says(&entry.details.concat(), "2/3");
+    assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
+    assert_eq!(hikers.refunds().await, [206_467, 103_233, 30_000]);
+    all
+}
+
+#[tokio::test]
+async fn a_late_grant_gives_no_debt_even_if_everything_is_spent() {
+    let venture = Box::pin(Venture::funded()).await;
+    let third = founders(&venture)[0].found_paddlers().await;
+    let all @ [.., paddlers] = Box::pin(with_late_grant(&venture, &third)).await;
+    let periods = paddlers
+        .books(&venture.address)
+        .await
+        .joint
+        .unwrap()
+        .periods;
+    let own = &periods.last().unwrap().accounts[2];
+    assert_eq!(
+        [own.result, own.adjustment, own.part],
+        [99_900, -99_900, 30_000]
+    );
+    spend(&all, 339_700).await;
+    paddlers.leave().await;
+    assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
+}
+
+#[tokio::test]
+async fn a_newcomer_leaves_with_one_payment_of_its_fair_part() {
+    let venture = Box::pin(Venture::funded()).await;
+    let third = founders(&venture)[0].found_paddlers().await;
+    let all @ [hikers, _, paddlers] = Box::pin(with_late_grant(&venture, &third)).await;
+    assert_says(&paddlers.leave().await, "$300");
+    assert_eq!(hikers.to_pay().await, ["30000"]);
+    assert_eq!(hikers.correction().await, 99_900);
+    assert_eq!(finish(&all).await, [60_000, 80_000, 100_000]);
+    assert_eq!(hikers.refunds().await, [206_467, 103_233]);
+    assert_eq!(hikers.expected_at_bank().await, 369_700);
+    close(&all[..2]).await;
+    assert_eq!(finish(&all).await, [266_467, 183_233, 100_000]);
+}
+
+#[tokio::test]
+async fn a_holder_that_leaves_hands_over_the_others_fair_parts() {
+    let venture = Box::pin(Venture::funded()).await;
+    let third = founders(&venture)[0].found_paddlers().await;
+    let all @ [hikers, _, paddlers] = Box::pin(with_late_grant(&venture, &third)).await;
+    hikers.leave().await;
+    let handover = paddlers.books(&third).await.handovers.remove(0);
+    assert_eq!(handover.money.amount.to_string(), "133233");
+    assert_eq!(handover.booked.unwrap().amount.to_string(), "199833");
+    assert!(paddlers.work(&third).await);
+    assert_eq!(paddlers.correction().await, -66_600);
+    assert_eq!(finish(&all).await, [266_467, 80_000, 70_000]);
+    assert_eq!(hikers.expected_at_bank().await, 266_467);
+    assert_eq!(paddlers.expected_at_bank().await, 203_233);
+}
+
+#[tokio::test]
+async fn a_discarded_duplicate_is_only_a_note() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    spend(&both, 50_000).await;
+    hikers.record(30_000, None).await;
+    finish(&both).await;
+    swimmers.record(30_000, None).await;
+    hikers.discard(&venture.address).await;
+    assert_says(&swimmers.leave().await, "Already recorded");
+    assert_says(
+        &swimmers.balances().await.uncounted.concat(),
+        "Already recorded",
+    );
+    assert_eq!(finish(&both).await, [60_000, 93_333]);
+}
+
+#[tokio::test]
+async fn lapsed_income_counts_once_it_is_recorded_again_with_its_date() {
+    for (date, refund) in [(EARLIER, 13_333), (None, 3_333)] {
+        let venture = Box::pin(Venture::funded()).await;
+        let both @ [hikers, swimmers] = founders(&venture);
+        spend(&both, 50_000).await;
+        finish(&both).await;
+        swimmers.record(30_000, None).await;
+        swimmers.leave().await;
+        venture.site.wait(30 * DAY).await;
+        assert_eq!(swimmers.balance().await, 3_333);
+        let first_id = swimmers.books(swimmers.address).await.debts.remove(0).id;
+        hikers.book_alone(30_000, date).await;
+        assert_eq!(hikers.to_pay().await, [refund.to_string()]);
+        let visit = venture.site.visit("Sam").await;
+        let (cx, club) = visit.in_group(swimmers.address);
+        Box::pin(books::preview_debt(cx, club, &first_id))
+            .await
+            .unwrap();
+        assert_eq!(swimmers.owed(&first_id).await, [refund; 2]);
+        assert_eq!(
+            swimmers.balances().await.late_entries.len(),
+            usize::from(date.is_some())
+        );
+        finish(&both).await;
+        assert_eq!(hikers.expected_at_bank().await, 100_000 - refund);
+        assert_eq!(swimmers.expected_at_bank().await, 80_000 + refund);
+    }
+}
+
+#[tokio::test]
+async fn a_charge_that_a_leaver_discards_counts_once_it_is_recorded_again() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    hikers.record(-300, None).await;
+    swimmers.leave().await;
+    swimmers.discard(swimmers.address).await;
+    assert_eq!(swimmers.balance().await, 20_000);
+    hikers.book_alone(-300, EARLIER).await;
+    assert_eq!(finish(&both).await, [60_000, 99_900]);
+}
+
+#[tokio::test]
+async fn a_payment_cannot_take_a_leavers_late_income() {
+    let venture = Box::pin(Venture::funded()).await;
+    let [hikers, swimmers] = founders(&venture);
+    swimmers.leave().await;
+    hikers.book_alone(30_000, EARLIER).await;
+    let visit = venture.site.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.address);
+    for (amount, refusal) in [(60_001, Some("above-free-money")), (60_000, None)] {
+        let request = input(json!({ "payee": "me", "amount": amount, "description": "Tent" }));
+        let result = Box::pin(books::request_payment(cx, joint, request)).await;
+        assert_eq!(result.err().map(|error| error.code), refusal);
+    }
+}
+
+#[tokio::test]
+async fn a_partly_paid_refund_keeps_its_transfer_and_the_rest_follows_the_balance() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.leave().await;
+    let id = swimmers.books(swimmers.address).await.debts.remove(0).id;
+    hikers.transfer(&id, 5_000).await;
+    hikers.book_alone(-9_000, EARLIER).await;
+    assert_eq!(hikers.to_pay().await, ["12000"]);
+    assert_eq!(finish(&both).await, [60_000, 97_000]);
+    for (amount, own) in [(3_000, 98_000), (-6_000, 96_000), (9_000, 99_000)] {
+        hikers.book_alone(amount, EARLIER).await;
+        assert_eq!(finish(&both).await, [60_000, own]);
+    }
+    assert_eq!(hikers.expected_at_bank().await, 98_000);
+    assert_eq!(swimmers.expected_at_bank().await, 99_000);
+}
+
+#[tokio::test]
+async fn a_balance_that_was_written_off_is_not_asked_for_again() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.leave().await;
+    finish(&both).await;
+    hikers.book_alone(-9_000, EARLIER).await;
+    let id = hikers.books(hikers.address).await.differences.remove(0).id;
+    let visit = venture.site.visit("Hana").await;
+    let (cx, club) = visit.in_group(hikers.address);
+    let side = input(json!({ "id": id, "role": "payee" }));
+    hikers
+        .sign(
+            Box::pin(books::propose_write_off(cx, club, &side))
+                .await
+                .unwrap(),
+        )
+        .await;
+    pass(&[hikers]).await;
+    assert_eq!(finish(&both).await, [60_000, 100_000]);
+    assert_eq!(hikers.refunds().await, [31_000]);
+    hikers.book_alone(-3_000, EARLIER).await;
+    assert_eq!(finish(&both).await, [60_000, 99_000]);
+    assert_eq!(hikers.expected_at_bank().await, 89_000);
+}
+
+/// The venture puts $450 into the Paddlers' league, and takes it back after the Swimmers have left with $50.
+async fn return_nested_share(venture: &Venture) {
+    let both @ [hikers, swimmers] = founders(venture);
+    let third = hikers.found_paddlers().await;
+    let paddlers = hikers.paddlers(&third);
+    let visit = venture.site.visit("Pia").await;
+    let (cx, club) = visit.in_group(&third);
+    let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "45000" }] });
+    let issued = Box::pin(ventures::start(cx, &venture.site, club, input(terms), None))
+        .await
+        .unwrap();
+    let plan = hikers.accept(&venture.address, &issued.links[0].link).await;
+    hikers.agree(&venture.address, &plan.id).await.unwrap();
+    pass(&both).await;
+    paddlers.agree(&third, &plan.id).await.unwrap();
+    pass(&[paddlers]).await;
+    let league = plan.venture.unwrap();
+    let in_league = [hikers, paddlers].map(|club| Club {
+        venture: &league,
+        ..club
+    });
+    finish(&in_league).await;
+    assert_says(&swimmers.leave().await, "share of $450 in “League”");
+    assert_eq!(finish(&both).await, [60_000, 85_000]);
+    hikers
+        .propose(
+            &venture.address,
+            Decision::Leave {
+                venture: league.clone(),
+            },
+        )
+        .await;
+    pass(&[hikers]).await;
+    finish(&[in_league[1], hikers, swimmers]).await;
+}
+
+#[tokio::test]
+async fn a_share_that_returns_from_a_larger_venture_reaches_the_leaver() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, _] = founders(&venture);
+    Box::pin(return_nested_share(&venture)).await;
+    assert_eq!(finish(&both).await, [60_000, 100_000]);
+    assert_eq!(hikers.refunds().await, [40_000]);
+}
+
+#[tokio::test]
+async fn a_debt_that_only_the_upgrade_creates_waits_for_both_treasurers() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [_, swimmers] = founders(&venture);
+    let visit = venture.site.visit("Hana").await;
+    // With a later time, everything in this test is from before the upgrade.
+    let upgraded_at = visit.context().now() + 100 * DAY;
+    let insert = sqlx::query("INSERT INTO books_settings VALUES ('', 'balances-since', $1)");
+    insert
+        .bind(upgraded_at.to_string())
+        .execute(visit.context().db.writer())
+        .await
+        .unwrap();
+    Box::pin(return_nested_share(&venture)).await;
+    for club in both {
+        assert_eq!(finish(&both).await, [60_000, 85_000]);
+        assert_eq!(swimmers.balances().await.partners[0].unconfirmed, 15_000);
+        for (member, may_confirm) in [(club.members[1], false), (club.members[0], true)] {
+            let visit = venture.site.visit(member).await;
+            let (cx, group) = visit.in_group(club.address);
+            let result = Box::pin(balances::confirm_debt(
+                cx,
+                group,
+                club.venture,
+                swimmers.address,
+            ))
+            .await;
+            assert_eq!(result.is_ok(), may_confirm, "{result:?}");
+        }
+    }
+    assert_eq!(finish(&both).await, [60_000, 100_000]);
+}
+
+#[tokio::test]
+async fn a_charge_after_closing_lowers_the_refunds_unless_it_is_discarded() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    close(&both).await;
+    hikers.record(-9_000, None).await;
+    swimmers.discard(&venture.address).await;
+    hikers.record(-12_000, None).await;
+    swimmers.confirm(&venture.address).await;
+    assert_eq!(hikers.to_pay().await, ["16000"]);
+    assert_eq!(finish(&both).await, [92_000, 96_000]);
+    assert_eq!(hikers.expected_at_bank().await, 92_000);
+}
+
+#[tokio::test]
+async fn the_holder_advances_a_late_cost_above_the_books() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    swimmers.leave().await;
+    finish(&both).await;
+    hikers.record(-50_000, EARLIER).await;
+    while hikers.work(&venture.address).await {}
+    let debt = swimmers.books(swimmers.address).await.differences.remove(0);
+    assert_eq!(
+        (debt.kind, debt.sides[0].owed),
+        (ObligationKind::Claim, 16_667)
+    );
+    let lines = swimmers.balances().await.partners.remove(0).lines;
+    assert_eq!(
+        Vec::from_iter(lines.iter().map(|line| line.amount)),
+        [20_000, -16_667, -20_000]
+    );
+    assert_eq!(finish(&both).await, [60_000, 83_333]);
+    assert_eq!(venture.site.balance("Hana", &venture.address).await, 6_667);
+    assert_eq!(hikers.expected_at_bank().await, 66_667);
+}
+
+#[tokio::test]
+async fn an_earlier_leaver_shares_a_cost_after_closing_up_to_its_refund() {
+    for (cost, balances) in [(50_000, [66_667, 83_333]), (70_000, [50_000, 80_000])] {
+        let venture = Box::pin(Venture::funded()).await;
+        let both @ [hikers, swimmers] = founders(&venture);
+        swimmers.leave().await;
+        close(&[hikers]).await;
+        finish(&both).await;
+        hikers.record(-cost, EARLIER).await;
+        venture.site.wait(30 * DAY).await;
+        assert_eq!(finish(&both).await, balances);
+        assert_eq!(hikers.expected_at_bank().await.cast_unsigned(), balances[0]);
+    }
+}

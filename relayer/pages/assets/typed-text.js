@@ -120,10 +120,10 @@ if (isAnswer && outcome === 'done' && !isSigning && !document.querySelector('[da
     sessionStorage.removeItem(key);
     sessionStorage.removeItem(`${key} file`);
   }
-  write('sent', []);
+  sessionStorage.removeItem('sent');
 }
 const returned = forms.filter((form) => sent().includes(keyOf(form)));
-if (!isSigning && outcome !== 'unsaved' && returned.length === 0) write('sent', []);
+if (!isSigning && outcome !== 'unsaved' && returned.length === 0) sessionStorage.removeItem('sent');
 forms.forEach(restore);
 // The site may have changed a value, such as by reading an uploaded list into its field.
 if (isAnswer) returned.forEach(keep);
@@ -147,5 +147,5 @@ document.addEventListener('submit', ({ target }) => {
 }, true);
 
 document.addEventListener('click', ({ target }) => {
-  if (/** @type {Element} */ (target).closest('a:not([href^="#"], [target])')) write('sent', []);
+  if (/** @type {Element} */ (target).closest('a:not([href^="#"], [target])')) sessionStorage.removeItem('sent');
 });

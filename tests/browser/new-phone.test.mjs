@@ -100,7 +100,7 @@ step('once the old phone has stopped working, she gets each mail once and votes 
     const letter = await mailAbout(club, 'Meet on Fridays');
     assert.match(letter.text, new RegExp(`Proposed by ${club.founder.name}[^]*We talked about it in May`));
     await newPhone.opens(linkIn(letter, '/groups/'));
-    await newPhone.ticks(/^\s*Yes/);
+    await newPhone.ticks(/^\s*yes/i);
     await newPhone.presses(VOTE, 'You voted yes');
   }
   const subjects = mail.received.filter(({ to }) => to === oldPhone.email).map(({ subject }) => subject);

@@ -258,8 +258,12 @@ async fn a_claimant_hears_once_that_she_has_been_paid() {
             super::between(html, &format!("id=\"form-{kind}"), "\"")
         )
     };
-    coop.record_income(&[("amount", "40"), ("income-for", "Raffle")])
-        .await;
+    coop.record_income(&[
+        ("amount", "40"),
+        ("income-for", "Raffle"),
+        ("date", "2026-01-01"),
+    ])
+    .await;
     let books = coop.at("books");
     let confirm = form(&members[1].open(&books).await.html, "confirm-entry");
     coop.act(&mut members[1], "books", &confirm, &[]).await;

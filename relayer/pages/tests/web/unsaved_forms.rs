@@ -72,8 +72,12 @@ async fn an_expired_session_keeps_a_claim_without_its_bank_details() {
 #[tokio::test]
 async fn confirm_with_a_reason_neither_confirms_nor_discards() {
     let (coop, [_, mut bo, _]) = Coop::with_members("members").await;
-    coop.record_income(&[("amount", "40"), ("income-for", "Raffle")])
-        .await;
+    coop.record_income(&[
+        ("amount", "40"),
+        ("income-for", "Raffle"),
+        ("date", "2026-01-01"),
+    ])
+    .await;
     bo.open(&coop.at("books")).await;
     let form = format!(
         "confirm-entry{}",

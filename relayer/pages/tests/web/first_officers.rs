@@ -112,7 +112,7 @@ async fn a_worker_cooperative_seats_its_board_on_the_first_day_without_a_proposa
         site.club
             .mail_for("Wes")
             .await
-            .contains("Tom Becker (treasurer)")
+            .contains("Tom Becker (treasurer and board)")
     );
     members[2]
         .open(&at(&group, "books"))

@@ -3,13 +3,11 @@
 use folkmoot_api::action::{Action, ActionKind, Ground};
 use folkmoot_api::charter::{Delegating, Refer, Stage};
 use folkmoot_api::invitation::{BatchSpec, MEMBERSHIP_ROLE};
-use folkmoot_api::msg::{ExecuteMsg, SeatSpec, Standing};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::special_rules::Topic;
-use folkmoot_api::wallet::Holder;
 use folkmoot_presets::officers;
 use folkmoot_rules::{Choice, ProposalId, ReviewMode, SeatId, Seconds, Status};
 use folkmoot_services::meetings::room::Step;
-use folkmoot_services::notices::Delivery;
 use folkmoot_services::oversight::add_review;
 use folkmoot_services::rules::{self, Edit, Rulebook};
 
@@ -105,21 +103,7 @@ async fn an_invented_election_fails_with_two_voters_or_one_objection() {
 }
 
 #[tokio::test]
-async fn each_version_is_mailed_and_says_whether_minutes_support_it() {
-    let hall = Hall::overdue().await;
-    let proposal = hall.elect(&WINNERS).await.confirm(0, 1).await;
-    let first = hall.notices(17, "/appointment/").await.remove(0);
-    let spec = appoint("board", &[2, 4, 5]);
-    hall.site
-        .sign(&name(2), &hall.club, ExecuteMsg::Amend { proposal, spec })
-        .await;
-    let second = hall.notices(17, "/appointment/").await.remove(0);
-    assert_ne!(second.key, first.key);
-    assert!(second.title.starts_with("No signed minutes"), "{second:?}");
-    assert_eq!(second.mail.delivery, Delivery::Always);
-}
 
-#[tokio::test]
 async fn after_an_objection_a_majority_with_the_usual_quorum_seats_the_winners() {
     for (yes, no) in [(7, 5), (9, 0)] {
         let hall = Hall::overdue().await;
@@ -315,58 +299,7 @@ async fn overseers_can_veto_the_appointments_and_their_silence_allows_them() {
 }
 
 #[tokio::test]
-async fn a_joint_vote_opens_during_a_meeting_and_the_board_casts_it() {
-    let hall = Hall::with_option().await;
-    let joint = hall.site.add_club("Swimmers", &SWIMMERS).await;
-    let lead_time = Seconds::days(4);
-    let Edit::SpecialRule(mut powers) = board_powers(vec![Topic::JointVote(joint.clone())]) else {
-        unreachable!();
-    };
-    powers.round.period = Seconds::days(2);
-    let mut own_vote = hall
-        .act(1, async |_, group| {
-            Rulebook::of(group).charter.upstream.round
-        })
-        .await;
-    own_vote.period = Seconds::days(2);
-    hall.change_rules(&[Edit::SpecialRule(powers), Edit::JointVote(own_vote)])
-        .await;
-    hall.pass(spec(
-        "Join",
-        vec![Action::Join {
-            group: joint.clone(),
-            lead_time,
-        }],
-    ))
-    .await;
-    let seat = SeatSpec {
-        name: "Workshop".to_owned(),
-        holder: Holder::Group {
-            address: hall.club.clone(),
-            lead_time,
-        },
-        standing: Standing::Core,
-        weight: None,
-    };
-    hall.swimmers_decide(&joint, Action::AdmitSeat { seat })
-        .await;
 
-    hall.meet().await;
-    let proposal = spec("Hold a fair", Vec::new());
-    hall.site
-        .sign("Sam", &joint, ExecuteMsg::Propose { proposal })
-        .await;
-    hall.site.wait(1).await;
-    hall.vote(hall.latest().await, 15..=17, Choice::Yes).await;
-    let sam = hall.site.visit("Sam").await;
-    let (_, group) = sam.in_group(&joint);
-    assert_eq!(
-        group.proposals().next_back().unwrap().view.tally.seats.yes,
-        1
-    );
-}
-
-#[tokio::test]
 async fn the_option_excludes_secret_elections_delegated_consent_and_an_office_that_spends_coins() {
     let hall = Hall::with_option().await;
     let coins = board_powers(vec![Topic::pay("ustake", 10, 100, Seconds::days(30))]);

@@ -28,6 +28,8 @@ fn members_see_the_supplier_and_that_the_payment_was_cancelled() {
         status.get("to_pay").filter(|list| list[0].is_null())
     });
     assert_has(&club.text(&show), &["The payment is cancelled."]);
+    let list = club.text(&format!("group show {} --proposals --all", club.address));
+    assert_eq!(list.matches("The payment is cancelled.").count(), 1);
 
     let for_host = site.text(&["group", "show", &club.address, "--proposal", &number]);
     assert!(!for_host.contains("Timber"), "{for_host}");

@@ -80,6 +80,18 @@ impl Unpaid {
         Ok(is_cancelled.then_some(UnpaidReason::Cancelled))
     }
 
+    /// Checks the joint decision that a partner's vote is part of.
+    pub(crate) async fn check_joint(
+        req: &RequestContext,
+        group: &Group,
+        vote: &Proposal,
+    ) -> Result<Option<UnpaidReason>, Refusal> {
+        match vote.mirrors().and(req.model.original(group, vote)) {
+            Some((joint, decision)) => Self::check(req, joint, decision).await,
+            None => Ok(None),
+        }
+    }
+
     /// Replaces the status on a proposal's card, if the proposal is unpaid.
     pub(crate) fn mark(&self, req: &RequestContext, mut card: ProposalCard) -> ProposalCard {
         if let Some(reason) = self.0.get(&card.title.href) {

@@ -8,6 +8,7 @@ use folkmoot_rules::{Signal, UpstreamBallot};
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
+use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, status};
 use crate::paths;
 use crate::request::RequestContext;
@@ -44,7 +45,12 @@ struct Builder<'a> {
 
 impl Node {
     /// Returns the whole joint decision that a proposal is part of, or only its branch if the whole doesn't include it.
-    pub(super) fn around(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
+    pub(super) fn around(
+        req: &RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+        unpaid: Option<UnpaidReason>,
+    ) -> Option<Self> {
         if proposal.asks.is_empty() && proposal.mirrors().is_none() {
             return None;
         }
@@ -60,7 +66,11 @@ impl Node {
                 has_current: false,
                 room: MAX_SHOWN,
             };
-            Some(builder.node(group, root)).filter(|_| builder.has_current)
+            let mut node = builder.node(group, root);
+            if let Some(reason) = unpaid.filter(|_| root.mirrors().is_none()) {
+                node.chip = reason.chip(req);
+            }
+            builder.has_current.then_some(node)
         })
     }
 }

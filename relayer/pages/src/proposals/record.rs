@@ -66,7 +66,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let mut effects = Effects::of(req, group, decided);
     effects.fold_addresses();
     // The record shows the status that the chain can prove.
-    let mut results = Results::of(req, group, decided, None);
+    let mut results = Results::of(req, group, decided, None, None);
     results.record = None;
     let aftermath = Aftermath::of(&mut page, group, decided);
     let [cast, silent, transactions] = tables::ballots(&mut page, group, decided);

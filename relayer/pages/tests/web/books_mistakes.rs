@@ -283,6 +283,7 @@ async fn cancel_by_hand(books: &Books, id: &Value, cents: u64) {
 async fn a_ventures_cancelled_payment_returns_once_two_partners_have_signed() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::funded()).await;
     site.approve_barbecue(&mut hikers, &mut swimmers).await;
+    let own_vote = format!("proposals/{}", site.view(&site.hikers).await.proposals);
     let sam = swimmers[0].open(&at(&site.venture, "books")).await;
     let page = format!(
         "payments/cancel?{}",
@@ -295,6 +296,8 @@ async fn a_ventures_cancelled_payment_returns_once_two_partners_have_signed() {
     site.club.while_polling(sam.sign()).await;
     site.pass_jointly(&mut hikers, &mut swimmers).await;
     assert_balance(&mut hikers[0], &site.venture, "$100").await;
+    let hana = hikers[0].open(&at(&site.hikers, &own_vote)).await;
+    hana.shows(200, "· cancelled").lacks("· done");
     hikers[0].open("/").await.lacks("Make an approved payment");
     site.complete(
         &mut hikers[0],

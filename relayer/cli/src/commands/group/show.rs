@@ -7,11 +7,14 @@ use folkmoot_api::msg::{
 };
 use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
+use folkmoot_rules::Status;
 use folkmoot_services::groups::types::JointResult;
+use folkmoot_words::say;
 use serde::Serialize;
 
 use super::context::GroupContext;
 use super::joint_result;
+use super::payments::Payments;
 use super::proposal;
 use super::viewer::{ViewerArgs, VoterStatus};
 use crate::args::ChainArgs;
@@ -110,6 +113,8 @@ struct ProposalEntry {
     you: Option<VoterStatus>,
     #[serde(skip_serializing_if = "Option::is_none")]
     joint: Option<JointResult>,
+    #[serde(skip)]
+    payments: Payments,
 }
 
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
@@ -128,7 +133,11 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         };
     }
     if args.proposals {
-        return output.print(&proposals(&reader, &args).await?);
+        let mut list = proposals(&reader, &args).await?;
+        if !output.is_json() {
+            read_payments(&reader, &mut list.proposals).await?;
+        }
+        return output.print(&list);
     }
     let most = if args.seats || output.is_json() {
         usize::MAX
@@ -167,6 +176,18 @@ async fn viewer_seat(reader: &Reader<'_>, args: &ShowArgs) -> Result<Option<Seat
     }
 }
 
+/// Finds out which payments were cancelled, which only the text for people shows.
+async fn read_payments(reader: &Reader<'_>, entries: &mut [ProposalEntry]) -> Result<(), CliError> {
+    for entry in entries {
+        if entry.view.status == Status::Executed {
+            let number = entry.view.proposal;
+            let content = reader.content(number).await?;
+            entry.payments = Payments::read(reader.address(), number, &content.actions);
+        }
+    }
+    Ok(())
+}
+
 async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {
     let group = reader.group().await?.name;
     let seat = viewer_seat(reader, args).await?;
@@ -178,6 +199,7 @@ async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, Cl
             None => None,
         };
         proposals.push(ProposalEntry {
+            payments: Payments::default(),
             joint: joint_result::read(reader, &view).await,
             view,
             progress,
@@ -344,6 +366,10 @@ impl Proposals {
             .map(|listed| {
                 let mut text =
                     proposal::summary(&named, &listed.view, listed.progress.as_ref(), self.now);
+                if listed.payments.are_cancelled {
+                    let note = say!(display::locale(), "payment-cancelled");
+                    text.push_str(&format!("\n{}", indent(&note)));
+                }
                 if let Some(joint) = &listed.joint {
                     text.push_str(&format!("\n{}", indent(&joint_result::describe(joint))));
                 }

@@ -56,7 +56,11 @@ pub async fn proposal(
 ) -> Result<ProposalDetails, Error> {
     let group = readable(cx, address)?;
     let proposal = find(group, id)?;
-    let is_payment_cancelled = is_payment_cancelled(cx, group, proposal).await?;
+    let (payer, original) = cx
+        .model
+        .original(group, proposal)
+        .unwrap_or((group, proposal));
+    let is_payment_cancelled = is_payment_cancelled(cx, payer, original).await?;
     let content = content(cx, group, proposal);
     let (text, actions) = content
         .map(|content| (content.text, content.actions))

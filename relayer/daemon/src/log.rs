@@ -4,6 +4,7 @@ pub(crate) mod moved_modules;
 
 use std::io::{IsTerminal, Write};
 use std::str::FromStr;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use thiserror::Error;
 use tracing_subscriber::layer::SubscriberExt;
@@ -12,6 +13,8 @@ use tracing_subscriber::{EnvFilter, Layer};
 
 use crate::traces::Traces;
 use moved_modules::with_moved_modules;
+
+static IS_STOPPED: AtomicBool = AtomicBool::new(false);
 
 /// The format of log lines.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -84,6 +87,12 @@ pub fn start(
         .map_err(|_| LogError::Started)
 }
 
+/// Internal. Discards all further log entries.
+#[doc(hidden)]
+pub fn stop() {
+    IS_STOPPED.store(true, Ordering::SeqCst);
+}
+
 /// Internal: public for the tests.
 ///
 /// Escapes line breaks within an entry, so that text from a chain or a member can't forge a log line. Each write is one
@@ -93,6 +102,9 @@ pub struct OneLine<W>(pub W);
 
 impl<W: Write> Write for OneLine<W> {
     fn write(&mut self, entry: &[u8]) -> std::io::Result<usize> {
+        if IS_STOPPED.load(Ordering::SeqCst) {
+            return Ok(entry.len());
+        }
         let end = entry.strip_suffix(b"\n").map_or(entry.len(), <[u8]>::len);
         let (said, last) = entry.split_at(end);
         for (position, line) in said.split(|byte| matches!(byte, b'\n' | b'\r')).enumerate() {

@@ -72,10 +72,19 @@ fn story_parser() -> impl TypedValueParser<Value = &'static Story> {
 
 /// Runs the demo. Ctrl-C stops it, even in the middle of the story.
 pub async fn run(args: Args, output: &mut Output) -> Result<(), CliError> {
+    let mut story = std::pin::pin!(play(&args, output));
     tokio::select! {
-        stopped = stop_signal() => stopped,
-        ended = play(&args, output) => ended,
+        stopped = stop_signal() => {
+            hide_shutdown();
+            stopped
+        }
+        ended = &mut story => ended,
     }
+}
+
+/// The demo's servers stop one after another, and each would warn that it can't reach the others.
+fn hide_shutdown() {
+    folkmoot_daemon::log::stop();
 }
 
 async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
@@ -109,6 +118,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         variations(chain_config.as_ref(), output).await?;
     }
     if args.once {
+        hide_shutdown();
         return Ok(());
     }
     serve(&host, args.story, chain_config.is_none(), &open, output).await
@@ -132,6 +142,7 @@ async fn play_on_two_sites(args: &Args, output: &mut Output) -> Result<(), CliEr
     let result = sites.play(&narrator).await;
     narrator.end(result)?;
     if args.once {
+        hide_shutdown();
         return Ok(());
     }
     if !output.is_json() {

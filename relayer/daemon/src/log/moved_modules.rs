@@ -98,6 +98,39 @@ const MOVED_ELSEWHERE: &[(&str, &str)] = &[
         "folkmoot_pages::notifications::smtp",
         "folkmoot_mail::outbox",
     ),
+    ("folkmoot_services::error", "folkmoot_services::base::error"),
+    (
+        "folkmoot_services::file_store::migration",
+        "folkmoot_services::base::file_store::migration",
+    ),
+    (
+        "folkmoot_services::discussion::anchors",
+        "folkmoot_services::base::posts::anchors",
+    ),
+    (
+        "folkmoot_services::register::cache",
+        "folkmoot_services::base::register::cache",
+    ),
+    (
+        "folkmoot_services::ventures::pairing::site",
+        "folkmoot_services::governance::ventures::pairing::site",
+    ),
+    (
+        "folkmoot_services::preflight::simulation",
+        "folkmoot_services::signing::preflight::simulation",
+    ),
+    (
+        "folkmoot_services::remote::exchange",
+        "folkmoot_services::sites::remote::exchange",
+    ),
+    (
+        "folkmoot_services::trust::records_in",
+        "folkmoot_services::sites::trust::records_in",
+    ),
+    (
+        "folkmoot_services::trust::records_out",
+        "folkmoot_services::sites::trust::records_out",
+    ),
 ];
 
 /// Repeats each directive of a filter for the moved modules that it used to cover.

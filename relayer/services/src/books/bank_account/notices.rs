@@ -38,7 +38,10 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
             all.push(update(cx, group, &key, say!(cx.words, message), at));
         }
         if account.changed_at.is_none()
-            && account.signatures(cx.db, group, cx.now()).await?.asks(cx)
+            && account
+                .signatures(cx.db, group, cx.now())
+                .await?
+                .asks(cx, account.entered_at)
         {
             all.push(task(cx, group, "need-sign-account", &account.id));
         }
@@ -49,7 +52,7 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         let signed_at = change.decided_at.or(signatures.answered_at());
         let news = stage(cx, group, change, signed_at.zip(state.changes_at));
         all.extend(news.map(|news| news.urgent(say!(cx.words, "mail-subject-bank-account"))));
-        if change.objection.is_none() && signatures.asks(cx) {
+        if change.objection.is_none() && signatures.asks(cx, account.entered_at) {
             all.push(task(cx, group, "need-sign-account", &account.id));
         }
         if change.needs_vote() && cx.may(group, Operation::KeepBooks) {

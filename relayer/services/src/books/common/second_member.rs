@@ -14,6 +14,8 @@ use crate::base::permissions::{Office, Operation, acts_as_member};
 
 /// How long the other member of a group of two has to object.
 const SILENCE: Seconds = Seconds::days(14);
+/// How long only the other officers are asked.
+const OFFICERS_FIRST: Seconds = Seconds::days(14);
 
 #[derive(Clone)]
 struct Answer {
@@ -131,8 +133,9 @@ impl<'g> Endorsements<'g> {
         matters && !self.is_agreed()
     }
 
-    /// Whether the caller gets a task. Every voter does, unless an officer has yet to answer.
-    pub(crate) fn asks(&self, cx: Context<'_>) -> bool {
+    /// Whether the caller gets a task about a step that began at a Unix time. Officers who have yet to answer are
+    /// asked first, and then every voter.
+    pub(crate) fn asks(&self, cx: Context<'_>, began_at: u64) -> bool {
         let Ok(seat) = require_voter(cx, self.group) else {
             return false;
         };
@@ -140,7 +143,9 @@ impl<'g> Endorsements<'g> {
         officers.retain(|officer| self.answer_of(*officer).is_none());
         self.may_endorse(cx)
             && !self.objectors().contains(&seat)
-            && (officers.is_empty() || officers.contains(&seat))
+            && (officers.is_empty()
+                || officers.contains(&seat)
+                || cx.has_reached(OFFICERS_FIRST.after(began_at)))
     }
 }
 

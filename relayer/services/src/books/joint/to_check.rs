@@ -102,7 +102,7 @@ pub(crate) async fn notices(
         let answers = Endorsements::load(cx, holder, &subject(&payment.id)).await?;
         let is_asked = match answers.is_empty() {
             true => payment.may_object && keeper(cx, holder, Operation::MarkPaid).is_some(),
-            false => answers.asks(cx),
+            false => answers.asks(cx, answers.answered_at().unwrap_or_default()),
         };
         if is_asked {
             let amount = words.money(&payment.money.coin());

@@ -35,7 +35,7 @@ struct Screen<'a> {
     next: Option<Link>,
 }
 
-/// What the page shows above the groups.
+/// The introduction above the list of groups.
 enum Intro {
     /// The passkey's code, and the link to the old address.
     Code(String, Link),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::officers::{confirmable, reservations};
@@ -48,17 +49,18 @@ fn confirmation(cx: Context<'_>, group: &Group) -> Option<Notice> {
 
 fn took_office(cx: Context<'_>, group: &Group, record: &Record) -> Vec<Notice> {
     let words = cx.words;
-    let mut by_time: BTreeMap<u64, Vec<String>> = BTreeMap::new();
+    let mut by_time: BTreeMap<u64, BTreeMap<SeatId, Vec<String>>> = BTreeMap::new();
     for (officer, seat, since) in record.in_office(group) {
         if cx.now() < RECENT.after(since) {
-            let name = member_name(words, group, seat);
-            by_time
-                .entry(since)
-                .or_default()
-                .push(format!("{name} ({})", words.preset_label(&officer.role)));
+            let offices = by_time.entry(since).or_default().entry(seat).or_default();
+            offices.push(words.preset_label(&officer.role));
         }
     }
-    let updates = by_time.into_iter().map(|(at, names)| {
+    let updates = by_time.into_iter().map(|(at, officers)| {
+        let names = officers.into_iter().map(|(seat, offices)| {
+            let name = member_name(words, group, seat);
+            format!("{name} ({})", words.list(offices))
+        });
         let key = format!("first-officers/{}/{at}", group.address());
         let title = say!(words, "officers-took-office", names = words.list(names));
         let path = paths::below(group.address(), "roles");

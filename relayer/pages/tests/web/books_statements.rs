@@ -302,7 +302,7 @@ async fn the_transfer_with_the_reference_wins_and_a_fee_is_recorded_as_a_charge(
 
 #[tokio::test]
 async fn the_treasurer_ticks_the_opening_balance_and_can_change_her_choice() {
-    let mut books = Books::new().await;
+    let books = Books::new().await;
     let [page, report] = ["books", "report?year=2025"].map(|page| books.coop.at(page));
     let fields = [
         ("amount", "5000"),

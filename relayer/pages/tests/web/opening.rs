@@ -372,7 +372,14 @@ async fn the_treasurer_is_warned_of_entries_that_the_drafted_balance_may_include
     let (group, mut members) = site.found_complete(&MONEY, LIST).await;
     let page = at(&group, "opening");
     members[1].open(&page).await.lacks("already have entries");
-    site.fund(&group, &mut members[1..]).await;
+    let income = [
+        ("amount", "40"),
+        ("income-for", "Raffle"),
+        ("date", "2026-01-01"),
+    ];
+    let books = at(&group, "books");
+    site.act(&mut members[1], &books, "record-income", &income)
+        .await;
     members[1]
         .open(&page)
         .await
@@ -428,7 +435,8 @@ async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
     members[1]
         .open(&account)
         .await
-        .shows(200, "who joins during a period");
+        .shows(200, "Wes Hill owes $160")
+        .shows(200, "The next dues will be charged on 1 October 2026");
     members[1]
         .open(&at(&group, "payments/transfers"))
         .await

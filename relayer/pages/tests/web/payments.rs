@@ -39,7 +39,7 @@ async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {
     let [ann, other] = ["Ann", "founder"].map(|name| club.world.address(name));
     let mut eve = Browser::of(&club.relay, "Eve").await;
     let filled = |rows| [("title", "Wages"), ("denom", "ustake"), ("payments", rows)];
-    let wrong = format!("{ann}\n{ann}x 1\n{ann} 0\n{ann} 1,500");
+    let wrong = format!("{ann}\n{ann}x 1\n{ann} 0\n{ann} 1.505");
     eve.open(&club.at("propose/spend-several"))
         .await
         .send("review", &filled(&wrong))

@@ -63,7 +63,7 @@ async fn a_discarded_or_disputed_charge_blocks_no_refund() {
     sam.open(&at(&country.swimmers, "books"))
         .await
         .shows(200, "also holds $600")
-        .shows(200, "to $2 from “Hikers”")
+        .lacks("A claim of")
         .lacks("$3.33");
 
     confirm_twice(&mut sam, &mut sol, "We have recorded $600").await;

@@ -7,6 +7,7 @@ use harness::browser::{Browser, between};
 use harness::builders::ethereum;
 use serde_json::Value;
 
+use super::board::send_filled_in;
 use super::coop::Coop;
 
 const NOTE: &str = "Public: anybody can read";
@@ -65,8 +66,8 @@ fn typed(coop: &Coop, name: &str) -> String {
 }
 
 /// Fills in the form on the page: every text field, the first option of each choice, and the required numbers and dates.
-fn fill_in(coop: &Coop, html: &str) -> Vec<Field> {
-    let form = between(html, "id=\"form-review\"", "</form>");
+fn fill_in(coop: &Coop, html: &str, form_name: &str) -> Vec<Field> {
+    let form = between(html, &format!("id=\"form-{form_name}\""), "</form>");
     let mut fields: Vec<Field> = Vec::new();
     for (start, _) in form.match_indices('<') {
         let rest = &form[start..];
@@ -92,7 +93,7 @@ fn fill_in(coop: &Coop, html: &str) -> Vec<Field> {
             "" => typed(coop, name),
             _ => continue,
         };
-        let notes = form.split_once(&format!("<div id=\"review-{name}-notes\">"));
+        let notes = form.split_once(&format!("<div id=\"{form_name}-{name}-notes\">"));
         fields.push(Field {
             is_free: value.contains(&marker(name)),
             is_marked_public: notes
@@ -105,9 +106,17 @@ fn fill_in(coop: &Coop, html: &str) -> Vec<Field> {
 }
 
 /// Sends a form, and returns the order that the member is then asked to sign.
-async fn order(db: &Database, member: &mut Browser, fields: &[Field]) -> Option<String> {
+async fn order(
+    db: &Database,
+    member: &mut Browser,
+    form_name: &str,
+    fields: &[Field],
+) -> Option<String> {
     let values = fields.iter().map(|field| (&*field.name, &*field.value));
-    member.send("review", &Vec::from_iter(values)).await;
+    member.send(form_name, &Vec::from_iter(values)).await;
+    if form_name == "save-rule" {
+        send_filled_in(member, "review", &[]).await;
+    }
     let id = folkmoot_services::secret::id_of(member.path.strip_prefix("/sign/")?);
     let query = sqlx::query_scalar("SELECT body FROM tokens WHERE id = $1").bind(id);
     let request: String = query.fetch_one(db.readers()).await.unwrap();
@@ -129,17 +138,23 @@ async fn a_typed_text_reaches_the_chain_only_if_its_field_is_marked_as_public() 
     let mut sent = 0;
     for path in forms() {
         ada.open(&coop.at(&path)).await;
-        if !ada.html.contains("id=\"form-review\"") || NEED_OTHER_STATE.contains(&&*path) {
+        // A role is edited in the table of rules, which then has the form for proposing.
+        let form_name = match &*path {
+            "propose/role" => "save-rule",
+            _ => "review",
+        };
+        let has_form = ada.html.contains(&format!("id=\"form-{form_name}\""));
+        if !has_form || NEED_OTHER_STATE.contains(&&*path) {
             continue;
         }
-        let mut fields = fill_in(&coop, &ada.html);
+        let mut fields = fill_in(&coop, &ada.html, form_name);
         for field in fields
             .iter_mut()
             .filter(|field| field.name == "document-kind")
         {
             field.value = "cell_state".to_owned();
         }
-        let Some(order) = order(&db, &mut ada, &fields).await else {
+        let Some(order) = order(&db, &mut ada, form_name, &fields).await else {
             // Every proposal's title and description are read by the same code.
             let is_special = |field: &&Field| {
                 field.is_free

@@ -255,7 +255,7 @@ async fn a_claimant_hears_once_that_she_has_been_paid() {
     let form = |html: &str, kind: &str| {
         format!(
             "{kind}{}",
-            super::between(html, &format!("id=\"form-{kind}"), "\"")
+            between(html, &format!("id=\"form-{kind}"), "\"")
         )
     };
     coop.record_income(&[

@@ -193,7 +193,7 @@ impl Shop {
     }
 }
 
-async fn send_filled_in<'b>(
+pub(super) async fn send_filled_in<'b>(
     browser: &'b mut Browser,
     form: &str,
     answers: &[(&str, &str)],

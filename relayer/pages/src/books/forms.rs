@@ -25,7 +25,11 @@ pub(super) const MARK_PAID: &str = "mark-paid";
 pub(super) const DISCARD_ENTRY: &str = "discard-entry";
 pub(super) const DISCARD_REASON: &str = "discard-reason";
 
-pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, Option<NewIncome>) {
+pub(super) fn income<'a>(
+    req: &'a RequestContext,
+    group: &Group,
+    lacks_opening: bool,
+) -> (Form<'a>, Option<NewIncome>) {
     let mut form = Form::new(req, RECORD_INCOME);
     let amount = form.booked_amount(&req.usual_denom(group));
     let description = form.line("income-for", MAX_TITLE);
@@ -34,7 +38,7 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
         None => form.optional(|form| form.listed_member("payer", group, |_| true)),
     };
     let date = past_day(&mut form);
-    let opening = opening(&mut form, group);
+    let opening = opening(&mut form, group, lacks_opening);
     let submitted = form.submitted(amount.zip(description));
     let income = submitted.map(|(amount, description)| NewIncome {
         amount,
@@ -46,12 +50,12 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
     (form, income)
 }
 
-/// Asks whether the first entry is the opening balance. Earlier commands post this form without the answer.
-fn opening(form: &mut Form<'_>, group: &Group) -> Option<bool> {
+/// Asks whether the entry is the opening balance. Earlier commands post this form without the answer.
+fn opening(form: &mut Form<'_>, group: &Group, lacks_opening: bool) -> Option<bool> {
     if group.joint_books().is_some() {
         return None;
     }
-    if !group.history.movements.is_empty() {
+    if !lacks_opening {
         return Some(false);
     }
     let label = form.req.t("opening-entry-tick");

@@ -213,7 +213,7 @@ async fn choose_opening<'a>(page: &mut Page<'a>) -> Result<Option<Form<'a>>, Ref
     page.check(&form);
     if let Some(id) = form.submitted(chosen) {
         let marked = opening_entry::mark(req.services(), group, &OpeningEntry { id }).await;
-        page.redirect_after(marked.map(|()| req.uri.path()));
+        page.redirect_after(marked.map(|()| req.local_url()));
     }
     Ok(Some(form))
 }

@@ -65,9 +65,14 @@ struct Forms<'a> {
 
 impl<'a> Forms<'a> {
     /// `file_error` says what is wrong with the statement that was just posted.
-    fn new(page: &mut Page<'a>, group: &Group, file_error: Option<String>) -> Self {
+    fn new(
+        page: &mut Page<'a>,
+        group: &Group,
+        lacks_opening: bool,
+        file_error: Option<String>,
+    ) -> Self {
         let req = page.req;
-        let (income, _) = forms::income(req, group);
+        let (income, _) = forms::income(req, group, lacks_opening);
         let (charge, _) = forms::charge(req, group);
         let (mut import, _) = forms::statement(req);
         if let Some(error) = file_error {
@@ -112,6 +117,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if !group.history.movements.is_empty() {
         page.offer_export("books");
     }
+    let lacks_opening = books::opening_entry::is_missing(req.services(), group).await?;
     let screen = Screen {
         req,
         work: Work::new(&mut page, group, &status),
@@ -123,7 +129,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         held: held(req, &status.held),
         forms: status
             .may_record
-            .then(|| Forms::new(&mut page, group, file_error)),
+            .then(|| Forms::new(&mut page, group, lacks_opening, file_error)),
         unreadable: status.unreadable.clone(),
         bank: status.bank.map(|report| Bank::new(&page, report)),
     };

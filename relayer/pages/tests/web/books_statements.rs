@@ -338,7 +338,12 @@ async fn the_treasurer_ticks_the_opening_balance_and_can_change_her_choice() {
     eve.open(&report)
         .await
         .shows(200, "Position on 31 December 2025");
-    eve.send("mark-opening", &[("opening-entry", "none")]).await;
+    eve.send("mark-opening", &[("opening-entry", "none")])
+        .await
+        .shows(200, "Position on 31 December 2025");
+    eve.open(&page)
+        .await
+        .shows(200, "This is the opening balance");
     eve.open(&export).await.shows(200, "500000,\"income\"");
     let id = books.get("Eve", "books/reversible").await["items"][0]["id"].take();
     books

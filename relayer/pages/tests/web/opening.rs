@@ -398,6 +398,31 @@ async fn a_balance_that_was_recorded_by_hand_isnt_offered_again() {
 }
 
 #[tokio::test]
+async fn a_balance_from_a_statement_replaces_the_founders() {
+    let site = site().await;
+    let (group, mut members) = site.found_complete(&[("balance", "1000")], LIST).await;
+    let file = "Date,Description,Amount,Balance\n2025-12-03,Grant,400.00,1200.00\n2025-12-09,Rent,-200.00,1000.00";
+    let statement = json!({ "content": cosmwasm_std::to_base64(file) });
+    assert_eq!(
+        post(&members[1], &group, "books/statement", statement)
+            .await
+            .0,
+        200
+    );
+    site.act(
+        &mut members[1],
+        &at(&group, "statement"),
+        "record-missing",
+        &[],
+    )
+    .await;
+    assert_eq!(
+        get(&members[1], &group, "books/opening").await["money"]["balance"],
+        0
+    );
+}
+
+#[tokio::test]
 async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
     let site = site().await;
     let list = format!("{LIST}\nWes Hill\t\t\t\t70\t");

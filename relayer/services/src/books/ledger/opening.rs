@@ -16,6 +16,7 @@ use sqlx::AnyConnection;
 
 use super::income::record_income;
 use super::movements::was_confirmed;
+use super::opening_entry;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::Notice;
@@ -126,7 +127,7 @@ impl Stored {
         else {
             return Ok(None);
         };
-        stored.follow_balance(group);
+        stored.follow_balance(cx, group);
         for parts in std::mem::take(&mut stored.submitted) {
             match accounts::import_state(cx, group, &parts).await? {
                 ImportState::Absent => stored.draft.accounts.extend(parts),
@@ -144,7 +145,7 @@ impl Stored {
     }
 
     /// Takes the balance out of the draft once it has an entry, and puts it back if that entry is discarded.
-    fn follow_balance(&mut self, group: &Group) {
+    fn follow_balance(&mut self, cx: Context<'_>, group: &Group) {
         let drafted = std::mem::take(&mut self.draft.money.balance);
         let waiting = std::mem::take(&mut self.waiting_balance);
         let balance = if drafted > 0 { drafted } else { waiting };
@@ -152,9 +153,11 @@ impl Stored {
         let kept =
             entries.filter(|recorded| recorded.ended.is_none() || was_confirmed(group, recorded));
         let found = kept.enumerate().find(|(index, recorded)| {
-            // The treasurer may have recorded the balance under Bookkeeping instead.
+            // The treasurer may have recorded the balance under Bookkeeping instead, or taken it from a statement.
             let is_by_hand = *index == 0 && recorded.entry.amount.amount == Uint256::from(balance);
-            is_by_hand || self.entries.contains(&recorded.entry.reference)
+            is_by_hand
+                || self.entries.contains(&recorded.entry.reference)
+                || (balance > 0 && opening_entry::is_in_entry(cx, group, &recorded.entry))
         });
         match found {
             None => self.draft.money.balance = balance,

@@ -4,15 +4,16 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::books::Entry;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::index;
 use super::lines::{self, Line, Source};
-use super::records::{EntryKind, IncomeItem, ItemId, public_id};
+use super::records::{EntryKind, Income, IncomeItem, ItemId, public_id};
+use super::{index, movements};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::common::access::require_statement;
@@ -78,6 +79,24 @@ fn income_in(line: Line<'_>) -> Option<(ItemId, IncomeItem)> {
         } if line.movement.is_incoming => Some((id, item)),
         _ => None,
     }
+}
+
+/// Whether a waiting or confirmed entry was recorded as an opening balance.
+pub(super) fn is_in_entry(cx: Context<'_>, group: &Group, entry: &Entry) -> bool {
+    let record = Income::find(cx, group, &entry.reference, &entry.amount);
+    record.is_some_and(|record| {
+        !record.lowers_balance() && record.items.iter().any(IncomeItem::is_opening_balance)
+    })
+}
+
+/// Whether the books are young, and have no opening entry. The treasurer may have recorded other income first, or have
+/// reversed a wrong balance.
+pub async fn is_missing(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+    if group.joint_books().is_some() || movements::count(group) >= MAX_CANDIDATES {
+        return Ok(false);
+    }
+    let marks = OpeningMarks::load(cx, group).await?;
+    Ok(!items(cx, group).any(|(id, item)| marks.is_opening(id, &item)))
 }
 
 /// Returns the earliest items of income, for the treasurer to choose from.

@@ -154,7 +154,7 @@ pub(crate) struct Pairing {
 
 impl Pairing {
     /// The treasurer's own matches come first, and then the best fits, whatever the order of the rows.
-    pub(crate) fn new(rows: &[&Row], expected: &[Expected]) -> Self {
+    pub(crate) fn new(rows: &[&Row], expected: &[Expected], opening_day: Option<i32>) -> Self {
         let mut pairing = Self {
             of_row: vec![Vec::new(); rows.len()],
             of_expected: vec![None; expected.len()],
@@ -163,7 +163,7 @@ impl Pairing {
         };
         pairing.add_chosen(rows, expected);
         pairing.add_copies(rows, expected);
-        pairing.fits = all_fits(rows, expected, &pairing);
+        pairing.fits = all_fits(rows, expected, &pairing, opening_day);
         let fits = pairing.fits.iter().enumerate();
         let pairs = fits.flat_map(|(row, fits)| {
             fits.iter()
@@ -275,7 +275,12 @@ impl Pairing {
 }
 
 /// Compares the rows and transactions that have no pair yet.
-fn all_fits(rows: &[&Row], expected: &[Expected], pairing: &Pairing) -> Vec<Vec<(Fit, usize)>> {
+fn all_fits(
+    rows: &[&Row],
+    expected: &[Expected],
+    pairing: &Pairing,
+    opening_day: Option<i32>,
+) -> Vec<Vec<(Fit, usize)>> {
     // An imported transaction has the bank's own date, so it fits only a row of that day.
     let mut open: HashMap<(i64, Option<i32>), Vec<usize>> = HashMap::new();
     for (index, transaction) in expected.iter().enumerate() {
@@ -297,7 +302,10 @@ fn all_fits(rows: &[&Row], expected: &[Expected], pairing: &Pairing) -> Vec<Vec<
         let fits = lists.into_iter().flatten().flatten().filter_map(|index| {
             let transaction = &expected[*index];
             let days = day - transaction.day;
-            if !transaction.window.contains(&days) {
+            // The opening balance includes an earlier row, so no later entry is that row.
+            let spans_opening =
+                opening_day.is_some_and(|opening| day < opening && opening <= transaction.day);
+            if spans_opening || !transaction.window.contains(&days) {
                 return None;
             }
             let clues = clues

@@ -172,7 +172,8 @@ impl<'a> Comparison<'a> {
         let known = statement.known_rows();
         let opening = OpeningDay::find(&expectations, &known);
         let expected = expectations.transactions;
-        let pairing = Pairing::new(&known, &expected);
+        let opening_day = opening.as_ref().map(|opening| opening.day);
+        let pairing = Pairing::new(&known, &expected, opening_day);
         let suggestions = Suggester {
             bank,
             payers: OnceCell::new(),
@@ -180,7 +181,7 @@ impl<'a> Comparison<'a> {
             expected: &expected,
             pairing: &pairing,
             covered_from,
-            opening_day: opening.as_ref().map(|opening| opening.day),
+            opening_day,
             continues_previous: statement.continues_previous(start),
         }
         .all();
@@ -203,7 +204,7 @@ impl<'a> Comparison<'a> {
             rows: rows.collect(),
             seen: seen.collect(),
             earlier: expectations.earlier,
-            opening_day: opening.as_ref().map(|opening| opening.day),
+            opening_day,
             expected,
             last_day,
             start,

@@ -82,6 +82,35 @@ async fn earlier_rows_are_part_of_the_opening_balance() {
 }
 
 #[tokio::test]
+async fn an_earlier_row_is_no_later_entry_of_the_same_amount() {
+    let books = Books::opened("Brought forward", Some(true)).await;
+    books.income(3_000, "2026-12-16").await;
+    let file = "Date,Description,Amount,Balance\n2026-12-14,Stall,30.00,1000.00\n2026-12-21,Stall,30.00,1030.00";
+    let statement = books.import(file).await;
+    assert_states(&statement, &["matched"; 2]);
+    assert_eq!(statement["comparison"]["agrees"], true, "{statement}");
+}
+
+#[tokio::test]
+async fn the_opening_balance_is_missing_again_once_it_is_reversed() {
+    let is_missing = async |books: &Books| {
+        let visit = books.site.visit(TREASURER).await;
+        let (cx, group) = visit.in_group(&books.club);
+        opening_entry::is_missing(cx, group).await.unwrap()
+    };
+    assert!(is_missing(&Books::opened("Raffle", None).await).await);
+    let books = Books::opened("Brought forward", Some(true)).await;
+    assert!(!is_missing(&books).await);
+
+    let visit = books.site.visit(TREASURER).await;
+    let (cx, group) = visit.in_group(&books.club);
+    let (id, _) = books::reversible(cx, group).next().unwrap();
+    let reversal = books::reverse_income(cx, group, &id, "key").await;
+    Box::pin(books.sign_and_confirm(reversal.unwrap().order)).await;
+    assert!(is_missing(&books).await);
+}
+
+#[tokio::test]
 async fn rows_of_the_opening_day_are_asked_about_unless_the_balances_decide() {
     let books = Books::opened("Brought forward", Some(true)).await;
     let file = "Date,Description,Amount,Balance\n2026-12-15,Rent,-5.00,1000.00\n2026-12-15,Stall,7.00,1007.00\n2026-12-17,Grant,1000.00,2007.00";

@@ -14,6 +14,7 @@ use crate::base::error::Error;
 use crate::books::common::custody::bank_of;
 use crate::books::common::names::quoted;
 use crate::books::common::store::{read_setting, setting};
+use crate::books::common::unreadable;
 
 /// The name of a copy's row in `books_settings`.
 const RECEIVED: &str = "received-account";
@@ -45,7 +46,10 @@ pub struct PayTo {
 pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::Result<Published> {
     if group.remote().is_some() {
         let stored = setting(db, group.address(), RECEIVED).await?;
-        return Ok(parse(stored).unwrap_or_default());
+        let place = format!("books_settings/{RECEIVED}");
+        let json = stored.unwrap_or_default();
+        let account = unreadable::parse(db, group.address(), &place, &json).await;
+        return Ok(account.unwrap_or_default());
     }
     let state = State::read(db, group, now).await?;
     let Some(account) = state.current else {

@@ -13,6 +13,7 @@ use crate::base::restores;
 use crate::base::secret::random_token;
 use crate::books::common::second_member::Endorsements;
 use crate::books::common::store::{read_setting, setting};
+use crate::books::common::unreadable;
 
 /// The name of its row in `books_settings`.
 pub(crate) const SETTING: &str = "account";
@@ -142,8 +143,9 @@ impl State {
         let Some(stored) = setting(db, group.address(), SETTING).await? else {
             return Ok(Self::default());
         };
-        let mut state: Self =
-            serde_json::from_str(&stored).map_err(|error| sqlx::Error::Decode(error.into()))?;
+        let place = format!("books_settings/{SETTING}");
+        let parsed = unreadable::parse::<Self>(db, group.address(), &place, &stored).await;
+        let mut state = parsed.unwrap_or_default();
         state.stored = Some(stored);
         if let Some(change) = &state.change {
             let agreed_at = match change.objection {

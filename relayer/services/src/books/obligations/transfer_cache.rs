@@ -29,7 +29,7 @@ pub(crate) async fn transfers_of(cx: Context<'_>, payer: &Group) -> sqlx::Result
         .iter()
         .any(|row| row.kind == transfers::TransferKind::Void)
     {
-        Box::pin(transfers::report_unknown_kinds(cx.db, payer.address())).await?;
+        Box::pin(transfers::report_unreadable(cx.db, payer.address())).await?;
     }
     Ok(Arc::clone(
         cached.insert(Arc::new(indexed(payer, revision, rows))),

@@ -5,7 +5,8 @@ use std::sync::{Arc, Mutex};
 
 use folkmoot_database::internal::from_row;
 use serde::{Deserialize, Serialize};
-use sqlx::{AnyConnection, AnyExecutor};
+use sqlx::any::AnyRow;
+use sqlx::{AnyConnection, AnyExecutor, FromRow, Row as _};
 
 use crate::base::database::Database;
 use crate::books::balances::cache::BalancesCache;
@@ -224,28 +225,35 @@ pub(crate) async fn changed(
     after: i64,
     up_to: i64,
 ) -> sqlx::Result<Vec<Transfer>> {
-    let query = sqlx::query_as(
+    let query = sqlx::query(
         "SELECT * FROM payments_made WHERE grp = $1 AND revision > $2 AND revision <= $3 ORDER BY receiver, number",
     );
-    query
-        .bind(payer)
-        .bind(after)
-        .bind(up_to)
-        .fetch_all(db)
-        .await
+    let query = query.bind(payer).bind(after).bind(up_to);
+    Ok(query.fetch_all(db).await?.iter().map(decode).collect())
 }
 
-/// Reports the rows that count as void because their kind is unknown.
-pub(crate) async fn report_unknown_kinds(db: &Database, payer: &str) -> sqlx::Result<()> {
-    let query = sqlx::query_scalar(
-        "SELECT DISTINCT kind FROM payments_made WHERE grp = $1 AND kind != 'void'",
-    );
-    let kinds: Vec<String> = query.bind(payer).fetch_all(db.readers()).await?;
-    for kind in kinds {
-        let place = format!("payments_made/{kind}");
-        if TransferKind::from(kind) == TransferKind::Void {
-            unreadable::report(db, payer, &place, "").await;
+/// A value of the wrong type gives a void row, so that the other rows can still be read.
+fn decode(stored: &AnyRow) -> Transfer {
+    let text = |column: &str| stored.try_get::<String, _>(column).unwrap_or_default();
+    Transfer::from_row(stored).unwrap_or_else(|_| {
+        let number = stored.try_get::<i64, _>("number").unwrap_or_default();
+        Transfer {
+            receiver: text("receiver"),
+            number: number.try_into().unwrap_or_default(),
+            kind: TransferKind::Void,
+            ..Transfer::mark(&text("grp"), &text("payment"), false, 0)
         }
+    })
+}
+
+/// Reports the rows that count as void because of an unknown kind or a malformed value.
+pub(crate) async fn report_unreadable(db: &Database, payer: &str) -> sqlx::Result<()> {
+    let query = sqlx::query("SELECT * FROM payments_made WHERE grp = $1 AND kind != 'void'");
+    let stored = query.bind(payer).fetch_all(db.readers()).await?;
+    let rows: Vec<Transfer> = stored.iter().map(decode).collect();
+    for row in rows.iter().filter(|row| row.kind == TransferKind::Void) {
+        let place = format!("payments_made/{}/{}", row.key, row.number);
+        unreadable::report(db, payer, &place, "").await;
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! The table of the accounts' lines, and stored values that can't be parsed.
 
 use folkmoot_database::Source;
-use folkmoot_services::books::{accounts, unreadable};
+use folkmoot_services::books::{accounts, bank_account, unreadable};
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::health::Level;
 use serde_json::json;
@@ -67,6 +67,8 @@ async fn unreadable_values_are_kept_and_reported_to_the_treasurer_and_the_host()
         "INSERT INTO books_settings VALUES ($1, 'first-month', 'April')",
         "INSERT INTO bank_statements (grp, lines, reading, file) VALUES ($1, '[{', '', '')",
         "INSERT INTO payments_made (grp, payment, reference, seat, at, kind) VALUES ($1, 'key', '', 1, 1, 'movde')",
+        "INSERT INTO payments_made (grp, payment, reference, seat, at, kind, amount, revision) VALUES ($1, 'other', '', 1, 1, 'moved', 'six', 1)",
+        "INSERT INTO books_settings VALUES ($1, 'account', '{\"curr')",
     ] {
         sqlx::query(damage)
             .bind(&club.address)
@@ -75,8 +77,9 @@ async fn unreadable_values_are_kept_and_reported_to_the_treasurer_and_the_host()
             .unwrap();
     }
 
+    bank_account::pay_to(cx, group).await.unwrap();
     let warning = club.year_report("Hugo", None).await.unreadable.unwrap();
-    assert!(warning.contains("can't read 4"), "{warning}");
+    assert!(warning.contains("can't read 6"), "{warning}");
     assert!(
         club.site
             .tasks("Hana", &club.address)
@@ -108,7 +111,7 @@ async fn unreadable_values_are_kept_and_reported_to_the_treasurer_and_the_host()
             "SELECT body FROM unreadable_rows WHERE body != '' ORDER BY place"
         )
         .await,
-        ["[{", "April"]
+        ["[{", r#"{"curr"#, "April"]
     );
     assert_eq!(
         texts(

@@ -16,6 +16,7 @@ use super::routes::{Adjournment, NewMeeting};
 use super::scheduling::{announce, save};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::proposal_content::{as_shown, was_prepared};
 
 /// Returns the meeting that continues this one, unless that was cancelled.
 pub async fn continuation(
@@ -143,10 +144,11 @@ pub async fn motions_to_repeat(
     let mut motions = Vec::from_iter(earlier.flat_map(|other| other.motions(group)));
     let repeated = meeting.motions(group);
     motions.retain(|motion| {
+        let hash = as_shown(motion);
         motion.view.status == Status::NoQuorum
-            && repeated
+            && !repeated
                 .iter()
-                .all(|other| other.view.title != motion.view.title)
+                .any(|other| was_prepared(other, &motion.view.title, hash.as_ref()))
     });
     Ok(motions.into_iter().filter_map(spec_of).collect())
 }

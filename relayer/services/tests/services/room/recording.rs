@@ -317,13 +317,28 @@ async fn a_meeting_on_the_site_counts_delegates_and_offers_a_motion_again_after_
         })
         .await;
     hall.wait_days(1).await;
-    let offered = hall
-        .act(5, async |cx, group| {
-            meetings::motions_to_repeat(cx, group, &Meeting::read(cx, group, next).await.unwrap())
+    let namesake =
+        input(json!({ "title": proposal.title, "text": { "stored": "Only in summer" } }));
+    for (new, wanted) in [(namesake, vec![proposal.clone()]), (proposal, Vec::new())] {
+        let act = ExecuteMsg::Propose { proposal: new };
+        let motion = hall
+            .act(5, async |cx, group| {
+                meetings::hold_for_meeting(cx, group, next, act).await
+            })
+            .await;
+        hall.site.sign(&name(5), &hall.club, motion.unwrap()).await;
+        let offered = hall
+            .act(5, async |cx, group| {
+                meetings::motions_to_repeat(
+                    cx,
+                    group,
+                    &Meeting::read(cx, group, next).await.unwrap(),
+                )
                 .await
-        })
-        .await;
-    assert_eq!(offered.unwrap(), [proposal]);
+            })
+            .await;
+        assert_eq!(offered.unwrap(), wanted);
+    }
 }
 
 #[tokio::test]

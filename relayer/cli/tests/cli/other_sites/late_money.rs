@@ -88,7 +88,9 @@ fn charge_after_leaving(clubs: &[Club<'_>; 2], [venture, copy]: &[String; 2]) {
         ),
     ] {
         hikers.json(&line);
-        hikers.confirm(venture, cents);
+        // A sole partner confirms by a vote, and only its representative opens that without a vote for permission.
+        let entry = text(&hikers.item(venture, "to_confirm", cents)["id"]);
+        hikers.json(&format!("books confirm {venture} '{entry}'"));
         hikers.agree();
         hikers.wait_for(&format!("books status {venture}"), |status| {
             status["to_confirm"]

@@ -1,7 +1,7 @@
 //! Compares what the sites show with the models.
 
-use folkmoot_services::books::ObligationView;
 use folkmoot_services::books::bank_ledger::BankLedgerRow;
+use folkmoot_services::books::{ObligationKind, ObligationView};
 use folkmoot_services::paging::Paged;
 
 use super::History;
@@ -30,6 +30,21 @@ impl History {
         );
     }
 
+    /// Describes every debt between the clubs, and each partner's part.
+    pub(super) async fn debts_and_parts(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        for from in Club::ALL {
+            let obligations = self.clubs.treasurer(from).obligations().await;
+            for to in Club::ALL {
+                all.extend(debts_between(&obligations, from, to));
+            }
+        }
+        for partner in self.summary().await.partners {
+            all.push(format!("{} has {}", partner.group.name, partner.refund));
+        }
+        all
+    }
+
     pub(super) async fn check_same_debts(&self) {
         let mut lists = Vec::new();
         for club in Club::ALL {
@@ -38,6 +53,14 @@ impl History {
         for (from, of_debtor) in &lists {
             for obligation in of_debtor {
                 self.check_warning(obligation.warning.as_deref());
+                let owes_balance = obligation.is_balance
+                    && obligation.kind == ObligationKind::Claim
+                    && Purpose::of(obligation).from == Some(*from)
+                    && obligation.sides[0].owed > 0;
+                assert!(
+                    !owes_balance || !self.fair.partners().contains(from),
+                    "a current partner owes more than its shares: {obligation:#?}"
+                );
             }
             for (to, of_creditor) in &lists {
                 assert_eq!(

@@ -107,11 +107,17 @@ impl History {
         self.record_entry(self.clubs.treasurer(self.holder().await), amount)
             .await;
         self.catch_up().await;
+        let before = self.debts_and_parts().await;
         self.wrong_entries.push(amount);
         self.record_entry(self.clubs.treasurer(leaver), amount)
             .await;
         self.catch_up().await;
         self.wrong_entries.pop();
+        assert_eq!(
+            self.debts_and_parts().await,
+            before,
+            "a discarded entry has changed a debt"
+        );
     }
 
     /// Returns whether the venture has put a share into a league, whose money the Rowers hold.

@@ -327,7 +327,7 @@ async fn set_financial_year(
 
 async fn propose(req: &RequestContext, input: BooksProposal) -> Prepared {
     let group = req.group()?;
-    let spec = books::decision(req.services(), group, input.decision)?;
+    let spec = books::decision(req.services(), group, input.decision).await?;
     let order = books::propose(req.services(), group, spec)?;
     prepare(req, order, mode(input.dry_run)).await
 }

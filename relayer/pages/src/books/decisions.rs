@@ -33,9 +33,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         "leave" => Some(Decision::Leave { venture }),
         _ => return Err(Refusal::missing("no-such-path")),
     };
-    let spec = decision
-        .map(|decision| books::decision(cx, group, decision))
-        .transpose()?;
+    let spec = match decision {
+        Some(decision) => Some(books::decision(cx, group, decision).await?),
+        None => None,
+    };
     let text = form.optional(|form| form.lines("text", MAX_TEXT));
     if !own.is_direct() && group.remote().is_none() {
         form.button("draft");

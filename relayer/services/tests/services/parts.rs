@@ -3,6 +3,7 @@
 mod clubs;
 mod late_money;
 mod loss_limit;
+mod position;
 mod reporting;
 
 use std::sync::Arc;
@@ -264,6 +265,13 @@ async fn members_are_notified_if_accounts_from_an_upgrade_lower_their_refund() {
         let chain = &Arc::new(model);
         let notices = books::updates(Context { chain, ..cx }, club).await.unwrap();
         assert_eq!(notices.len(), usize::from(heir.is_some()));
+        let leaving = input(json!({ "leave": { "group": venture.address } }));
+        let preview = books::consequences(Context { chain, ..cx }, club, &leaving).concat();
+        assert_eq!(
+            preview.contains("but its refund is limited"),
+            heir.is_some(),
+            "{preview}"
+        );
         for notice in notices {
             for text in ["$200", "$300", "at most what it put in"] {
                 assert_says(&notice.headline, text);

@@ -277,7 +277,9 @@ async fn each_part_of_a_handover_is_accepted_once() {
     } = Box::pin(Venture::funded()).await;
     let visit = site.visit("Hana").await;
     let (cx, club) = visit.in_group(&hikers);
-    let leave = books::decision(cx, club, books::Decision::Leave { venture: address }).unwrap();
+    let leave = books::decision(cx, club, books::Decision::Leave { venture: address })
+        .await
+        .unwrap();
     sign(&site, "Hana", books::propose(cx, club, leave).unwrap()).await;
     site.decide(&hikers, &HIKERS, Choice::Yes).await;
     site.wait(3 * harness::builders::DAY).await;

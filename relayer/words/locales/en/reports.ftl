@@ -1,6 +1,6 @@
 ## The opening entry
 
-field-first-entry = First entry
+field-first-entry = Start of the books
 hint-first-entry = An opening balance doesn't count as income.
 opening-entry-tick = This is the opening balance: money that the group already had on this date
 opening-entry-fold = Choose the opening balance
@@ -30,6 +30,8 @@ position-owes = It owes
 position-net = That leaves
 position-bank = Money at the bank
 position-with-holder = Money in another group's bank account
+position-advanced = Advanced to joint groups
+position-from-holder = Advanced by the account holder
 position-share = Share in { $group }
 position-arrears = Unpaid dues
 position-advances = Dues paid in advance

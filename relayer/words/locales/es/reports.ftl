@@ -1,6 +1,6 @@
 ## The opening entry
 
-field-first-entry = Primer apunte
+field-first-entry = Inicio de las cuentas
 hint-first-entry = El saldo inicial no cuenta como ingreso.
 opening-entry-tick = Es el saldo inicial: dinero que el grupo ya tenía en esta fecha
 opening-entry-fold = Elegir el saldo inicial
@@ -30,6 +30,8 @@ position-owes = Debe
 position-net = Queda
 position-bank = Dinero en el banco
 position-with-holder = Dinero en la cuenta bancaria de otro grupo
+position-advanced = Adelantado a grupos conjuntos
+position-from-holder = Adelantado por el titular de la cuenta
 position-share = Participación en { $group }
 position-arrears = Cuotas sin pagar
 position-advances = Cuotas pagadas por adelantado

@@ -221,7 +221,7 @@ async fn propose(
     name: &str,
 ) -> Reply {
     let cx = req.services();
-    let spec = books::decision(cx, group, decision)?;
+    let spec = books::decision(cx, group, decision).await?;
     let mut page = Page::named(req, name);
     let mut intro = vec![req.words.foreign(&spec.title)];
     for action in &spec.actions {

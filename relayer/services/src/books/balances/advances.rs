@@ -1,4 +1,4 @@
-//! Lets joint books take a charge above their balance. The account holder has advanced the difference.
+//! Lets joint books take a charge or a reversal above their balance. The account holder has advanced the difference.
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -32,17 +32,24 @@ pub(super) fn correction(cx: Context<'_>, amount: i64, description: String) -> I
 pub(crate) fn before(cx: Context<'_>, charge: Income, missing: i64) -> Income {
     Income {
         charges_to_follow: charge.items,
+        reversal_to_follow: charge.reverses,
         ..correction(cx, missing, say!(cx.words, "balance-advance-entry"))
     }
 }
 
-/// Returns the charge for which the latest entry is an advance.
+/// Returns the charge or the reversal for which the latest entry is an advance.
 pub(super) fn waiting_charge(cx: Context<'_>, joint: &Group) -> Option<Income> {
     let latest = joint.history.entries().last()?;
     let stands = latest.ended.is_none() || was_confirmed(joint, latest);
-    let items =
-        Income::find(cx, joint, &latest.entry.reference, &latest.entry.amount)?.charges_to_follow;
-    (stands && !items.is_empty()).then(|| Income::of(EntryKind::Charge, items))
+    let advance = Income::find(cx, joint, &latest.entry.reference, &latest.entry.amount)?;
+    let kind = match advance.reversal_to_follow {
+        Some(_) => EntryKind::Income,
+        None => EntryKind::Charge,
+    };
+    (stands && !advance.charges_to_follow.is_empty()).then(|| Income {
+        reverses: advance.reversal_to_follow,
+        ..Income::of(kind, advance.charges_to_follow)
+    })
 }
 
 /// Returns the venture's address with the reference of each of its corrections, for which no bank has a row.

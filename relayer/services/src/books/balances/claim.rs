@@ -123,6 +123,14 @@ impl Claim {
         }
     }
 
+    /// Returns the party whose balance it is.
+    pub(super) fn partner(&self) -> Option<&str> {
+        match self.holder()? == self.debtor {
+            true => Some(&self.creditor),
+            false => Some(&self.debtor),
+        }
+    }
+
     /// Whether a party pays or receives its own money. A present or former account holder moves the venture's.
     pub(super) fn is_own_money_of(&self, joint: &Group, group: &str) -> bool {
         let mut changes = joint.history.holder_changes().iter();

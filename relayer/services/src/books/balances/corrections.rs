@@ -1,6 +1,7 @@
 //! Brings running books to the free money, and keeps payments within it.
 
 use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -65,4 +66,18 @@ pub(crate) async fn require_free(
         amount = cx.words.money(payment),
         limit = cx.words.money(&Coin::new(free, &payment.denom))
     )))
+}
+
+/// Like [`require_free`], for the shares that a venture would put into a larger one.
+pub(crate) async fn require_free_shares(
+    cx: Context<'_>,
+    joint: &Group,
+    actions: &[Action],
+) -> Result<(), Error> {
+    for action in actions {
+        if let Action::PayShare { amount, .. } = action {
+            require_free(cx, joint, amount).await?;
+        }
+    }
+    Ok(())
 }

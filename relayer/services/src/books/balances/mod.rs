@@ -19,10 +19,12 @@ pub mod routes;
 mod sides;
 pub(super) mod timeline;
 pub(crate) mod types;
+pub(super) mod unbooked;
 mod upgrade;
 mod view;
 
 pub use corrections::correct_books;
+pub(crate) use corrections::require_free_shares;
 pub use notes::path;
 pub use timeline::has_balances;
 pub use view::{

@@ -11,6 +11,7 @@ use folkmoot_journal::{Group, Movement};
 use super::claim::{Claim, Purpose};
 use super::facts::Facts;
 use super::sides::{self, cleared, is_given_up, most_cleared};
+use super::timeline::last_settled_at;
 use super::types::{Balances, Change, Standing};
 use crate::base::context::Context;
 use crate::books::common::access::is_running;
@@ -108,6 +109,11 @@ impl<'a> Netting<'a> {
         for mut claim in sides::stored_claims(facts.joint, facts.transfers) {
             if claim.moves_money() {
                 claim.due = netting.kept_by(&claim);
+                // A balance that has been paid was still owed from its settlement onwards.
+                let settled_at = claim
+                    .partner()
+                    .and_then(|partner| last_settled_at(facts.joint, partner));
+                claim.at = claim.at.min(settled_at.unwrap_or(u64::MAX));
                 netting.claims.push(claim);
             }
         }
@@ -255,9 +261,7 @@ impl<'a> Netting<'a> {
         claim.due = claim.due.saturating_add(balance.saturating_abs());
         claim.fixed_amount = if is_fixed { claim.due } else { 0 };
         claim.is_current = true;
-        let mut settlements = self.facts.joint.history.settlements().periods.iter();
-        let last = settlements.rfind(|settled| settled.period.partner(group).is_some());
-        claim.at = last.map_or(claim.at, |settled| settled.at);
+        claim.at = last_settled_at(self.facts.joint, group).unwrap_or(claim.at);
         self.claims.push(claim);
     }
 

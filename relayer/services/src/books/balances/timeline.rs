@@ -21,6 +21,13 @@ pub fn has_balances(joint: &Group) -> bool {
     }
 }
 
+/// Returns the Unix time at which a partner's latest period was settled. Its balance arises then.
+pub(super) fn last_settled_at(joint: &Group, partner: &str) -> Option<u64> {
+    let mut settlements = joint.history.settlements().periods.iter();
+    let last = settlements.rfind(|settled| settled.period.partner(partner).is_some())?;
+    Some(last.at)
+}
+
 /// Returns a period's partners, with their numbers in the ratio.
 pub(super) fn partners_of(period: &Period) -> Vec<(String, i64)> {
     let accounts = period.accounts.iter().zip(ratio(period));

@@ -14,6 +14,7 @@ use super::types::{Decision, Order};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::{joint_groups_of, proposer};
+use crate::books::balances::corrections::require_free_shares;
 use crate::books::funding::proposals;
 use crate::books::joint::shares::{self, partners, with_all_partners};
 
@@ -54,7 +55,11 @@ pub fn partners_denom(cx: Context<'_>, joint: &Group) -> Result<String, Error> {
 }
 
 /// Drafts a proposal in `group`, with a title in the caller's language.
-pub fn decision(cx: Context<'_>, group: &Group, decision: Decision) -> Result<ProposalSpec, Error> {
+pub async fn decision(
+    cx: Context<'_>,
+    group: &Group,
+    decision: Decision,
+) -> Result<ProposalSpec, Error> {
     if !belongs_to(cx, group) {
         return Err(Error::members_only());
     }
@@ -64,7 +69,11 @@ pub fn decision(cx: Context<'_>, group: &Group, decision: Decision) -> Result<Pr
             shares,
         } => start(cx, group, account_holder, shares),
         Decision::RequestShares { amount } => request_shares(cx, group, amount),
-        Decision::PayShare { venture } => pay_share(cx, group, venture),
+        Decision::PayShare { venture } => {
+            let spec = pay_share(cx, group, venture)?;
+            Box::pin(require_free_shares(cx, group, &spec.actions)).await?;
+            Ok(spec)
+        }
         Decision::StartRound { ends_at } => proposals::start_round(cx, group, ends_at).map(titled),
         Decision::AcceptStake { member } => proposals::accept_stake(cx, group, member).map(titled),
         Decision::Close {} => {

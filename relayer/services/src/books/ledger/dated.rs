@@ -51,7 +51,7 @@ pub(crate) struct DatedEntry {
 /// A payment for which nothing is left to do.
 pub(crate) struct Completed {
     pub(crate) position: PaymentPosition,
-    /// From its approval to its last transfer.
+    /// From its approval to its last transfer or entry.
     pub(crate) times: Times,
     /// The address of each side's account holder, and the amount on that group's statements.
     pub(crate) moved: Vec<(String, i64)>,

@@ -63,7 +63,7 @@ pub(crate) async fn draft(
     })
 }
 
-/// Like [`draft`]. If joint books can't cover the account holder's charge, it returns the entry for an advance instead.
+/// Like [`draft`]. If joint books can't cover the account holder's entry, it returns the entry for an advance instead.
 pub(crate) async fn draft_with_advance(
     cx: Context<'_>,
     group: &Group,
@@ -269,5 +269,5 @@ pub async fn reverse_income(
         reverses: Some(id),
         ..Income::of(kind, vec![reversal])
     };
-    draft(cx, group, &income, key).await
+    draft_with_advance(cx, group, income, key).await
 }

@@ -193,6 +193,9 @@ pub(crate) struct Income {
     /// For an account holder's advance, the charges that it makes room for.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) charges_to_follow: Vec<IncomeItem>,
+    /// Set if those are the reversal of this item of income.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) reversal_to_follow: Option<ItemId>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -300,6 +303,7 @@ impl Income {
             reverses: None,
             kind,
             charges_to_follow: Vec::new(),
+            reversal_to_follow: None,
         }
     }
 

@@ -417,6 +417,11 @@ impl<'a> Obligation<'a> {
             .then_some(&between.entry)
     }
 
+    /// Whether only an unconfirmed entry says that the money has reached this side.
+    pub(crate) fn awaits_confirmation(&self, side: &Side<'_>) -> bool {
+        side.role == Role::Payee && !side.is_stated && self.awaited_entry().is_some()
+    }
+
     /// Whether a treasurer's figures speak against the awaited entry.
     pub(crate) fn is_incomplete(&self) -> bool {
         match self.sides.as_slice() {

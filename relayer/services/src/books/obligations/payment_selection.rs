@@ -185,8 +185,8 @@ fn completed(obligation: &Obligation<'_>, transfers: &Transfers) -> Option<Compl
     let receiver = obligation.side(Role::Payee)?.bank.address();
     let is_plain =
         |row: &Transfer| row.moved() != 0 && (row.receiver.is_empty() || row.receiver == receiver);
-    if between.confirmation.is_none()
-        || between.booked_elsewhere != 0
+    let confirmed_at = movements::at(between.payee, between.confirmation?).at;
+    if between.booked_elsewhere != 0
         || obligation.is_cancelled
         || obligation.is_open()
         || !transfers.rows(&obligation.key).iter().all(is_plain)
@@ -201,7 +201,7 @@ fn completed(obligation: &Obligation<'_>, transfers: &Transfers) -> Option<Compl
     }
     Some(Completed {
         position: obligation.position?,
-        times: spanning(obligation.at, rows.map(|row| row.at)),
+        times: spanning(obligation.at, rows.map(|row| row.at).chain([confirmed_at])),
         moved,
         reference: between.entry.reference.clone(),
     })

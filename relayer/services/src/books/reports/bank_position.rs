@@ -156,17 +156,26 @@ async fn unpaid(cx: Context<'_>, bank: &Group, denom: &str, day: Date) -> Result
     Ok(unpaid)
 }
 
+/// Returns the joint groups and committees whose money was in a bank account at the end of a day.
+pub(super) fn held_on<'a>(cx: Context<'a>, bank: &'a Group, day: Date) -> Vec<&'a Group> {
+    let mut all = with_held(cx.chain, bank).split_off(1);
+    all.retain(|group| {
+        let movement = movements::last_while(group, |movement| date_of(cx, movement.at) <= day);
+        let mut changes = group.history.holder_changes().iter();
+        let change = changes.rfind(|change| date_of(cx, change.at) <= day);
+        let height = movement
+            .map_or(0, |movement| movement.height)
+            .max(change.map_or(0, |change| change.height));
+        is_same(bank_at(cx.chain, group, height.saturating_add(1)), bank)
+    });
+    all
+}
+
 fn held(cx: Context<'_>, bank: &Group, denom: &str, day: Date) -> i64 {
-    let balances = with_held(cx.chain, bank)
-        .into_iter()
-        .skip(1)
-        .filter_map(|group| {
-            let last = movements::last_while(group, |movement| date_of(cx, movement.at) <= day);
-            let height = last.map_or(0, |movement| movement.height);
-            is_same(bank_at(cx.chain, group, height.saturating_add(1)), bank).then_some(())?;
-            let (earlier, mut lines) = ledger_index::during(cx, group, denom, &around(day, day));
-            lines.retain(|line| date_of(cx, line.movement.at) <= day);
-            Some(earlier.saturating_add(total(lines.iter().map(|line| signed(&line.movement)))))
-        });
+    let balances = held_on(cx, bank, day).into_iter().map(|group| {
+        let (earlier, mut lines) = ledger_index::during(cx, group, denom, &around(day, day));
+        lines.retain(|line| date_of(cx, line.movement.at) <= day);
+        earlier.saturating_add(total(lines.iter().map(|line| signed(&line.movement))))
+    });
     total(balances)
 }

@@ -5,5 +5,6 @@ pub(super) mod bank_position;
 mod classification;
 pub(super) mod ledger;
 pub(super) mod position;
+mod side_on_day;
 mod venture_share;
 pub(super) mod year;

@@ -7,11 +7,13 @@ use jiff::civil::Date;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::bank_position::BankPosition;
+use super::bank_position::{BankPosition, held_on};
+use super::side_on_day::SideOnDay;
 use super::venture_share;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::{Credits, Fund, balances_elsewhere};
+use crate::books::balances::unbooked;
 use crate::books::common::amounts::{total, units};
 use crate::books::common::category::ReportRow;
 use crate::books::common::custody::is_same;
@@ -21,7 +23,6 @@ use crate::books::ledger::index::{around, signed};
 use crate::books::ledger::movements;
 use crate::books::obligations::list as obligations;
 use crate::books::obligations::payment_selection::Selection;
-use crate::books::obligations::transfers::Transfer;
 use crate::books::obligations::types::Role;
 
 /// Amounts are in the currency's smallest unit. The books know nothing of equipment, stock or loans.
@@ -38,6 +39,14 @@ pub struct Position {
     pub net: i64,
     /// All the members' shares, including those from before the books began.
     pub share_capital: i64,
+}
+
+/// How much more the bank account has than the books, because of open obligations.
+#[derive(Default)]
+struct Unbooked {
+    own: i64,
+    /// For the joint groups and committees whose money the group holds.
+    held: i64,
 }
 
 fn add(rows: &mut Vec<ReportRow>, label: String, amount: i64) {
@@ -69,25 +78,33 @@ pub(super) async fn on(
         day: day.to_string(),
         ..Position::default()
     };
-    let unpaid = position.add_obligations(cx, group, denom, day).await?;
+    let unbooked_sums = position.add_obligations(cx, group, denom, day).await?;
     if let Some(bank) = bank {
         add(
             &mut position.has,
             say!(words, "position-bank"),
             bank.expected_balance,
         );
-        let others_unpaid = bank.unpaid.saturating_sub(unpaid);
-        add(
-            &mut position.owes,
-            say!(words, "report-held"),
-            bank.held.saturating_add(others_unpaid),
-        );
+        let mut held = bank.held.saturating_add(unbooked_sums.held);
+        for joint in held_on(cx, group, day) {
+            held = held.saturating_add(unbooked::on(cx, joint, denom, day).await?);
+        }
+        let label = match held {
+            0.. => say!(words, "report-held"),
+            _ => say!(words, "position-advanced"),
+        };
+        position.add_claim(label, held.saturating_neg());
     } else {
-        add(
-            &mut position.has,
-            say!(words, "position-with-holder"),
-            closing_balance.saturating_add(unpaid),
-        );
+        let uncorrected = unbooked::on(cx, group, denom, day).await?;
+        let money = total([closing_balance, unbooked_sums.own, uncorrected]);
+        match money {
+            0.. => add(
+                &mut position.has,
+                say!(words, "position-with-holder"),
+                money,
+            ),
+            _ => position.add_claim(say!(words, "position-from-holder"), money),
+        }
     }
     for (joint, amount) in venture_share::all(cx, group, denom, day).await? {
         add(
@@ -119,16 +136,15 @@ impl Position {
         add(rows, label, amount.saturating_abs());
     }
 
-    /// Returns the total of the payments that had left the group's books, but not the bank.
     async fn add_obligations(
         &mut self,
         cx: Context<'_>,
         group: &Group,
         denom: &str,
         day: Date,
-    ) -> Result<i64, Error> {
+    ) -> Result<Unbooked, Error> {
         let mut selection = Selection::during(around(day, day));
-        let mut unpaid = 0_i64;
+        let mut sums = Unbooked::default();
         for obligation in obligations::list(cx, group, &mut selection).await? {
             if obligation.amount.denom != denom || date_of(cx, obligation.at) > day {
                 continue;
@@ -138,38 +154,31 @@ impl Position {
                 .iter()
                 .filter(|side| side.belongs_to(group))
             {
-                // A joint group's books already count the money that is on its way to a new account holder.
+                let dated = SideOnDay::new(cx, &obligation, side, day);
+                if !is_same(side.group, group) {
+                    sums.held = sums.held.saturating_add(dated.unbooked);
+                    continue;
+                }
+                // A joint group already has the money that is on its way to a new account holder.
                 if obligation.handover.is_some() && side.role == Role::Payee {
                     continue;
                 }
-                let later = side.rows.iter().filter(|row| date_of(cx, row.at) > day);
-                let owed = side.owed().saturating_add(total(later.map(Transfer::paid)));
-                // A correction takes a former partner's balance out of the joint books before it is paid.
-                let is_set_aside = side.role == Role::Payer
-                    && obligation.is_balance
-                    && is_same(side.group, obligation.payer);
-                if !is_same(side.group, group) {
-                    if is_set_aside {
-                        add(&mut self.owes, say!(cx.words, "report-held"), owed.max(0));
-                    }
-                    continue;
-                }
-                if is_set_aside || side.role == Role::Payer && obligation.position.is_some() {
-                    unpaid = unpaid.saturating_add(owed.max(0));
-                }
+                sums.own = sums.own.saturating_add(dated.unbooked);
                 let label = match obligation
                     .sides
                     .iter()
                     .find(|other| other.role != side.role)
                 {
                     Some(other) => quoted(cx, other.group),
-                    None if side.role == Role::Payer && owed > 0 => say!(cx.words, "report-unpaid"),
+                    None if side.role == Role::Payer && dated.owed > 0 => {
+                        say!(cx.words, "report-unpaid")
+                    }
                     None => say!(cx.words, "position-overpaid"),
                 };
-                self.add_claim(label, side.signed(owed));
+                self.add_claim(label, side.signed(dated.owed));
             }
         }
-        Ok(unpaid)
+        Ok(sums)
     }
 
     async fn add_accounts(

@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 
 use super::classification::Classifier;
@@ -11,8 +12,9 @@ use crate::books::common::amounts::{total, units};
 use crate::books::common::category::Category;
 use crate::books::common::custody::joint_groups;
 use crate::books::common::input::date_of;
-use crate::books::common::types::AccountingPeriod;
+use crate::books::common::types::{AccountingPeriod, CapitalAccount};
 use crate::books::joint::parts::joint_summary;
+use crate::books::joint::periods;
 use crate::books::ledger::index::{self, around};
 use crate::books::ledger::movements;
 
@@ -29,7 +31,9 @@ pub(super) async fn all<'a>(
             continue;
         };
         let has_left = seat.left_at.is_some_and(|at| date_of(cx, at) <= day);
-        if has_left || joint.joint_books().is_none_or(|books| books.denom != denom) {
+        let is_waiting = awaits_refund(cx, joint, seat.seat, day);
+        if (has_left && !is_waiting) || joint.joint_books().is_none_or(|books| books.denom != denom)
+        {
             continue;
         }
         let Some(summary) = joint_summary(cx, joint).await? else {
@@ -42,10 +46,13 @@ pub(super) async fn all<'a>(
             denom,
             day,
         };
-        let period = summary
-            .periods
-            .iter()
-            .find(|period| period.ended_at.is_none_or(|at| date_of(cx, at) > day));
+        let has_ended =
+            |period: &&AccountingPeriod| period.ended_at.is_some_and(|at| date_of(cx, at) <= day);
+        let mut periods = summary.periods.iter();
+        let period = match is_waiting {
+            true => periods.rfind(|period| has_ended(period) && share.account(period).is_some()),
+            false => periods.find(|period| !has_ended(period)),
+        };
         if let Some(period) = period {
             all.push((joint, share.within(period).await?));
         } else if summary.periods.is_empty() {
@@ -64,6 +71,20 @@ pub(super) async fn all<'a>(
     Ok(all)
 }
 
+/// Whether a partner had left by the end of a day, and its period wasn't settled yet.
+fn awaits_refund(cx: Context<'_>, joint: &Group, seat: SeatId, day: Date) -> bool {
+    let settlements = joint.history.settlements().periods.iter();
+    let settled = settlements.map(|settled| (&settled.period, Some(settled.at)));
+    let unsettled = periods::live(joint).filter(|period| period.shared_out.is_none());
+    let mut all = settled.chain(unsettled.map(|period| (period, None)));
+    let last = all.find(|(period, _)| {
+        let mut accounts = period.accounts.iter();
+        accounts.any(|account| account.seat == seat && account.exit.is_some())
+    });
+    let is_past = |at: Option<u64>| at.is_some_and(|at| date_of(cx, at) <= day);
+    last.is_some_and(|(period, settled_at)| is_past(period.ended_at) && !is_past(settled_at))
+}
+
 #[derive(Clone, Copy)]
 struct Share<'a> {
     cx: Context<'a>,
@@ -74,13 +95,14 @@ struct Share<'a> {
 }
 
 impl Share<'_> {
+    fn account(self, period: &AccountingPeriod) -> Option<&CapitalAccount> {
+        let mut accounts = period.accounts.iter();
+        accounts.find(|account| account.group.address == self.partner.address())
+    }
+
     /// Takes the partner's part at the period's end, and undoes the shares, income and costs after the day.
     async fn within(self, period: &AccountingPeriod) -> Result<i64, Error> {
-        let Some(own) = period
-            .accounts
-            .iter()
-            .find(|account| account.group.address == self.partner.address())
-        else {
+        let Some(own) = self.account(period) else {
             return Ok(0);
         };
         let end = period.ended_at.unwrap_or(u64::MAX);

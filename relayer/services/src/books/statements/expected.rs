@@ -402,11 +402,9 @@ impl Account<'_> {
     fn of_side(&self, obligation: &Obligation<'_>, side: &Side<'_>) -> Vec<Expected> {
         let mut all = Vec::new();
         for row in side.rows.iter().filter(|row| row.moved() != 0) {
-            let is_waiting =
-                side.role == Role::Payee && !side.is_stated && obligation.awaited_entry().is_some();
             all.push(Expected {
                 reference: row.reference.clone(),
-                is_confirmed: !is_waiting,
+                is_confirmed: !obligation.awaits_confirmation(side),
                 ..self.of_transfer(obligation, side, row.number, row.moved(), row.at)
             });
         }

@@ -24,6 +24,7 @@ use super::terms::proposal_text;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
+use crate::books::balances::require_free_shares;
 use crate::links::oversight_rules::rules_to_amend;
 use crate::links::ventures::plan::{INVITER, Plan};
 
@@ -90,6 +91,7 @@ pub async fn proposal<H: Host>(
             false => ("forming-title-pay", plan.name.as_str()),
         }
     };
+    Box::pin(require_free_shares(cx, group, &actions)).await?;
     let title = match actions.as_slice() {
         [Action::ChangeRules { .. }] if untrusted.is_some() => say!(words, "pairing-title-trust"),
         _ => say!(words, key, group = named),

@@ -129,8 +129,8 @@ impl<'a> Club<'a> {
     pub async fn propose(self, address: &str, decision: Decision) -> String {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, group) = visit.in_group(address);
-        self.submit(address, books::decision(cx, group, decision).unwrap())
-            .await
+        let spec = books::decision(cx, group, decision).await.unwrap();
+        self.submit(address, spec).await
     }
 
     pub async fn leave(self) -> String {

@@ -1,10 +1,13 @@
 //! Each partner's balance after money that was recorded late. The Hikers put in $400, and hold the Swimmers' $200.
 
+use folkmoot_api::charter::Stage;
+use folkmoot_rules::{Choice, Seconds};
+use folkmoot_services::books::accounts;
 use folkmoot_services::books::balances::{self, VentureBalances};
 use folkmoot_services::books::{self, Decision, ObligationKind};
 use folkmoot_services::ventures;
 use harness::builders::DAY;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::assert_says;
 use super::clubs::{Club, finish, founders, pass, spend};
@@ -12,7 +15,7 @@ use crate::default_site::input;
 use crate::ventures::Venture;
 
 /// A day before any change of partners.
-const EARLIER: Option<&str> = Some("2025-12-31");
+pub(super) const EARLIER: Option<&str> = Some("2025-12-31");
 
 impl Club<'_> {
     async fn balances(self) -> VentureBalances {
@@ -32,7 +35,7 @@ impl Club<'_> {
     }
 
     /// Records an entry as the sole partner, whose members confirm it.
-    async fn book_alone(self, amount: i64, date: Option<&str>) {
+    pub(super) async fn book_alone(self, amount: i64, date: Option<&str>) {
         self.record(amount, date).await;
         self.confirm(self.venture).await;
         pass(&[self]).await;
@@ -47,13 +50,13 @@ impl Club<'_> {
     }
 }
 
-async fn close(clubs: &[Club<'_>]) {
+pub(super) async fn close(clubs: &[Club<'_>]) {
     clubs[0].propose(clubs[0].venture, Decision::Close {}).await;
     pass(clubs).await;
 }
 
 /// After a barbecue of $500 the Paddlers join, and an earlier fee and grant are then recorded.
-async fn with_late_grant<'a>(venture: &'a Venture, third: &'a str) -> [Club<'a>; 3] {
+pub(super) async fn with_late_grant<'a>(venture: &'a Venture, third: &'a str) -> [Club<'a>; 3] {
     let both @ [hikers, swimmers] = founders(venture);
     let all = [hikers, swimmers, hikers.paddlers(third)];
     spend(&both, 50_000).await;
@@ -195,6 +198,19 @@ async fn a_payment_cannot_take_a_leavers_late_income() {
         let result = Box::pin(books::request_payment(cx, joint, request)).await;
         assert_eq!(result.err().map(|error| error.code), refusal);
     }
+
+    let third = hikers.found_paddlers().await;
+    let visit = venture.site.visit("Pia").await;
+    let (cx, club) = visit.in_group(&third);
+    let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "60001" }] });
+    let issued = Box::pin(ventures::start(cx, &venture.site, club, input(terms), None)).await;
+    let plan = hikers
+        .accept(&venture.address, &issued.unwrap().links[0].link)
+        .await;
+    let visit = venture.site.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.address);
+    let joining = Box::pin(ventures::proposal(cx, &venture.site, joint, &plan.id, None)).await;
+    assert_eq!(joining.unwrap_err().code, "above-free-money");
 }
 
 #[tokio::test]
@@ -354,6 +370,89 @@ async fn the_holder_advances_a_late_cost_above_the_books() {
     assert_eq!(finish(&both).await, [60_000, 83_333]);
     assert_eq!(venture.site.balance("Hana", &venture.address).await, 6_667);
     assert_eq!(hikers.expected_at_bank().await, 66_667);
+}
+
+#[tokio::test]
+async fn a_duplicate_is_reversed_although_a_leaver_has_been_paid_its_part_of_it() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    hikers.record(300_000, None).await;
+    finish(&both).await;
+    swimmers.leave().await;
+    assert_eq!(finish(&both).await, [60_000, 200_000]);
+
+    let visit = venture.site.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.address);
+    let (id, _) = books::reversible(cx, joint).next().unwrap();
+    let advance = Box::pin(books::reverse_income(cx, joint, &id, "key")).await;
+    hikers.sign(advance.unwrap().order).await;
+    while hikers.work(&venture.address).await {}
+    assert_eq!(swimmers.balance().await, -100_000);
+    assert_eq!(finish(&both).await, [60_000, 100_000]);
+    assert_eq!(hikers.refunds().await, [40_000]);
+}
+
+/// The venture joins the Paddlers as a member, and is charged $120.
+async fn owe_dues(both: [Club<'_>; 2], paddlers: Club<'_>) {
+    let site = paddlers.site;
+    let spec = |action: Value| input(json!({ "title": "A change", "actions": [action] }));
+    let visit = site.visit("Hana").await;
+    let (_, joint) = visit.in_group(paddlers.venture);
+    let lead_time = joint.state.about.charter.charter.lead_time();
+    let visit = site.visit("Pia").await;
+    let (_, club) = visit.in_group(paddlers.address);
+    // A member group needs time for its own vote.
+    let mut charter = club.state.about.charter.charter.clone();
+    charter.upstream.round.period = Seconds::days(30);
+    for procedure in &mut charter.procedures {
+        if let Stage::Decide(round) = &mut procedure.stages[0] {
+            round.period = Seconds::days(30);
+        }
+    }
+    let amendment = json!({ "amend_charter": { "version": 1, "charter": charter } });
+    paddlers.submit(paddlers.address, spec(amendment)).await;
+    site.wait(7 * DAY).await;
+    site.decide(paddlers.address, &paddlers.members, Choice::Yes)
+        .await;
+    site.wait(31 * DAY).await;
+    let holder = json!({ "group": { "address": paddlers.venture, "lead_time": lead_time } });
+    let admission = json!({ "admit_seat": { "seat": { "name": "Summer", "holder": holder } } });
+    paddlers.submit(paddlers.address, spec(admission)).await;
+    pass(&[paddlers]).await;
+    let joining = json!({ "join": { "group": paddlers.address, "lead_time": lead_time } });
+    both[0].submit(paddlers.venture, spec(joining)).await;
+    pass(&both).await;
+
+    let rate = json!({ "amount": 12_000, "every": "year", "first_day": "2026-01-01" });
+    let visit = site.visit("Pia").await;
+    let (cx, club) = visit.in_group(paddlers.address);
+    Box::pin(books::set_dues(cx, club, input(json!({ "rate": rate }))))
+        .await
+        .unwrap();
+    let change = json!({ "rate": { "account": 4, "rate": rate } });
+    let correction = input(json!({ "change": change, "reason": "As agreed" }));
+    Box::pin(accounts::correct(cx, club, correction))
+        .await
+        .unwrap();
+}
+
+#[tokio::test]
+async fn votes_to_leave_and_to_close_name_the_ventures_unpaid_dues() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    let third = hikers.found_paddlers().await;
+    Box::pin(owe_dues(both, hikers.paddlers(&third))).await;
+    let leaving = json!({ "leave": { "group": venture.address } });
+    let closing = json!({ "close_venture": {} });
+    for (member, group, action) in [
+        ("Sol", swimmers.address, leaving),
+        ("Hugo", hikers.venture, closing),
+    ] {
+        let visit = venture.site.visit(member).await;
+        let (cx, group) = visit.in_group(group);
+        let warnings = Box::pin(books::unpaid_dues(cx, group, &input(action))).await;
+        assert_says(&warnings.unwrap().concat(), "$120");
+    }
 }
 
 #[tokio::test]

@@ -374,7 +374,9 @@ async fn a_member_is_notified_of_the_amount_that_she_is_still_owed() {
         assert!(updates(&site, "Hedy", &hikers).await.contains(owed));
         payer.take(moved(amount)).await.unwrap();
     }
-    assert_eq!(updates(&site, "Hedy", &hikers).await, "[]");
+    let news = updates(&site, "Hedy", &hikers).await;
+    assert!(news.contains("$42 has been paid to you"), "{news}");
+    assert!(!news.contains("You are owed"), "{news}");
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ use super::venture::{Venture, at};
 use super::{Browser, books_api};
 
 const ORDINARY: &str = "procedure:ordinary";
+const FOUNDATIONS: &str = "procedure:foundations";
 const TASK: &str = "Check a voting rule";
 const WARNING: &str = "even if most votes are against it";
 
@@ -66,6 +67,20 @@ async fn a_clear_share_is_accepted_with_any_kind_of_space() {
     hana.shows(200, WARNING);
     try_edit(&mut hana, ORDINARY, &[("rule-vote-base", "cast")]).await;
     hana.shows(422, "at least 50%");
+}
+
+#[tokio::test]
+async fn the_editor_warns_if_rule_changes_need_every_voter() {
+    const ABSENT: &str = "one absent member could block";
+    let (site, [mut hana, ..], _) = Venture::clubs().await;
+    hana.open(&at(&site.hikers, "propose/rule")).await;
+    edit(&mut hana, ORDINARY, &[("rule-quorum", "100%")]).await;
+    hana.lacks(ABSENT);
+    // Three quarters of this club are everybody too.
+    edit(&mut hana, FOUNDATIONS, &[("rule-quorum", "75%")]).await;
+    hana.lacks(ABSENT);
+    edit(&mut hana, FOUNDATIONS, &[("rule-quorum", "100%")]).await;
+    hana.shows(200, ABSENT);
 }
 
 /// Sets the ordinary majority to 0.75% through the REST API, which takes exact ratios.

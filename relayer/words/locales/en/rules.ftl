@@ -122,6 +122,7 @@ rules-edit-skipped = Your change to { $name } is left out, because the rules no 
 rules-warn-people = A board or an officer could admit or remove { $count } people a year, which may be enough to sway a vote on their own recall. For a group of this size, we suggest at most { $suggested }.
 rules-warn-meetings = A vote without a quorum never closes with a meeting. It stays open for its usual time, so that a few members can't surprise the others.
 rules-warn-one-vote = Rule changes have no quorum, so one member could change every rule if nobody else votes.
+rules-warn-everybody = Rule changes need every voter to take part, so one absent member could block them all, including a change of this rule.
 rules-warn-low-majority = The majority needed is only { $share }, so a proposal can pass even if most votes are against it.
 rules-warn-low-quorum = The quorum is only { $share }, so very few members can decide for everybody.
 rules-warn-low-consent = The share that must vote Yes is only { $share }, so a proposal can pass with almost no support.

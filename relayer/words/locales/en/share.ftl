@@ -146,10 +146,22 @@ roles-rules = How this role works
 turn-waits = Turns start once more members have joined
 turn-has-come = Your turn as { $role } has come
 turn-begins = Your turn as { $role } begins on { $at }, after { $name }
-term-ends = { $name } is { $role } until { $at }. The role is vacant from then, unless the group fills it
-term-ends-next = { $name } is { $role } until { $at }. { $next } is next in turn
-term-vacant = { $name } is no longer { $role }, and the role is vacant
-term-vacant-next = { $name } is no longer { $role }, and the role is vacant. { $next } has yet to take over
+term-ends = { $places ->
+        [one] { $name } is { $role } until { $at }. The role is vacant from then, unless the group fills it
+       *[other] The term of { $name } ({ $role }) ends on { $at }. That place is vacant from then, unless the group fills it
+    }
+term-ends-next = { $places ->
+        [one] { $name } is { $role } until { $at }. { $next } is next in turn
+       *[other] The term of { $name } ({ $role }) ends on { $at }. { $next } is next in turn
+    }
+term-vacant = { $places ->
+        [one] { $name } is no longer { $role }, and the role is vacant
+       *[other] { $name } has left office ({ $role }), and that place is vacant
+    }
+term-vacant-next = { $places ->
+        [one] { $name } is no longer { $role }, and the role is vacant. { $next } has yet to take over
+       *[other] { $name } has left office ({ $role }), and that place is vacant. { $next } has yet to take over
+    }
 
 ## Oversight
 

@@ -122,6 +122,7 @@ rules-edit-skipped = Tu cambio en { $name } se omite, porque ya no figura en las
 rules-warn-people = Un consejo o un cargo podría admitir o apartar a { $count } personas al año, lo que puede bastar para inclinar la votación sobre su propia revocación. Para un grupo de este tamaño, sugerimos como máximo { $suggested }.
 rules-warn-meetings = Una votación sin cuórum nunca se cierra con una reunión. Sigue abierta durante su plazo habitual, para que unos pocos no sorprendan al resto.
 rules-warn-one-vote = Los cambios de reglas no tienen cuórum, así que un solo miembro podría cambiarlas todas si nadie más vota.
+rules-warn-everybody = Para cambiar las reglas tienen que participar todos los votantes, así que un solo miembro ausente podría impedir cualquier cambio, incluido el de esta regla.
 rules-warn-low-majority = La mayoría necesaria es solo { $share }, así que una propuesta puede aprobarse aunque la mayoría de los votos sean en contra.
 rules-warn-low-quorum = El cuórum es solo { $share }, así que muy pocos miembros pueden decidir por todos.
 rules-warn-low-consent = La proporción que debe votar Sí es solo { $share }, así que una propuesta puede aprobarse casi sin apoyo.

@@ -146,10 +146,22 @@ roles-rules = Cómo funciona este cargo
 turn-waits = Los turnos empezarán cuando se unan más miembros
 turn-has-come = Te toca ocupar el cargo de { $role }
 turn-begins = Tu turno en el cargo de { $role } empieza el { $at }, después de { $name }
-term-ends = { $name } ocupa el cargo de { $role } hasta el { $at }. Después quedará vacante, salvo que el grupo lo cubra
-term-ends-next = { $name } ocupa el cargo de { $role } hasta el { $at }. Después le toca a { $next }
-term-vacant = { $name } ya no ocupa el cargo de { $role }, que está vacante
-term-vacant-next = { $name } ya no ocupa el cargo de { $role }, que está vacante. { $next } aún no ha tomado el relevo
+term-ends = { $places ->
+        [one] { $name } ocupa el cargo de { $role } hasta el { $at }. Después quedará vacante, salvo que el grupo lo cubra
+       *[other] El mandato de { $name } ({ $role }) termina el { $at }. Después su plaza quedará vacante, salvo que el grupo la cubra
+    }
+term-ends-next = { $places ->
+        [one] { $name } ocupa el cargo de { $role } hasta el { $at }. Después le toca a { $next }
+       *[other] El mandato de { $name } ({ $role }) termina el { $at }. Después le toca a { $next }
+    }
+term-vacant = { $places ->
+        [one] { $name } ya no ocupa el cargo de { $role }, que está vacante
+       *[other] { $name } ha dejado su cargo ({ $role }), y su plaza está vacante
+    }
+term-vacant-next = { $places ->
+        [one] { $name } ya no ocupa el cargo de { $role }, que está vacante. { $next } aún no ha tomado el relevo
+       *[other] { $name } ha dejado su cargo ({ $role }), y su plaza está vacante. { $next } aún no ha tomado el relevo
+    }
 
 ## Oversight
 

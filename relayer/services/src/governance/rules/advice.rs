@@ -42,11 +42,12 @@ pub fn warnings(words: &Words, rules: &Rulebook, members: u32) -> Vec<String> {
         all.push(say!(words, "rules-warn-meetings"));
     }
     let amending = rules.procedure_for(ActionKind::AmendCharter);
-    if amending
-        .and_then(Procedure::round)
-        .is_some_and(passes_with_one_vote)
-    {
+    let amending = amending.and_then(Procedure::round);
+    if amending.is_some_and(passes_with_one_vote) {
         all.push(say!(words, "rules-warn-one-vote"));
+    }
+    if amending.is_some_and(|round| needs_everybody(round, members, rules.special.quorum_cap)) {
+        all.push(say!(words, "rules-warn-everybody"));
     }
     all
 }
@@ -65,6 +66,19 @@ fn yearly_total(rules: &Rulebook, topics: &[Topic]) -> u32 {
 
 fn lacks_quorum(round: &Round) -> bool {
     quorum_of(&round.rule).is_none_or(|quorum| quorum == Ratio::LEAST)
+}
+
+/// False if everybody is needed only because the group is very small.
+fn needs_everybody(round: &Round, members: u32, cap: Option<u32>) -> bool {
+    const MANY: u32 = 1_000;
+    if let Rule::Threshold(rule) = round.rule
+        && rule.base == Base::Eligible
+        && !rule.threshold.reached_by((MANY - 1).into(), MANY.into())
+    {
+        return true;
+    }
+    needed_turnout(&round.rule, MANY, None) == MANY
+        && needed_turnout(&round.rule, members, cap) == members
 }
 
 fn passes_with_one_vote(round: &Round) -> bool {

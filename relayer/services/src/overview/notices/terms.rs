@@ -94,6 +94,7 @@ impl RoleNews<'_> {
             next.as_ref().map_or("term-vacant", |_| "term-vacant-next"),
             name = member_name(cx.words, self.group, vacancy.former_holder),
             role = self.name(),
+            places = self.role.role.places,
             next = next.clone().unwrap_or_default()
         );
         (at..RECENT.after(at))
@@ -154,6 +155,7 @@ impl RoleNews<'_> {
             message,
             name = member_name(cx.words, self.group, ending.holder),
             role = self.name(),
+            places = self.role.role.places,
             at = cx.words.full_moment(ending.until),
             next = next.unwrap_or_default()
         );

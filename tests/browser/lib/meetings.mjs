@@ -29,17 +29,21 @@ async function unfold(member, label) {
  * @param {Visitor} organiser
  * @param {string} club
  * @param {{ title: string, days: number, place: string, topics: string[], inRoom?: boolean }} meeting `days` counts from the real today.
+ *   `inRoom` keeps the default of a group in which some voters haven't signed in.
  */
 export async function callMeeting(organiser, club, { title, days, place, topics, inRoom = false }) {
   await organiser.follows(club, /^Meetings$/);
   await unfold(organiser, 'Schedule a meeting');
   const form = organiser.page.locator('#form-meeting');
-  await form.getByLabel('Minutes until voting opens').fill('0');
   await form.getByLabel('Title').fill(title);
   await form.getByLabel('When').fill(`${inDays(days)}T19:00`);
   await form.getByLabel(/^Place/).fill(place);
   await form.getByLabel(/^Agenda/).fill(topics.join('\n'));
-  if (inRoom) await form.getByLabel('In the room', { exact: true }).check();
+  if (!inRoom) {
+    // A meeting of several groups has no choice.
+    for (const choice of await form.getByLabel('On the site', { exact: true }).all()) await choice.check();
+    await form.getByLabel('Minutes until voting opens').fill('0');
+  }
   await organiser.follows('Schedule meeting');
   await organiser.followsInContent(title);
 }

@@ -38,6 +38,9 @@ pub(super) async fn change<'a>(
     }
     form.name_zone();
     let venue = fields::venue(&mut form);
+    let in_room = meetings::require_choice_of_voting(group, meeting, record)
+        .ok()
+        .and_then(|()| fields::in_room(&mut form, meeting.is_in_room()));
     let length = (!has_motions).then(|| fields::length(&mut form));
     if let Some(at) = form.submitted(at) {
         let change = MeetingChange {
@@ -47,6 +50,7 @@ pub(super) async fn change<'a>(
             minutes: length.as_ref().and_then(|length| length.minutes),
             voting_after_minutes: length
                 .map(|length| length.voting_after_minutes.unwrap_or_default()),
+            in_room,
         };
         let changed = meetings::change(req.services(), group, meeting.id, change).await;
         let summary = vec![

@@ -119,7 +119,7 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, demand: &Demand) -> O
     form.name_zone();
     fields::check_notice(&mut form, group, at);
     let venue = fields::venue(&mut form);
-    let in_room = fields::in_room(&mut form, group);
+    let in_room = fields::new_in_room(&mut form, group);
     let length = fields::new_length(&mut form);
     if let Some(at) = form.submitted(at) {
         let meeting = NewMeeting {

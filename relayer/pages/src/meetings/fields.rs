@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::meetings::{
     MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, earliest_start, own_boards,
 };
+use folkmoot_services::members;
 use folkmoot_services::membership::has_partners;
 use folkmoot_words::say;
 use jiff::Timestamp;
@@ -126,10 +127,20 @@ fn choice_or_first<T>(
     chosen
 }
 
-/// Asks whether the meeting votes in the room, unless it is one of several groups.
-pub(super) fn in_room(form: &mut Form<'_>, group: &Group) -> bool {
+/// Asks whether a new meeting votes in the room, unless it is one of several groups. The room is preselected if some
+/// voters couldn't vote on the site.
+pub(super) fn new_in_room(form: &mut Form<'_>, group: &Group) -> bool {
     if has_partners(group) || group.remote().is_some() {
         return false;
+    }
+    let counts = members::counts(form.req.services(), group).unwrap_or_default();
+    in_room(form, counts.signed_in_voters < counts.voters).unwrap_or_default()
+}
+
+/// Returns `None` if the answer isn't posted.
+pub(super) fn in_room(form: &mut Form<'_>, is_preset: bool) -> Option<bool> {
+    if is_preset {
+        form.preset("meeting-votes", "room");
     }
     let words = &form.req.words;
     let options = [(false, "site"), (true, "room")].map(|(in_room, value)| {
@@ -139,7 +150,7 @@ pub(super) fn in_room(form: &mut Form<'_>, group: &Group) -> bool {
             words.term("meeting-votes", value),
         )
     });
-    choice_or_first(form, "meeting-votes", options.into()).unwrap_or_default()
+    choice_or_first(form, "meeting-votes", options.into())
 }
 
 /// Lets a member of a board call a meeting of that board only.

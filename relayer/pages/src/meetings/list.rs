@@ -172,7 +172,7 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
     let (office, in_room) = match scope {
         Scope::All => (
             fields::office(&mut form, group),
-            fields::in_room(&mut form, group),
+            fields::new_in_room(&mut form, group),
         ),
         Scope::Shared => (None, false),
     };

@@ -44,6 +44,8 @@ struct Screen<'a> {
     has_open_votes: bool,
     agenda: Live,
     is_in_room: bool,
+    /// On a narrow screen, the attendance then comes before the agenda.
+    is_attendance_first: bool,
     /// Leads to the results, and to the next sitting.
     links: Vec<Link>,
     motions: Option<Motions>,
@@ -151,6 +153,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         has_open_votes,
         agenda,
         is_in_room: meeting.is_in_room(),
+        is_attendance_first: meeting.is_in_room() || !meeting.has_ended(cx),
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
         attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,

@@ -63,6 +63,8 @@ async fn everybody_gets_the_notice_and_the_results_once_by_mail_or_on_paper() {
         .refuse("RCPT TO:<ed@", "550 5.1.1 no such user");
     let page = call(&mut coop).await;
     let letters = format!("{page}/letters");
+    coop.eve.open("/").await.shows(200, &letters);
+    ada.open("/").await.lacks(&letters);
     coop.eve.open(&page).await.shows(200, &letters);
     assert!(between(&coop.eve.html, "sent yet", "</p>").contains("Di Park"));
     let notice = coop.club.mail_for("Di").await;
@@ -114,6 +116,7 @@ async fn everybody_gets_the_notice_and_the_results_once_by_mail_or_on_paper() {
         results.contains("Results of the meeting: Assembly"),
         "{results}"
     );
+    coop.eve.open("/").await.shows(200, "need the results of");
     coop.eve.open(&page).await.shows(200, "Sending the results");
     assert_eq!(
         addressees(coop.eve.open(&letters).await.shows(200, "have been signed")),
@@ -132,6 +135,8 @@ async fn each_charge_is_mailed_until_she_stops_it_and_is_then_printed() {
     );
     let reference = between(&bill, "every payment: ", "\n").trim();
     let letters = coop.at("dues/letters");
+    coop.eve.open("/").await.shows(200, &letters);
+    ada.open("/").await.lacks(&letters);
     let dues = coop.at("dues");
     coop.eve
         .open(&dues)

@@ -27,6 +27,7 @@ hint-already-held = It gets minutes, but no notice. Its votes can be recorded if
 meeting-already-held = This meeting has already taken place
 meeting-entered-afterwards = This meeting was entered afterwards, so the site sent no notice of it.
 meeting-in-progress = In progress
+meeting-has-begun = The meeting { $title } is in progress
 meeting-is-cancelled = Cancelled
 meeting-moved-from = Moved from { $at }.
 meeting-where = Place: { $place }

@@ -24,11 +24,14 @@ problem-meeting-in-room = This meeting votes in the room. Add your motion on its
 problem-meeting-not-in-room = This meeting votes on the site, and not in the room.
 problem-meeting-record-kept = This is part of a meeting's record. Change it on the meeting's page.
 problem-room-joint = A meeting of several groups votes on the site.
+problem-meeting-votes-fixed = Where a meeting votes can change only while it has no motions and no minutes. Officers always vote in the room.
 
 ## Questions and candidates
 
 room-motions-about = The room votes on it. No vote opens on the site before the minutes are signed.
 room-add-motion = Add to the agenda
+room-admit = Admit new members
+room-admit-about = The meeting votes on a list of people.
 room-add-election = Add an election
 submit-room-election = Add the election
 field-room-places = Places to fill

@@ -27,6 +27,7 @@ hint-already-held = Tiene acta, pero no convocatoria. Sus votaciones se pueden a
 meeting-already-held = Esta reunión ya se celebró
 meeting-entered-afterwards = Esta reunión se registró después, así que el sitio no envió su convocatoria.
 meeting-in-progress = En curso
+meeting-has-begun = La reunión { $title } está en curso
 meeting-is-cancelled = Cancelada
 meeting-moved-from = La fecha anterior era { $at }.
 meeting-where = Lugar: { $place }

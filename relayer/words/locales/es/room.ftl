@@ -24,11 +24,14 @@ problem-meeting-in-room = Esta reunión vota en la sala. Añade tu moción en su
 problem-meeting-not-in-room = Esta reunión vota en el sitio, y no en la sala.
 problem-meeting-record-kept = Esto forma parte del registro de una reunión. Cámbialo en la página de la reunión.
 problem-room-joint = Una reunión de varios grupos vota en el sitio.
+problem-meeting-votes-fixed = Solo se puede cambiar dónde se vota mientras la reunión no tenga mociones ni acta. Los cargos siempre votan en la sala.
 
 ## Questions and candidates
 
 room-motions-about = Se vota en la sala. No se abre ninguna votación en el sitio antes de firmar el acta.
 room-add-motion = Añadir al orden del día
+room-admit = Admitir a nuevos miembros
+room-admit-about = La reunión vota sobre una lista de personas.
 room-add-election = Añadir una elección
 submit-room-election = Añadir la elección
 field-room-places = Plazas por cubrir

@@ -6,11 +6,14 @@ use folkmoot_words::say;
 
 use super::directory::has_accounts;
 use super::ledger::Ledger;
+use super::line::Event;
 use super::load::{Purpose, load};
 use super::{unconfirmed, wording};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::notices::notice::RECENT;
 use crate::base::people::invited;
+use crate::base::register::members::MemberList;
 use crate::base::secret::id_of;
 use crate::books::bank_account;
 
@@ -73,6 +76,26 @@ pub(crate) async fn bills(cx: Context<'_>, group: &Group) -> Result<Vec<Bill>, E
         });
     }
     Ok(all)
+}
+
+/// Returns the Unix time of the latest recent charge, if a member who gets no mail owes dues. It checks no permission.
+pub(crate) async fn last_charge_on_paper(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Option<u64>, Error> {
+    let list = MemberList::of(cx, group).index;
+    if list.on_paper.is_empty() || !has_accounts(cx, group) || group.remote().is_some() {
+        return Ok(None);
+    }
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let mut debtors = list.on_paper.iter();
+    if !ledger.has_dues() || !debtors.any(|account| ledger.behind.contains(account)) {
+        return Ok(None);
+    }
+    let latest = ledger.lines.iter().rev();
+    let mut recent = latest.take_while(|line| cx.now() < RECENT.after(line.at));
+    let charge = recent.find(|line| matches!(line.event, Event::Charge { .. }));
+    Ok(charge.map(|line| line.at))
 }
 
 fn describe_debt(

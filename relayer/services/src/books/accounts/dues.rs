@@ -63,6 +63,12 @@ pub(crate) async fn latest_rate(
     Ok(ledger.rates.set_for(account, Date::MAX).or(usual).cloned())
 }
 
+/// Returns the Unix time at which the group's rate was last set. It checks no permission.
+pub(crate) async fn rate_set_at(cx: Context<'_>, group: &Group) -> Result<Option<u64>, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    Ok(ledger.last_rate.map(|index| ledger.lines[index].at))
+}
+
 /// Sets the dues from a day on. Every member is then reminded whenever they owe anything.
 pub async fn set_dues(cx: Context<'_>, group: &Group, new: NewDues) -> Result<Corrected, Error> {
     require_statement(cx, group)?;

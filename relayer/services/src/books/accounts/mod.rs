@@ -21,6 +21,7 @@ mod ledger;
 mod line;
 mod listed;
 mod listed_amounts;
+mod listed_differences;
 mod listed_rates;
 mod load;
 mod next_charge;
@@ -48,20 +49,21 @@ mod views;
 mod waiting;
 mod wording;
 
-pub(crate) use bills::bills;
+pub(crate) use bills::{bills, last_charge_on_paper};
 pub(crate) use cache::AccountsCache;
 pub(super) use corrections::{ImportState, import, import_state};
 pub use corrections::{answer_correction, correct};
 pub use directory::{Directory, own_accounts};
-pub(crate) use dues::latest_rate;
 pub use dues::{
     CorrectionChoices, DuesAccounts, accounts_page, arrears_page, correction_choices, has_dues,
     own_dues, set_dues, unused_funds,
 };
+pub(crate) use dues::{latest_rate, rate_set_at};
 pub use effects::MAX_PARTS;
 pub(crate) use in_use::invited_with_lines;
 pub use listed::balance_in_words;
 pub(crate) use listed::{draft_missed_dues, with_lines};
+pub use listed_differences::{Difference, differences, draft_differences};
 pub(super) use listed_rates::set_listed_rates;
 pub(crate) use next_charge::note_next_charges;
 pub(crate) use notices::{after_leaving, updates};

@@ -46,7 +46,8 @@ pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};
 pub use roll::{Roll, listed_name};
 pub use room::{Results, results};
 pub use scheduling::{
-    MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, send_notice_again,
+    MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, require_choice_of_voting,
+    send_notice_again,
 };
 pub(crate) use sharing::{details_to_share, received_details};
 pub use signers::{SignerChoices, attendee_names, signer_choices, signer_names};

@@ -236,6 +236,9 @@ pub struct MeetingChange {
     pub minutes: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub voting_after_minutes: Option<u32>,
+    /// Whether its votes are taken in the room. This can change only while it has no motions and no minutes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub in_room: Option<bool>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]

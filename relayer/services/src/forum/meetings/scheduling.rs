@@ -149,8 +149,13 @@ pub async fn change(
     id: i64,
     change: MeetingChange,
 ) -> Result<Option<ExecuteMsg>, Error> {
-    let (meeting, _) = changeable(cx, group, id).await?;
+    let (meeting, record) = changeable(cx, group, id).await?;
     let mut plan = meeting.plan.clone();
+    plan.is_in_room = change.in_room.unwrap_or(plan.is_in_room);
+    let votes_elsewhere = plan.is_in_room != meeting.is_in_room();
+    if votes_elsewhere {
+        require_choice_of_voting(group, &meeting, &record)?;
+    }
     plan.revision = Some(meeting.revision().saturating_add(1));
     plan.link = checked_link(change.link.as_deref().unwrap_or(&meeting.link))?;
     plan.place = checked_place(change.place.as_deref().unwrap_or(&meeting.place))?;
@@ -179,11 +184,28 @@ pub async fn change(
         to_sign = Some(postponement(cx, group, &meeting, motions, at)?);
     }
     // A new time has a notice of its own.
-    if has_other_length || plan.link != meeting.link || plan.place != meeting.place {
+    let has_other_venue = plan.link != meeting.link || plan.place != meeting.place;
+    if has_other_length || has_other_venue || votes_elsewhere {
         plan.notices = plan.notices.saturating_add(1);
     }
     save(cx, id, &plan).await?;
     Ok(to_sign)
+}
+
+/// Refuses unless a meeting can still change between voting in the room and on the site.
+pub fn require_choice_of_voting(
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<(), Error> {
+    if meeting.is_shared || has_partners(group) || group.remote().is_some() {
+        return Err(Error::conflict("room-joint"));
+    }
+    let has_motions = !record.questions.is_empty() || !meeting.standing_motions(group).is_empty();
+    match has_motions || record.minutes.is_some() || meeting.office().is_some() {
+        true => Err(Error::conflict("meeting-votes-fixed")),
+        false => Ok(()),
+    }
 }
 
 fn postponement(

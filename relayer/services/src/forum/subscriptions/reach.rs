@@ -174,7 +174,7 @@ pub(crate) async fn for_caller(
 }
 
 /// Whether a member is the secretary. Without one, the chair stands in, and then the longest-standing member.
-fn acts_as_secretary(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
+pub(crate) fn acts_as_secretary(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
     for office in [Office::Secretary, Office::Chair] {
         let holders = group.holders_of(office.as_str(), cx.now());
         if !holders.is_empty() {

@@ -3,6 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
+use super::letters;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -13,7 +14,7 @@ use crate::base::permissions::Operation;
 use crate::base::posts::post::Kind as PostKind;
 use crate::forum::discussion::recent::{self, Found, Subject};
 use crate::forum::discussion::{attendee, is_own, polls, threads, topics};
-use crate::forum::meetings::{self, Meeting};
+use crate::forum::meetings::{self, Meeting, MeetingRecord};
 
 /// The most characters of a comment that a list shows.
 const MAX_EXCERPT: usize = 140;
@@ -84,10 +85,15 @@ pub(super) async fn for_attendee(reader: Reader<'_>, group: &Group) -> Result<Ve
     }
     let called = meetings::list(cx, group).await?;
     for meeting in &called {
-        if !meeting.has_begun(cx) && meeting.invites_caller(cx, group) {
-            all.push(of_meeting(cx, group, meeting));
+        if !meeting.invites_caller(cx, group) {
+            continue;
+        }
+        match meeting.has_begun(cx) {
+            true => all.extend(in_progress(cx, group, meeting).await?),
+            false => all.push(of_meeting(cx, group, meeting)),
         }
     }
+    all.extend(Box::pin(letters::of_meetings(cx, group, &called)).await?);
     for found in recent::addressed_to_caller(cx, group, reader.mentions).await? {
         all.push(comment(reader, &found));
     }
@@ -98,6 +104,33 @@ pub(super) async fn for_attendee(reader: Reader<'_>, group: &Group) -> Result<Ve
         all.push(Notice::need(cx, group, "sign-minutes", "", about, path));
     }
     Ok(all)
+}
+
+/// A running meeting is a task until the reader is marked as present. Its notice was mailed, so this isn't.
+async fn in_progress(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+) -> Result<Option<Notice>, Error> {
+    let is_over = meeting.has_ended(cx) || meeting.adjourned_to().is_some();
+    if is_over || meeting.is_cancelled || meeting.is_entered_afterwards() {
+        return Ok(None);
+    }
+    let (_, record) = MeetingRecord::read(cx, group, meeting.id).await?;
+    if record.is_final(group) {
+        return Ok(None);
+    }
+    let path = paths::meeting(group.address(), meeting.id);
+    let key = format!("todo/attend{path}");
+    let title = cx.words.quoted(&meeting.title);
+    let title = say!(cx.words, "meeting-has-begun", title = title);
+    let caller = meetings::arriving(cx, group, meeting, &record);
+    let mut notice = match caller.is_ok_and(|caller| !record.present.contains(&caller)) {
+        true => Notice::task(cx, group, key, title, path),
+        false => Notice::update(cx, group, key, title, path, meeting.at),
+    };
+    notice.mail.delivery = Delivery::Never;
+    Ok(Some(notice))
 }
 
 fn of_meeting(cx: Context<'_>, group: &Group, meeting: &Meeting) -> Notice {

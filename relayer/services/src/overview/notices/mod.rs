@@ -10,6 +10,7 @@ mod decisions;
 mod discussion;
 mod funding;
 pub mod host;
+mod letters;
 mod low_shares;
 pub mod mailing;
 pub mod money_titles;

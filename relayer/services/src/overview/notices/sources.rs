@@ -6,8 +6,8 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::{
-    admissions, appeals, committees, decisions, discussion, funding, low_shares, offers, oversight,
-    plans, representatives, silence, terms,
+    admissions, appeals, committees, decisions, discussion, funding, letters, low_shares, offers,
+    oversight, plans, representatives, silence, terms,
 };
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -91,6 +91,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(money(cx, books::updates(cx, group).await?));
     all.extend(money(cx, books::accounts::updates(cx, group).await?));
     all.extend(books::bank_account::notices(cx, group).await?);
+    all.extend(Box::pin(letters::of_dues(cx, group)).await?);
     books::accounts::note_next_charges(cx, group).await?;
     Ok(all)
 }

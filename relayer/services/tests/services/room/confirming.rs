@@ -247,3 +247,28 @@ async fn a_payment_that_the_old_board_ignored_is_offered_again_to_the_new_board(
     hall.vote(again, 4..=6, Choice::Yes).await;
     assert_eq!(sitting.steps(0).await, [Step::Confirmed(again)]);
 }
+
+#[tokio::test]
+async fn dues_that_were_set_before_the_meeting_do_not_finish_its_decision() {
+    let hall = Hall::new().await;
+    let set_dues = async |amount: u64, first_day: &str| {
+        let rate = json!({ "amount": amount, "every": "year", "first_day": first_day });
+        hall.act(1, async |cx, group| {
+            let new = input(json!({ "rate": rate }));
+            books::set_dues(cx, group, new).await.unwrap()
+        })
+        .await
+    };
+    set_dues(3_000, "2027-06-01").await;
+    let sitting = hall.meet().await;
+    let amount = Coin::new(4_500_u32, hall.denom().await);
+    let dues = json!({ "amount": amount, "every": "year", "first_day": "2027-01-01" });
+    let question = json!({ "title": "Dues", "matter": { "dues": dues } });
+    let key = sitting.add(input(question)).await;
+    let agreed = json!({ "method": "agreed" });
+    sitting.enter(&key, agreed).await.unwrap();
+    sitting.sign().await;
+    assert_eq!(sitting.steps(0).await, [Step::SetDues]);
+    set_dues(5_000, "2027-02-01").await;
+    assert_eq!(sitting.steps(0).await, [Step::Finished]);
+}

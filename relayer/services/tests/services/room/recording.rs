@@ -5,6 +5,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::SeatId;
 use folkmoot_services::meetings::room::{self, Outcome};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
+use folkmoot_services::notices::{Delivery, Kind};
 use folkmoot_services::rules::Edit;
 use serde_json::json;
 
@@ -372,4 +373,44 @@ async fn a_board_meets_without_the_members_notice_period() {
     sitting.attend(14..=16).await;
     let roll = sitting.show().await.roll;
     assert_eq!((roll.voters, roll.present, roll.quorum), (3, 2, 2));
+}
+
+#[tokio::test]
+async fn a_running_meeting_is_a_task_until_the_member_is_present() {
+    let hall = Hall::new().await;
+    let sitting = hall.meet().await;
+    let kinds = async |member| {
+        let notices = hall.notices(member, "todo/attend").await;
+        Vec::from_iter(notices.iter().map(|one| (one.kind, one.mail.delivery)))
+    };
+    sitting.attend(4..=4).await;
+    assert_eq!(kinds(4).await, [(Kind::Update, Delivery::Never)]);
+    assert_eq!(kinds(5).await, [(Kind::Task, Delivery::Never)]);
+    hall.site.wait(2 * 3_600).await;
+    assert_eq!(kinds(5).await, []);
+}
+
+#[tokio::test]
+async fn where_a_meeting_votes_can_change_until_it_has_a_motion() {
+    let hall = Hall::new().await;
+    let new = input(json!({ "title": "Assembly", "at": hall.now().await + DAY }));
+    let id = hall
+        .act(1, async |cx, group| meetings::call(cx, group, new).await)
+        .await
+        .unwrap();
+    let change = async |in_room: bool| {
+        hall.act(1, async |cx, group| {
+            meetings::change(cx, group, id, input(json!({ "in_room": in_room }))).await
+        })
+        .await
+    };
+    let first = hall.notices(12, "meeting/").await.remove(0);
+    change(true).await.unwrap();
+    assert_ne!(hall.notices(12, "meeting/").await[0].key, first.key);
+    let sitting = Sitting { hall: &hall, id };
+    sitting
+        .add(spec("Open on Sundays", Vec::new()).into())
+        .await;
+    assert_eq!(change(false).await.unwrap_err().code, "meeting-votes-fixed");
+    change(true).await.unwrap();
 }

@@ -39,6 +39,8 @@ pub(crate) struct ListIndex {
     /// The entries without seats, in the order of their names.
     pub(crate) members: Vec<SeatId>,
     pub(crate) former: Vec<SeatId>,
+    /// The members without seats who have no address, or have stopped their mail.
+    pub(crate) on_paper: Vec<SeatId>,
     /// The invited and unconfirmed people whose names are known.
     pub(super) candidates: Vec<SeatId>,
     /// The invited and unconfirmed people whose names have expired.
@@ -137,6 +139,9 @@ impl ListIndex {
         match status {
             Status::Member => {
                 self.counts.voters += usize::from(person.standing.is_core());
+                if person.email.is_empty() || self.admitted.stored.without_mail.contains(&number) {
+                    self.on_paper.push(number);
+                }
                 return self.members.push(number);
             }
             Status::Former => self.former.push(number),

@@ -16,7 +16,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::books::Frequency;
-use crate::books::accounts::latest_rate;
+use crate::books::accounts::{latest_rate, rate_set_at};
 use crate::forum::discussion::attendee;
 use crate::forum::meetings::meeting::{Meeting, list};
 use crate::forum::meetings::motions::adopts_own_text;
@@ -62,7 +62,7 @@ pub(super) async fn held_since(
         });
         let mut follow_ups = Vec::new();
         for decision in decisions {
-            let mut steps = steps(cx, group, decision, &mut proposals).await?;
+            let mut steps = steps(cx, group, &meeting, decision, &mut proposals).await?;
             if steps.iter().any(Step::is_pending) && is_replaced(group, decision, &all) {
                 steps.retain(|step| !step.is_pending());
                 steps.push(Step::Obsolete);
@@ -122,6 +122,7 @@ pub async fn follow_ups(
 async fn steps(
     cx: Context<'_>,
     group: &Group,
+    meeting: &Meeting,
     decision: &Decision,
     proposals: &mut Vec<&Proposal>,
 ) -> Result<Vec<Step>, Error> {
@@ -144,7 +145,7 @@ async fn steps(
                 first_day,
             },
         ) => {
-            vec![dues_step(cx, group, amount, *every, first_day).await?]
+            vec![dues_step(cx, group, meeting, amount, *every, first_day).await?]
         }
         (Outcome::Passed, Matter::Election { role, places }) => {
             let mut roles = group.state.about.roles.iter();
@@ -168,14 +169,16 @@ async fn steps(
 async fn dues_step(
     cx: Context<'_>,
     group: &Group,
+    meeting: &Meeting,
     amount: &Coin,
     every: Frequency,
     first_day: &str,
 ) -> Result<Step, Error> {
     let rate = Box::pin(latest_rate(cx, group, None)).await?;
+    let is_newer = Box::pin(rate_set_at(cx, group)).await? >= Some(meeting.at);
     let is_set = rate.is_some_and(|rate| {
         let is_same = Uint256::from(rate.amount) == amount.amount && rate.every == every;
-        is_same || rate.first_day.as_str() > first_day
+        is_same || is_newer && rate.first_day.as_str() > first_day
     });
     Ok(if is_set {
         Step::Finished

@@ -59,7 +59,7 @@ impl<'a> People<'a> {
 
     pub(super) fn search(&self, sought: &Query) -> Vec<SeatId> {
         match &self.list {
-            Some(list) => list.search_numbers(sought),
+            Some(list) => list.search_numbers(sought).collect(),
             None => member_names::search(self.group, sought)
                 .map(|seat| seat.seat)
                 .collect(),

@@ -100,7 +100,6 @@ impl<'a> Choices<'a> {
                 .collect(),
             Source::List(list, may_be) => list
                 .search(&query)
-                .into_iter()
                 .filter_map(|entry| from_entry(&entry, may_be))
                 .take(MAX_COMPARED)
                 .collect(),

@@ -10,6 +10,7 @@ use folkmoot_services::Error;
 use folkmoot_services::members;
 use folkmoot_services::members::routes::ListRequest;
 use folkmoot_services::personal_data::register;
+use folkmoot_services::query::Query;
 use folkmoot_services::register::members::MemberList;
 use harness::club::NewClub;
 use serde_json::{Value, json};
@@ -153,4 +154,23 @@ async fn somebody_who_is_only_invited_owes_nothing_and_is_forgotten() {
         .ask("Hana", nora, json!({ "confirm": { "name": "A stranger" } }))
         .await;
     assert_eq!(revived.unwrap_err().code, "no-such-account");
+}
+
+#[tokio::test]
+async fn a_search_finds_members_without_seats_by_any_part_of_their_names() {
+    let (club, _) = Club::with_absent_members().await;
+    for (typed, expected) in [
+        ("NÓR", "Nora"),
+        ("ora no", "Nora"),
+        ("a", "Hana Nora Walt"),
+        ("lt", "Walt"),
+        ("nora walt", ""),
+        ("norm", ""),
+    ] {
+        let query = Query::new(typed);
+        let found = club
+            .read(|list| Vec::from_iter(list.search(&query).map(|entry| entry.name)).join(" "))
+            .await;
+        assert_eq!(found, expected, "{typed}");
+    }
 }

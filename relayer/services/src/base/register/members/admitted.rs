@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::limits::BATCH_SECONDS;
@@ -15,6 +15,7 @@ use super::change::{EntryChange, ListChange};
 use super::entry::{Place, Status};
 use super::record::{ListKind, ListRecord, ListedFigures};
 use super::stored::StoredList;
+use super::trigrams::Trigrams;
 use crate::base::people::invited;
 use crate::base::query::simplified;
 use crate::base::register::snapshot::Register;
@@ -78,6 +79,8 @@ pub(super) struct Admitted {
     pub(super) people: BTreeMap<SeatId, Person>,
     /// Each person's name without case or accents, and her number, in order.
     pub(super) by_name: Vec<(String, SeatId)>,
+    /// Indexes `by_name`, from the first search on.
+    trigrams: OnceLock<Trigrams>,
     /// The entry that each later place or joined account belongs to.
     links: HashMap<SeatId, SeatId>,
     /// The Unix time at which each seat was said to be the wrong person's.
@@ -141,6 +144,20 @@ impl Admitted {
 
     pub(super) fn is_current(&self, group: &Group, register: &Register) -> bool {
         Arc::ptr_eq(&self.stored, &register.list) && self.stamp == stamp(group, register)
+    }
+
+    /// Returns the people whose names contain all of these simplified words, by name.
+    pub(super) fn matching(&self, words: &[String]) -> impl Iterator<Item = SeatId> {
+        let names = self.by_name.iter().map(|(name, _)| name.as_str());
+        let trigrams = self.trigrams.get_or_init(|| Trigrams::of(names));
+        let candidates = trigrams.candidates(words);
+        let count = candidates.map_or(self.by_name.len(), <[u32]>::len);
+        (0..count).filter_map(move |nth| {
+            let position = candidates.map_or(nth, |positions| positions[nth] as usize);
+            let (name, number) = &self.by_name[position];
+            let is_match = words.iter().all(|word| name.contains(word));
+            is_match.then_some(*number)
+        })
     }
 
     /// Returns the number of the entry that a place belongs to.

@@ -196,22 +196,19 @@ impl<'a> MemberList<'a> {
     }
 
     /// Returns the current and former members whose names match.
-    pub fn search(&self, query: &Query) -> Vec<Entry<'_>> {
-        self.entries(self.search_numbers(query).into_iter())
-            .collect()
+    pub fn search(&self, query: &Query) -> impl Iterator<Item = Entry<'_>> {
+        self.entries(self.search_numbers(query))
     }
 
     /// Like [`Self::search`], with only their accounts.
-    pub fn search_numbers(&self, query: &Query) -> Vec<SeatId> {
+    pub fn search_numbers(&self, query: &Query) -> impl Iterator<Item = SeatId> {
         let seats = member_names::search(self.group, query).map(|seat| seat.seat);
         let seats = seats.filter(|seat| !self.index.detached.contains_key(seat));
-        let others = self.index.admitted.by_name.iter().filter(|(name, number)| {
-            query.words().iter().all(|word| name.contains(word)) && self.index.lacks_seat(*number)
-        });
+        let others = self.index.admitted.matching(query.words());
         let others = self
-            .entries(others.map(|(_, number)| *number))
+            .entries(others.filter(|number| self.index.lacks_seat(*number)))
             .filter(Entry::has_been_member);
-        seats.chain(others.map(|entry| entry.account)).collect()
+        seats.chain(others.map(|entry| entry.account))
     }
 
     /// Returns the members without seats who have this name, apart from case and accents.

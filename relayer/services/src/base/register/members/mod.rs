@@ -13,6 +13,7 @@ mod index;
 mod list;
 mod record;
 pub(super) mod stored;
+mod trigrams;
 mod wishes;
 
 pub(crate) use admitted::listed_name;

@@ -42,8 +42,15 @@ function fieldsOf(form) {
 /** @type {(field: Field) => field is HTMLInputElement & { type: 'radio' | 'checkbox' }} */
 const isTickable = (field) => field.type === 'radio' || field.type === 'checkbox';
 
-/** @param {Field} field */
-const nameOf = (field) => (isTickable(field) ? `${field.name}=${field.value}` : field.name);
+/**
+ * A field that the site has derived from a list is kept only for that list, which `data-list` identifies.
+ * @param {Field} field
+ */
+function nameOf(field) {
+  const name = isTickable(field) ? `${field.name}=${field.value}` : field.name;
+  const source = field.closest('[data-list]')?.getAttribute('data-list');
+  return source ? `${source} ${name}` : name;
+}
 
 /** @param {Field} field */
 function defaultOf(field) {
@@ -59,7 +66,8 @@ function keep(form) {
   const draft = read(keyOf(form)) ?? {};
   for (const field of fieldsOf(form)) {
     // A form that comes back unsaved has the member's own values as its defaults.
-    const earlier = outcome === 'done' ? [] : (draft[nameOf(field)]?.defaults ?? []);
+    const isReplacedByFile = field.name === 'members' && Boolean(form.file?.value);
+    const earlier = outcome === 'done' || isReplacedByFile ? [] : (draft[nameOf(field)]?.defaults ?? []);
     const value = isTickable(field) ? String(field.checked) : field.value;
     draft[nameOf(field)] = { value, defaults: [...new Set([...earlier, defaultOf(field)])] };
   }

@@ -1,8 +1,9 @@
-// A year of a club of 32 on `folkmoot serve`. Sixteen members ignore their invitations, and five of those have no email.
+// Two years of a club of 32 on `folkmoot serve`. Sixteen members ignore their invitations, and five of those have no email.
 // The club decides in the room, as docs/guides/room.md describes. The tests are one story.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { check } from './lib/audit.mjs';
+import { markAsPaid } from './lib/barbecue.mjs';
 import { founderLink, vote } from './lib/clubs.mjs';
 import { linkFor, mail, setUp, step } from './lib/cooperative.mjs';
 import { confirmIncome, importStatement, recordIncome } from './lib/dues.mjs';
@@ -16,8 +17,11 @@ const MEETING = 'Annual meeting';
 const FREEZER = 'Buy a freezer';
 const ROOF = 'Repair the roof';
 const ELECTION = 'Election: board';
+const NEXT_YEAR = 'Second annual meeting';
 /** Days from the founding. The first board's term ends on day 380. */
-const [FIRST_SITTING, SECOND_SITTING] = [365, 375];
+const FIRST_SITTING = 365;
+const SECOND_SITTING = 375;
+const NEXT_MEETING = 731;
 const FIRST_DUES = `${inDays(45).slice(0, 7)}-01`;
 const SECOND_DUES = FIRST_DUES.replace(/^\d+/, (year) => String(Number(year) + 1));
 
@@ -40,6 +44,8 @@ const helpers = [secretary, treasurer, luis, wanda];
 /** Everybody with an address, once the founder has left and the stranger has been admitted. */
 const mailed = [...active.slice(1), ...quiet, ...byEmail, stranger];
 let norasReference = '';
+/** @type {Visitor} Nora, once she has signed in. */
+let director;
 
 /** @param {Visitor[]} members */
 const signIn = (members) => Promise.all(members.map((member) => member.signsIn()));
@@ -57,15 +63,20 @@ async function inspect({ page }, name) {
 }
 
 /**
- * From a page with letters, checks that exactly the members without email get one.
+ * On a page of letters, checks that exactly the members without email get one.
  * @param {Visitor} officer
  * @param {string} text
  */
-async function printLetters(officer, text) {
-  await officer.follows('Print letters');
+async function checkLetters(officer, text) {
   const letters = await officer.page.locator('main article').allInnerTexts();
   assert.deepEqual(letters.map((letter) => letter.match(/Dear \W?([\w ]+)/)[1]).sort(), onPaper.map(({ name }) => name));
   for (const letter of letters) assert.ok(letter.includes(text), letter);
+}
+
+/** @type {typeof checkLetters} */
+async function printLetters(officer, text) {
+  await officer.follows('Print letters');
+  await checkLetters(officer, text);
   await officer.page.goBack();
 }
 
@@ -89,6 +100,42 @@ async function openDues() {
   await treasurer.follows(CLUB, /^Money$/);
   await treasurer.presses('More options', 'Dues');
   await treasurer.follows(/^Dues$/);
+}
+
+/**
+ * Opens the page on which members confirm the first annual meeting's results.
+ * @param {Visitor} member
+ */
+async function openResults(member) {
+  await meetings.openMeeting(member, CLUB, MEETING);
+  await member.follows('See and confirm the results');
+}
+
+/**
+ * On the page of results, signs with one item's button.
+ * @type {(member: Visitor, title: string, button: string) => Promise<void>}
+ */
+async function answer(member, title, button) {
+  await openResults(member);
+  await Promise.all([member.page.waitForEvent('load'), item(member, title).getByRole('button', { name: button }).click()]);
+  await member.signs();
+}
+
+/**
+ * The first member starts the confirmation of a result, and all of them vote for it.
+ * @param {string} title
+ * @param {Visitor[]} members
+ */
+async function confirmResult(title, members) {
+  await answer(members[0], title, 'Yes, start the confirmation');
+  for (const member of members) await answer(member, title, 'Yes, confirm it');
+}
+
+/** Returns the names of the directors. */
+async function board() {
+  await secretary.follows(CLUB, /^People$/);
+  const cards = secretary.page.locator('#officers li').filter({ hasText: /board/i });
+  return (await cards.locator('a').allInnerTexts()).sort();
 }
 
 async function empowerBoard() {
@@ -239,4 +286,82 @@ step('the minutes are signed, and all 32 get the results', async () => {
   await treasurer.takesUp('Enter the dues that the meeting decided');
   await treasurer.follows('Set the dues');
   await treasurer.sees('$60');
+});
+
+step('the old board ignores the repair, and the winners who have signed in take office', async () => {
+  await answer(luis, ROOF, 'Yes, start the confirmation');
+  await confirmResult(ELECTION, [luis, wanda, secretary]);
+  await openResults(secretary);
+  await secretary.sees('This is waiting for confirmation by', /Nora Quinn\W? needs to sign in/);
+  assert.equal(await item(secretary, FREEZER).getByRole('button').count(), 0);
+  await inspect(secretary, 'room-results');
+  await host.pass(7.5);
+  await secretary.waitsFor('This has taken effect');
+  const directors = await board();
+  for (const { name } of [luis, wanda]) assert.ok(directors.includes(name), `${directors}`);
+});
+
+step('the new board is offered the repair again, and the treasurer pays it', async () => {
+  await openResults(luis);
+  await luis.sees('This confirmation ended without taking effect');
+  await confirmResult(ROOF, [luis, wanda]);
+  await markAsPaid(treasurer, 'Polar Fitters', '$1,800');
+  await treasurer.sees('No approved payment is waiting');
+});
+
+step('the third winner signs in, keeps her account and takes office', async () => {
+  await secretary.takesUp('Help an elected member to sign in');
+  await secretary.follows(/Invite \W?Nora Quinn/, 'Invite to the site');
+  await secretary.signs();
+  await vote('Invite', 'yes', [luis, wanda]);
+  await host.pass(7.5);
+  // Her first invitation ended with the founder's membership.
+  mail.received.splice(mail.received.indexOf(await mail.mailTo(nora.email, /invites you/)), 1);
+  await secretary.takesUp('Send the invitations');
+  await secretary.follows('Email 1 invitation', 'Sign with my passkey');
+  director = await Visitor.new(nora.name, host.site);
+  await director.joins(await linkFor(nora));
+  await confirmResult(ELECTION, [director, luis, wanda]);
+  await host.pass(7.5);
+  await openResults(secretary);
+  await secretary.waitsUntilGone('main details:has-text("be carried out")');
+  assert.deepEqual(await board(), [luis.name, nora.name, wanda.name]);
+  await secretary.sees(/32 members.*16/);
+});
+
+step('everybody owes the new dues, and the new director pays with her old reference', async () => {
+  await host.pass(20);
+  await signIn([treasurer, secretary]);
+  for (const { email } of [...byEmail.slice(1), stranger]) await mail.mailTo(email, /Your dues/, '$110');
+  await openDues();
+  await printLetters(treasurer, '$110');
+  await noraPays('60.00');
+});
+
+step('a year later, all 32 get the next notice, and every account is right', async () => {
+  await host.pass(290);
+  await signIn([...helpers, director]);
+  await meetings.callMeeting(secretary, CLUB, { title: NEXT_YEAR, days: NEXT_MEETING, place: 'Village hall', topics: ['Summer fair'], inRoom: true });
+  await everybodyIsNotified('Summer fair');
+  await secretary.follows(/^Home/, 'need a printed notice');
+  await checkLetters(secretary, 'Summer fair');
+  await meetings.waitForMeeting(host, secretary, NEXT_MEETING, 10);
+  await director.takesUp(NEXT_YEAR);
+  await director.follows("I'm here");
+  await director.sees('1 of 32');
+
+  await openDues();
+  await treasurer.follows(/accounts$/i);
+  const download = await treasurer.person.context.request.get(`${treasurer.page.url()}?table=member-accounts&format=csv`);
+  const rows = (await download.text()).matchAll(/^"(.+) \(\d+\)",([\d.]+),([\d.]+),/gm);
+  const accounts = [...rows].map(([, name, paid, owed]) => `${name} paid ${paid} and owes ${owed}`);
+  const debtors = [...mailed, ...onPaper].filter((member) => member !== nora);
+  const expected = [
+    `${founder.name} paid 0.00 and owes 50.00`,
+    `${nora.name} paid 110.00 and owes 0.00`,
+    ...debtors.map(({ name }) => `${name} paid 0.00 and owes 110.00`),
+  ];
+  assert.deepEqual(accounts.sort(), expected.sort());
+  await treasurer.follows(CLUB, /^Money$/);
+  await treasurer.sees('$4,310');
 });

@@ -8,10 +8,11 @@ use folkmoot_api::special_rules::Topic;
 use folkmoot_presets::officers;
 use folkmoot_rules::{Choice, ProposalId, ReviewMode, SeatId, Seconds, Status};
 use folkmoot_services::meetings::room::Step;
+use folkmoot_services::notices::Delivery;
 use folkmoot_services::oversight::add_review;
 use folkmoot_services::rules::{self, Edit, Rulebook};
 
-use super::hall::{Hall, OLD_BOARD, WINNERS, appoint, board_of, board_powers, name, spec};
+use super::hall::{DAY, Hall, OLD_BOARD, WINNERS, appoint, board_of, board_powers, name, spec};
 use crate::default_site::SWIMMERS;
 
 impl Hall {
@@ -103,7 +104,26 @@ async fn an_invented_election_fails_with_two_voters_or_one_objection() {
 }
 
 #[tokio::test]
+async fn each_version_is_mailed_and_says_whether_minutes_support_it() {
+    let hall = Hall::overdue().await;
+    let proposal = hall.elect(&WINNERS).await.confirm(0, 3).await;
+    let first = hall.notices(17, "/appointment/").await.remove(0);
+    // A proposal can be amended only while an objection is being resolved.
+    hall.vote(proposal, 17..=17, Choice::Block).await;
+    while hall.status(proposal).await == Status::Open {
+        hall.site.wait(DAY / 2).await;
+    }
+    let spec = appoint("board", &[2, 4, 5]);
+    hall.site
+        .sign(&name(2), &hall.club, ExecuteMsg::Amend { proposal, spec })
+        .await;
+    let second = hall.notices(17, "/appointment/").await.remove(0);
+    assert_ne!(second.key, first.key);
+    assert!(second.title.starts_with("No signed minutes"), "{second:?}");
+    assert_eq!(second.mail.delivery, Delivery::Always);
+}
 
+#[tokio::test]
 async fn after_an_objection_a_majority_with_the_usual_quorum_seats_the_winners() {
     for (yes, no) in [(7, 5), (9, 0)] {
         let hall = Hall::overdue().await;
@@ -193,6 +213,18 @@ async fn three_can_neither_add_invitations_nor_appoint_a_membership_officer() {
         hall.wait_days(24).await;
         assert_eq!(hall.status(id).await, Status::NoQuorum);
     }
+}
+
+#[tokio::test]
+async fn a_directors_resignation_leaves_one_place_vacant() {
+    let hall = Hall::new().await;
+    hall.resign(17).await;
+    hall.wait_days(1).await;
+    let notice = hall.notices(4, "/vacant/").await.remove(0);
+    assert!(
+        notice.title.ends_with("and that place is vacant"),
+        "{notice:?}"
+    );
 }
 
 #[tokio::test]
@@ -299,7 +331,6 @@ async fn overseers_can_veto_the_appointments_and_their_silence_allows_them() {
 }
 
 #[tokio::test]
-
 async fn the_option_excludes_secret_elections_delegated_consent_and_an_office_that_spends_coins() {
     let hall = Hall::with_option().await;
     let coins = board_powers(vec![Topic::pay("ustake", 10, 100, Seconds::days(30))]);

@@ -50,6 +50,8 @@ struct Row {
     remove: Option<Text>,
     may_resend: bool,
     may_revoke: bool,
+    /// For a member, the page on which her membership can be ended.
+    entry: Option<Text>,
     /// Opens the form for resending and revoking.
     fold: String,
 }
@@ -90,6 +92,10 @@ impl Row {
                 _ => "resend-or-revoke",
             }),
             may_revoke: person.status != InvitationStatus::Revoked,
+            entry: view.listed_member(person.place).map(|number| {
+                let page = paths::below(view.group.address(), &format!("people/{number}"));
+                req.link("revoke-open-entry", page)
+            }),
         }
     }
 }

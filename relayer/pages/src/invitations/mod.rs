@@ -1,5 +1,6 @@
 //! The pages for inviting people and for joining. [`folkmoot_services::invitations`] does the work.
 
+mod amounts;
 pub(crate) mod batch;
 mod former_json;
 pub(crate) mod founded;

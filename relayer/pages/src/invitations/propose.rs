@@ -6,6 +6,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::StoredList;
 use folkmoot_rules::SeatId;
+use folkmoot_services::books::accounts;
 use folkmoot_services::deciding::offices;
 use folkmoot_services::invitations::routes::JoinRequest;
 use folkmoot_services::invitations::{self, ProposedList, requests};
@@ -16,6 +17,7 @@ use folkmoot_words::say;
 
 use super::review::{Choices, Review, Step, next_step};
 use crate::error::Refusal;
+use crate::meetings::motions::add_meeting_field;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
@@ -24,6 +26,8 @@ use crate::ui::{Figure, Form, Page};
 
 /// The most requests to join that the page lists. The others follow once these have been handled.
 const MAX_SHOWN: usize = 100;
+/// The query parameter that reports a list which only corrected amounts.
+const DRAFTED: &str = "drafted";
 
 #[derive(Template)]
 #[template(path = "screens/invite_people.html")]
@@ -57,6 +61,9 @@ impl<'a> Invite<'a> {
         if !cx.may(group, Operation::ProposeInvitations) {
             return Ok(None);
         }
+        if !req.query_param(DRAFTED).is_empty() && req.posted.is_empty() {
+            page.success(req.t("review-amounts-drafted"));
+        }
         let mut form = Form::new(req, "invite");
         let (choices, review) = match read(&mut form, group).await? {
             Some(Step::Proceed(choices)) => (Some(choices), None),
@@ -64,6 +71,10 @@ impl<'a> Invite<'a> {
             None => (None, None),
         };
         let kind = kind_field(&mut form);
+        if needs_vote(req, group) {
+            form.preset(paths::MEETING, req.query_param(paths::MEETING));
+            Box::pin(add_meeting_field(&mut form, group)).await;
+        }
         if let Some(choices) = form.submitted(choices) {
             page.attempt(Box::pin(proceed(req, group, choices, kind)).await);
         }
@@ -87,6 +98,12 @@ impl<'a> Invite<'a> {
                 .map(|link| (link.clone(), Figure::qr_code(req.t("scan-to-ask"), &link))),
         }))
     }
+}
+
+/// Whether the visitor can propose a list, and can't approve it alone.
+pub(crate) fn needs_vote(req: &RequestContext, group: &Group) -> bool {
+    let cx = req.services();
+    cx.may(group, Operation::ProposeInvitations) && !invitations::is_membership_officer(cx, group)
 }
 
 fn who_admits(req: &RequestContext, group: &Group) -> String {
@@ -159,7 +176,11 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Step>, Refusa
 }
 
 fn kind_field(form: &mut Form<'_>) -> ListKind {
-    form.preset("list-kind", ListKind::default().as_str());
+    let preset = match form.req.query_param(paths::MEETING) {
+        "" => ListKind::default(),
+        _ => ListKind::Members,
+    };
+    form.preset("list-kind", preset.as_str());
     let kind = form.term("list-kind", &ListKind::ALL, ListKind::as_str);
     // A released program doesn't send it.
     if form.raw("list-kind").is_empty() {
@@ -170,6 +191,13 @@ fn kind_field(form: &mut Form<'_>) -> ListKind {
 
 async fn proceed(req: &RequestContext, group: &Group, choices: Choices, kind: ListKind) -> Reply {
     let cx = req.services();
+    if !choices.amounts.is_empty() {
+        accounts::draft_differences(cx, group, &choices.amounts).await?;
+        if choices.changes.is_empty() && choices.invitees.is_empty() {
+            let path = paths::with(req.uri.path(), &[(DRAFTED, "yes")]);
+            return Ok(Answer::redirect(path));
+        }
+    }
     if !choices.changes.is_empty() {
         members::request(cx, group, choices.changes).await?;
         if choices.invitees.is_empty() {

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use askama::Template;
 use folkmoot_journal::Group;
+use folkmoot_services::books::accounts::AccountAmount;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::review_list;
 use folkmoot_services::invitations::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
 use folkmoot_services::register::members::{EntryChange, ListChange, ListedFigures, MemberList};
 use folkmoot_words::say;
 
+use super::amounts;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, People};
@@ -43,6 +45,8 @@ pub(super) struct Choices {
     /// One for each invitee.
     pub(super) figures: Vec<ListedFigures>,
     pub(super) changes: Vec<ListChange>,
+    /// The balances that members' accounts should have.
+    pub(super) amounts: Vec<AccountAmount>,
 }
 
 /// Goes straight on if everybody is plainly new, or if the inviter has seen this same review.
@@ -62,6 +66,7 @@ pub(super) async fn next_step(
     }
     let found = review_list(req.services(), group, &rows).await?;
     let drafts = choose_drafts(form, group, &found, &rows);
+    let amounts = Box::pin(amounts::choose(form, group, &found, &mut people)).await?;
 
     let doubtful = found
         .people
@@ -98,12 +103,13 @@ pub(super) async fn next_step(
     });
     let (invitees, figures): (Vec<_>, Vec<_>) = invitees.map(|(_, (person, _))| person).unzip();
     if seen.is_empty() || form.has_seen(&seen) {
-        if !invitees.is_empty() || !drafts.is_empty() {
+        if !invitees.is_empty() || !drafts.is_empty() || !amounts.is_empty() {
             let changes = drafts.into_values().collect();
             return Ok(Step::Proceed(Choices {
                 invitees,
                 figures,
                 changes,
+                amounts,
             }));
         }
         form.add_error("members", req.t("fault-all-invited"));

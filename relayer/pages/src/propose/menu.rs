@@ -7,6 +7,7 @@ use crate::describe::offers::can_work;
 use crate::describe::titles;
 use crate::discussion::threads;
 use crate::elections::setup::can_elect;
+use crate::invitations::propose::needs_vote;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Buttons, Icon, Page, Text};
@@ -88,6 +89,13 @@ fn follow_ups(
             let link = req.propose_link(group, kind, passed_on);
             choices.push((icon, link.noted(req.words.term("menu", kind))));
         }
+    }
+    let meeting = req.query_param(paths::MEETING);
+    if !meeting.is_empty() && !group.is_federation() && needs_vote(req, group) {
+        let form = paths::below(group.address(), "invitations");
+        let form = paths::with(&form, &[(paths::MEETING, meeting)]);
+        let link = req.link("room-admit", form);
+        choices.push((Icon::Person, link.noted(req.t("room-admit-about"))));
     }
     choices
 }

@@ -194,6 +194,64 @@ async fn a_long_list_is_confirmed_once_by_its_totals() {
 }
 
 #[tokio::test]
+async fn a_newer_list_drafts_the_amounts_that_differ_from_the_accounts() {
+    let site = site().await;
+    let first = "Name;Email;Office;Share;Owes\nEve;eve@example.org;Treasurer;10;\n\
+        Jo;jo@example.org;Chair;10;\nAl;al@example.org;;10;\nUma;uma@example.org;;10;8";
+    let newer = "Name;Email;Share;Owes\nEve;eve@example.org;;\nJo;jo@example.org;10;\n\
+        Al;al@example.org;25;\nUma;uma@example.org;70;0";
+    let people = ["Eve", "Jo", "Al"];
+    let club = NewClub::new("Gardens", &people).with(&[("members", first)]);
+    let (group, mut members) = site.gather(&club, &people).await;
+    site.wait(folkmoot_api::founding::MEMBERS_WAIT.0).await;
+    site.confirm_officers(&group, &mut members).await;
+    let [eve, jo, al] = &mut members[..] else {
+        unreachable!()
+    };
+    let page = at(&group, "invitations");
+    let list = ("members", newer);
+    let route = format!("/api/v1{}", at(&group, "books/corrections"));
+    let confirm = async |member: &Browser| {
+        let (_, waiting) = member.api_get(&route).await;
+        assert_eq!(waiting["items"].as_array().unwrap().len(), 1, "{waiting}");
+        let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
+        let (status, _) = member.api_post(&format!("{route}/answer"), &answer).await;
+        assert_eq!(status, 200);
+    };
+    jo.send_to(&page, "invite", &[list])
+        .await
+        .shows(200, "until the treasurer has entered")
+        .lacks("Correct the");
+    site.enter_drafts(&group, eve, &[]).await;
+    confirm(jo).await;
+
+    al.send_to(&page, "invite", &[list]).await.lacks("$70");
+    jo.send_to(&page, "invite", &[list])
+        .await
+        .shows(
+            200,
+            "Correct the share capital: Al from $10 to $25 and Uma from $10 to $70.",
+        )
+        .shows(200, "Correct the dues that are owed: Uma from $8 to $0.");
+    let seen = between(&jo.html, "name=\"members-notices\" value=\"", "\"").to_owned();
+    let chosen = [
+        list,
+        ("members-notices", &seen),
+        ("list-amounts-capital", "yes"),
+    ];
+    jo.send("invite", &chosen).await.shows(200, "as a draft");
+    jo.send_to(&page, "invite", &chosen)
+        .await
+        .lacks("Correct the share capital");
+    let capital = at(&group, "dues/capital");
+    confirm(eve).await;
+    eve.open(&capital).await.lacks("$115");
+    confirm(jo).await;
+    eve.open(&capital).await.shows(200, "$115");
+    eve.open(&at(&group, "dues")).await.shows(200, "$8");
+}
+
+#[tokio::test]
 async fn without_officers_only_a_federations_founder_reads_the_listed_debts() {
     let site = site().await;
     let list = "Name;Email;Owes\nBakery;dana@example.org;\nMill;milo@example.org;75\nDairy;hana@example.org;";

@@ -177,6 +177,18 @@ async fn a_later_list_offers_drafts_and_ends_nobody_by_omission() {
 }
 
 #[tokio::test]
+async fn revoking_a_members_link_says_that_her_membership_continues() {
+    let (mut coop, _) = Box::pin(with_absent_members("members")).await;
+    let entry = page_of(&coop, "Walt").await;
+    let batch = coop.at("invitations/1");
+    coop.eve
+        .open(&batch)
+        .await
+        .shows(200, "Revoking ends only the link")
+        .shows(200, &entry);
+}
+
+#[tokio::test]
 async fn a_member_is_invited_from_her_page_after_her_first_invitation_has_ended() {
     let (mut coop, mut members) = Box::pin(with_absent_members("members")).await;
     let cy = page_of(&coop, "Cy").await;

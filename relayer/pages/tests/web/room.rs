@@ -179,7 +179,44 @@ async fn a_meeting_from_paper_elects_raises_the_dues_and_is_confirmed_on_one_pag
     eve.open(&coop.at(&results))
         .await
         .shows(200, "This has taken effect");
-    eve.shows(200, "Enter the new dues");
+    let query = between(&eve.html, "/dues?", "\"").replace("&#38;", "&");
+    eve.open(&coop.at(&format!("dues?{query}")))
+        .await
+        .shows(200, "value=\"40")
+        .shows(200, "value=\"2027-01-01\"");
+}
+
+#[tokio::test]
+async fn a_room_admits_a_list_that_was_put_on_its_agenda_weeks_earlier() {
+    let (coop, mut members) = Coop::with_members("members").await;
+    let (mut eve, id) = from_paper(&coop).await;
+    let page = format!("meetings/{id}");
+    let menu = coop.at(&format!("propose?meeting={id}"));
+    let form = coop.at(&format!("invitations?meeting={id}"));
+    eve.open(&menu).await.shows(200, &form);
+    let list = [
+        ("members", "Uma Vogel,uma@example.org"),
+        ("list-kind", "members"),
+        ("meeting", &id),
+    ];
+    eve.open(&form).await.shows(200, "Add to the agenda");
+    eve.send("invite", &list).await.shows(200, "Uma Vogel");
+    let item = key(&eve, 1);
+    enter(&mut eve, &[(1, "method", "agreed")], &SIGNERS).await;
+    coop.act(&mut eve, &page, "sign-minutes", &[]).await;
+    coop.act(&mut members[1], &page, "sign-minutes", &[]).await;
+    assert_eq!(coop.view().await.proposals, 0);
+
+    coop.wait(25 * DAY).await;
+    coop.club.mail().await;
+    let results = format!("{page}/results");
+    let confirm = format!("room-confirm{item}");
+    coop.act(&mut members[2], &results, &confirm, &[]).await;
+    coop.passes(&mut members, "").await;
+    eve.open(&coop.at("seats")).await.shows(200, "Uma Vogel");
+    eve.open(&coop.at(&results))
+        .await
+        .shows(200, "This has taken effect");
 }
 
 #[tokio::test]

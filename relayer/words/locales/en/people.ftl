@@ -28,12 +28,19 @@ list-continues = { $count ->
    *[other] { $count } people are on the list already, and keep their accounts.
 }
 review-without-seat = Already a member, but hasn't signed in. An invitation keeps their account.
-review-figures = Dates and amounts are kept only for new people. Their amounts go to the treasurer as a draft once the list is approved.
+review-figures = New people keep their dates, and their amounts go to the treasurer as a draft once the list is approved. An officer can also draft corrections to the amounts of members.
 review-draft-email = Change the email address of { $name } to { $details }.
 review-draft-name = Rename { $name } to { $details }.
 review-draft-end = End the membership of { $name }. The list says { $details }.
 field-list-drafts = Changes to members who haven't signed in
 hint-list-drafts = A second member confirms the changes that you select.
+review-amounts-wait = The amounts of members aren't compared until the treasurer has entered the opening figures.
+field-list-amounts = Amounts that differ from the accounts
+hint-list-amounts = The treasurer gets those that you select as a draft. The accounts may have charges and payments that are newer than the list.
+review-amounts-capital = Correct the share capital: { $changes }.
+review-amounts-dues = Correct the dues that are owed: { $changes }.
+review-amount = { $name } from { $before } to { $after }
+review-amounts-drafted = The treasurer has the corrected amounts as a draft.
 fault-draft-and-invite = Row { $row } can change an existing member or add a new one, but not both.
 request-from-member = Already a member, and would like to sign in.
 request-from-namesake = A member called { $name } hasn't signed in yet. If this is that member, invite them from People instead, so that they keep their account.
@@ -127,7 +134,7 @@ list-logged-restore = { $name }: membership restored
 list-logged-detach = { $name }: the wrong person signed in
 list-logged-join = { $name }: two accounts joined
 list-logged-erase = { $name }: personal data erased
-correction-listed = From a list of new members
+correction-listed = From a newer list of members
 correction-missed = Dues from before these members were confirmed
 
 ## Mail to the address that an entry had before a change

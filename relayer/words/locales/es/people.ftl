@@ -28,12 +28,19 @@ list-continues = { $count ->
    *[other] { $count } personas ya están en la lista y conservan sus cuentas.
 }
 review-without-seat = Ya es miembro, pero no ha iniciado sesión. Si recibe una invitación, conserva su cuenta.
-review-figures = Las fechas y los importes solo se guardan para las personas nuevas. Cuando se apruebe la lista, tesorería recibirá sus importes como borrador.
+review-figures = Las personas nuevas conservan sus fechas, y tesorería recibirá sus importes como borrador cuando se apruebe la lista. Quien tenga un cargo también puede preparar correcciones de los importes de los miembros.
 review-draft-email = Cambiar la dirección de correo de { $name } a { $details }.
 review-draft-name = Cambiar el nombre de { $name } a { $details }.
 review-draft-end = Dar de baja a { $name }. La lista dice { $details }.
 field-list-drafts = Cambios en miembros que no han iniciado sesión
 hint-list-drafts = Otro miembro confirmará los cambios que marques.
+review-amounts-wait = Los importes de los miembros no se comparan hasta que tesorería haya anotado las cifras iniciales.
+field-list-amounts = Importes que no coinciden con las cuentas
+hint-list-amounts = Tesorería recibirá como borrador los que marques. Las cuentas pueden tener cargos y pagos más recientes que la lista.
+review-amounts-capital = Corregir el capital social: { $changes }.
+review-amounts-dues = Corregir las cuotas pendientes: { $changes }.
+review-amount = { $name } de { $before } a { $after }
+review-amounts-drafted = Tesorería tiene los importes corregidos como borrador.
 fault-draft-and-invite = La fila { $row } puede cambiar a un miembro o añadir a otro, pero no ambas cosas.
 request-from-member = Ya es miembro y quiere iniciar sesión.
 request-from-namesake = Un miembro que se llama { $name } aún no ha iniciado sesión. Si es la misma persona, invítala desde Personas para que conserve su cuenta.
@@ -127,7 +134,7 @@ list-logged-restore = { $name }: nueva alta
 list-logged-detach = { $name }: inició sesión otra persona
 list-logged-join = { $name }: se unieron dos cuentas
 list-logged-erase = { $name }: se borraron sus datos personales
-correction-listed = De una lista de miembros nuevos
+correction-listed = De una lista de miembros más reciente
 correction-missed = Cuotas anteriores a la confirmación de estos miembros
 
 ## Mail to the address that an entry had before a change

@@ -243,6 +243,13 @@ pub(crate) async fn progress(cx: Context<'_>, group: &Group) -> Result<Progress,
     Ok(stored.map_or(Progress::Done, |stored| stored.progress()))
 }
 
+/// Whether the founder's list has shares or arrears that the treasurer has yet to enter.
+pub async fn has_drafted_accounts(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+    cx.require(group, Operation::ReadArrears)?;
+    let stored = Stored::load(cx, group).await?;
+    Ok(stored.is_some_and(|stored| !stored.draft.accounts.is_empty()))
+}
+
 /// Explains why the books lack the founder's balance. Also returns the path of the next step, if the caller can open it.
 pub async fn missing_balance(
     cx: Context<'_>,

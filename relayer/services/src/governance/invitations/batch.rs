@@ -7,6 +7,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::keys::Seed;
@@ -203,6 +204,13 @@ impl<'a> BatchView<'a> {
         Ok(Vec::from_iter(
             places.iter().filter_map(|place| rows.remove(place)),
         ))
+    }
+
+    /// Returns the number of the member at a place, unless that person has signed in or is only invited.
+    pub fn listed_member(&self, place: u32) -> Option<SeatId> {
+        let list = MemberList::of(self.cx, self.group);
+        let entry = list.at_place(self.batch.batch, place)?;
+        (entry.is_member() && entry.seat.is_none()).then_some(entry.number)
     }
 
     /// Everybody appears under their current name.

@@ -35,6 +35,8 @@ struct Entry {
     words: Vec<String>,
     /// In lower case. Empty if it isn't known.
     email: String,
+    /// Set for a member.
+    account: Option<SeatId>,
     /// The number of a member who hasn't signed in.
     unseated: Option<SeatId>,
     /// Whether that member also lacks an invitation.
@@ -47,6 +49,7 @@ impl Entry {
             source,
             name: name.to_owned(),
             words: name_words(name),
+            account: None,
             unseated: None,
             is_invitable: false,
             email: email.to_lowercase(),
@@ -147,6 +150,7 @@ async fn known_people(cx: Context<'_>, group: &Group) -> Result<Index, Error> {
             .is_none_or(|seat| matches!(seat.holder, Holder::Keys { .. }))
         {
             index.add(Entry {
+                account: Some(member.account),
                 unseated: member.seat.is_none().then_some(member.number),
                 is_invitable: invitable.includes(&member),
                 ..Entry::new(Source::Member, member.name, member.email)
@@ -335,6 +339,7 @@ pub async fn review_list(
             finding,
             note,
             member: reviewer.same(&entry).and_then(|known| known.unseated),
+            account: reviewer.same(&entry).and_then(|known| known.account),
             draft: reviewer
                 .draft(&entry, person)
                 .filter(|_| reviewer.may_see_addresses),

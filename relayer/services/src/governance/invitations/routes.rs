@@ -158,6 +158,9 @@ pub struct ReviewedPerson {
     /// A change that the row suggests to a member who hasn't signed in. Only the list's keeper gets it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft: Option<ListChange>,
+    /// The account of any member with this name and address.
+    #[serde(skip)]
+    pub account: Option<SeatId>,
 }
 
 /// How a row compares with the members, the invited people and the earlier rows. Case and accents don't matter.

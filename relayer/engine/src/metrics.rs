@@ -3,9 +3,13 @@
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
 use folkmoot_chain::Client;
+use folkmoot_plan::Kind;
+use folkmoot_protocol::intake::Code;
 use folkmoot_protocol::links::LinkStatus;
+use folkmoot_rules::Outcome;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
@@ -108,6 +112,7 @@ macro_rules! metrics {
                 )+
                 let metrics = Self { $($field,)+ registry: Arc::default() };
                 metrics.register_former_names(&mut registry);
+                metrics.create_labelled_counters();
                 Self { registry: Arc::new(registry), ..metrics }
             }
         }
@@ -209,6 +214,44 @@ impl Metrics {
     fn register_former_names(&self, registry: &mut Registry) {
         let help = "The former name of folkmoot_chain_blocks_read";
         registry.register("blocks_read", help, self.blocks_read.clone());
+    }
+
+    /// Prometheus sees a counter's first increase only if it has seen the counter at zero.
+    fn create_labelled_counters(&self) {
+        for kind in Kind::ALL {
+            let kind = kind.as_str().to_owned();
+            let labels = DutyLabels { kind };
+            self.duties_done.get_or_create(&labels).inc_by(0);
+            self.duties_failed.get_or_create(&labels).inc_by(0);
+        }
+        for outcome in [
+            Outcome::Passed,
+            Outcome::Rejected,
+            Outcome::NoQuorum,
+            Outcome::Blocked,
+        ] {
+            let outcome = outcome.as_str();
+            let labels = OutcomeLabels { outcome };
+            self.proposals_decided.get_or_create(&labels).inc_by(0);
+        }
+        for reason in [
+            "connections",
+            Code::TooManyRequests.label(),
+            Code::TooManyActs.label(),
+            Code::BodyTooLarge.label(),
+            Code::TooSlow.label(),
+            Code::Busy.label(),
+        ] {
+            let labels = RefusalLabels { reason };
+            self.requests_refused.get_or_create(&labels).inc_by(0);
+        }
+    }
+
+    /// Records how long a group's vote took to reach a block.
+    pub(crate) fn observe_roll_up(&self, lag: Duration, blocks: u64) {
+        self.roll_up_lag.observe(lag.as_secs_f64());
+        let blocks = u32::try_from(blocks).unwrap_or(u32::MAX);
+        self.roll_up_lag_blocks.observe(f64::from(blocks));
     }
 
     /// Counts a completed job.

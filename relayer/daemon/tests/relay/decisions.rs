@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
+use folkmoot_daemon::relay::Relay;
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Choice, Outcome, Seconds, Signal, Status, UpstreamBallot};
+use folkmoot_store::{Duty, DutyFilter, DutyState, PageRequest};
 use harness::builders::{account, charter, member, spend};
 use harness::world::{DAY, World};
 use serde_json::json;
@@ -86,6 +88,46 @@ async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
             receipt["height"], roll_up.height.0,
             "one transaction for all of it"
         );
+    }
+
+    let recorded = roll_ups(&relay).await;
+    assert_eq!(recorded.len(), 1, "{recorded:?}");
+    assert_eq!(recorded[0].group, venture.south);
+    assert_eq!(
+        (recorded[0].state, recorded[0].attempts),
+        (DutyState::Done, 1)
+    );
+    assert!(recorded[0].tx.is_some());
+    assert_roll_ups_counted(&relay, 1);
+
+    // The other group's vote has a transaction of its own, at its deadline.
+    world.advance(3 * DAY).await;
+    relay.settle().await.unwrap();
+    assert_eq!(roll_ups(&relay).await.len(), 2);
+    assert_roll_ups_counted(&relay, 2);
+}
+
+pub(super) async fn roll_ups(relay: &Relay) -> Vec<Duty> {
+    let filter = DutyFilter {
+        kind: Some("roll_up".to_owned()),
+        ..DutyFilter::default()
+    };
+    let store = relay.store();
+    let mut store = store.read().await.unwrap();
+    let page = store.duties().list(&filter, PageRequest::first(10)).await;
+    store.cancel().await.unwrap();
+    page.unwrap().items
+}
+
+fn assert_roll_ups_counted(relay: &Relay, count: u32) {
+    let metrics = relay.metrics().text().unwrap();
+    for name in [
+        "duties_done_total{kind=\"roll_up\"}",
+        "roll_up_lag_seconds_count",
+        "roll_up_lag_blocks_count",
+    ] {
+        let line = format!("folkmoot_{name} {count}\n");
+        assert!(metrics.contains(&line), "{line}{metrics}");
     }
 }
 

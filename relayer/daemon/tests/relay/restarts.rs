@@ -182,6 +182,19 @@ async fn play(point: Point, nth: u32, memory: Database) -> u32 {
     let view = world.proposal(joint, id).await;
     assert_eq!(view.status, Status::Executed, "{point:?} {nth}");
     assert_eq!(world.balance(&caterer).await, before + 500);
+    assert_nothing_happened_twice(world, &format!("{point:?} {nth}")).await;
+    for group in [&venture.north, &venture.south] {
+        let roll_up = venture.mirror(group, id).await.roll_up.unwrap();
+        assert!(roll_up.by_group_account);
+    }
+    if memory == Database::Kept {
+        let recorded = super::decisions::roll_ups(relay.relay.as_ref().unwrap()).await;
+        assert_eq!(recorded.len(), 2, "{point:?} {nth}: {recorded:?}");
+    }
+    relay.deaths
+}
+
+async fn assert_nothing_happened_twice(world: &World, case: &str) {
     let once = [
         "wasm-ballot_cast",
         "wasm-signal_counted",
@@ -193,14 +206,9 @@ async fn play(point: Point, nth: u32, memory: Database) -> u32 {
         let counts = once.iter().any(|kind| event.starts_with(kind));
         assert!(
             !counts || times == 1,
-            "{point:?} {nth}: {event} happened {times} times"
+            "{case}: {event} happened {times} times"
         );
     }
-    for group in [&venture.north, &venture.south] {
-        let roll_up = venture.mirror(group, id).await.roll_up.unwrap();
-        assert!(roll_up.by_group_account);
-    }
-    relay.deaths
 }
 
 /// Crashes at each of the first few times that `point` is reached, with and without losing the database.

@@ -53,7 +53,7 @@ pub(super) async fn perform(context: Context, job: ClaimedJob, tries: u32) -> Fi
 }
 
 /// Creates the job's span, in the trace of its proposal.
-fn span(key: &Key, attempt: u32) -> Span {
+pub(super) fn span(key: &Key, attempt: u32) -> Span {
     let span = info_span!("duty", otel.name = Empty, %key, attempt);
     let about = match key.kind {
         // This job's subject is a seat, not a proposal.
@@ -61,6 +61,12 @@ fn span(key: &Key, attempt: u32) -> Span {
         _ => format!("{}/{}", key.group, key.subject),
     };
     traces::about(&about, key.kind.as_str(), span)
+}
+
+/// Logs and counts a completed job. Call it in the job's [`span`].
+pub(super) fn report_done(context: &Context, key: &Key, height: u64) {
+    info!(height, "done");
+    context.metrics.duty_done(key.kind.as_str());
 }
 
 /// A job's history before the current attempt.
@@ -82,8 +88,7 @@ fn classify(
     let (kind, since) = (key.kind.as_str(), context.clock.now());
     match result {
         Ok(Done { height }) => {
-            info!(height, "done");
-            context.metrics.duty_done(kind);
+            report_done(context, key, height);
             (AttemptResult::Done, Progress::Done { height })
         }
         Err(error) if error.is_retry() => {

@@ -2,6 +2,7 @@
 
 mod attempt;
 mod backlog;
+mod batched_roll_ups;
 mod idle;
 mod obsolete;
 mod operator;
@@ -395,6 +396,9 @@ impl Scheduler {
             ..BlockNews::default()
         };
         for block in &new.blocks {
+            if self.is_leading {
+                batched_roll_ups::record(&self.context, &mut self.tracker, block).await;
+            }
             let touched = touched(block);
             news.contracts.extend(touched.keys().cloned());
             self.cache.touch(touched);

@@ -136,12 +136,9 @@ impl JobPool {
             return;
         };
         if let (Kind::RollUp, Some((at, from))) = (finished.key.kind, since) {
-            let metrics = &self.context.metrics;
             let lag = Duration::from_secs(self.context.clock.now().saturating_sub(at));
-            metrics.roll_up_lag.observe(lag.as_secs_f64());
             let blocks = height.saturating_sub(u64::try_from(from).unwrap_or(0));
-            let blocks = u32::try_from(blocks).unwrap_or(u32::MAX);
-            metrics.roll_up_lag_blocks.observe(f64::from(blocks));
+            self.context.metrics.observe_roll_up(lag, blocks);
         }
     }
 

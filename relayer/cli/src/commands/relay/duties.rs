@@ -2,6 +2,7 @@
 
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
+use folkmoot_plan::Kind;
 use folkmoot_store::{Duty, DutyFilter, DutyState, MAX_PAGE, PageRequest, Store};
 use serde::Serialize;
 
@@ -69,6 +70,15 @@ impl Report for DutyList {
     }
 }
 
+/// The job for a proposal's ballots runs again for each batch, so a high count doesn't mean that it failed.
+pub(super) fn attempts(duty: &Duty) -> String {
+    match (duty.kind == Kind::CarryBallots.as_str(), duty.attempts) {
+        (true, 1) => "1 batch".to_owned(),
+        (true, count) => format!("{count} batches"),
+        (false, count) => display::count(count, "attempt"),
+    }
+}
+
 fn duty(duty: &Duty) -> String {
     let state = match duty.state {
         DutyState::Done => good(duty.state.name()),
@@ -79,7 +89,7 @@ fn duty(duty: &Duty) -> String {
         .proposal
         .map(|proposal| format!(" #{proposal}"))
         .unwrap_or_default();
-    let attempts = display::count(duty.attempts, "attempt");
+    let attempts = attempts(duty);
     let mut lines = vec![format!(
         "{state}  {}  {}{proposal}  {attempts}",
         duty.kind, duty.group

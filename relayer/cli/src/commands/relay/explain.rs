@@ -11,6 +11,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_store::{Duty, DutyState};
 use serde::Serialize;
 
+use super::duties::attempts;
 use super::plan::{JobRecords, Next, next};
 use super::watch_only::watch_only_signers;
 use crate::chain::reader::Reader;
@@ -91,11 +92,15 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
     let reader = Reader::new(client, group);
     let found = async {
         let view = reader.proposal(ProposalId(key.subject)).await?;
+        let title = display::proposal_title(&view);
+        if let Some(vote) = view.roll_up.as_ref().filter(|_| key.kind == Kind::RollUp) {
+            return Ok(format!(
+                "the group's vote on proposal {title} was submitted in block {}",
+                vote.height.0
+            ));
+        }
         let status = display::status(&view, reader.now().await?);
-        Ok::<_, CliError>(format!(
-            "proposal {} is {status}",
-            display::proposal_title(&view)
-        ))
+        Ok::<_, CliError>(format!("the status of proposal {title} is: {status}"))
     };
     found.await.unwrap_or_else(|error| error.chain())
 }
@@ -121,12 +126,17 @@ impl Report for Explained {
         };
         let mut lines = vec![format!("{} is {stands}.", bold(&self.key))];
         lines.push(match &self.entry {
+            Some(entry) if entry.kind == Kind::CarryBallots.as_str() => format!(
+                "  Tried {}, last change {}.",
+                attempts(entry),
+                display::instant(entry.updated_at)
+            ),
             Some(entry) => format!(
                 "  Tried {}, last change {}.",
                 display::count(entry.attempts, "time"),
                 display::instant(entry.updated_at)
             ),
-            None => "  This relayer has never tried it.".to_owned(),
+            None => "  This relayer has no record of trying it.".to_owned(),
         });
         if let Some(cost) = &self.cost {
             lines.push(format!(

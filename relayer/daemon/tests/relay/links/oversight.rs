@@ -112,7 +112,10 @@ async fn decisions_wait_quietly_for_their_review_and_a_refused_notice_is_repeate
     oversight.wait(5).await;
     assert!(oversight.is_held(payments[0]).await);
     let metrics = oversight.town.metrics().await;
-    assert!(!metrics.contains("duties_failed_total{"), "{metrics}");
+    let mut failures = metrics
+        .lines()
+        .filter(|line| line.contains("duties_failed_total{"));
+    assert!(failures.all(|line| line.ends_with(" 0")), "{metrics}");
 
     oversight.town.restart().await;
     oversight.set_gates(Mode::Open);

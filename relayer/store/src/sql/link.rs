@@ -1,9 +1,10 @@
-//! What the relayer remembers about its links with other sites. Each call is one statement, so none needs a transaction.
+//! What the relayer remembers about its links with other sites.
 
-use folkmoot_database::Database;
-use sqlx::Row;
-use sqlx::any::AnyRow;
+use sqlx::any::{AnyArguments, AnyRow};
+use sqlx::query::Query;
+use sqlx::{Any, Row};
 
+use super::SqlStore;
 use super::columns::{get_u64, to_i64};
 use crate::StoreError;
 
@@ -28,43 +29,50 @@ pub struct LinkRecord {
 #[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct LinkStore {
-    pub(super) database: Database,
+    pub(super) store: SqlStore,
 }
 
 impl LinkStore {
+    /// Returns the number of changed rows. Outside a transaction, the statement would be synced only if the connection's
+    /// last transaction was.
+    async fn write(&self, query: Query<'_, Any, AnyArguments>) -> Result<u64, StoreError> {
+        let mut transaction = self.store.begin_synced().await?;
+        let done = query.execute(transaction.connection()).await?;
+        transaction.commit().await?;
+        Ok(done.rows_affected())
+    }
+
     pub async fn list(&self) -> Result<Vec<LinkRecord>, StoreError> {
         let query = sqlx::query("SELECT * FROM links ORDER BY proxy");
-        let rows = query.fetch_all(self.database.readers()).await?;
+        let rows = query.fetch_all(self.store.database.readers()).await?;
         rows.iter().map(record).collect()
     }
 
     /// Adds a link that hasn't been heard from. An existing record stays as it is.
     pub async fn add(&self, link: &LinkRecord) -> Result<(), StoreError> {
-        sqlx::query(
+        let query = sqlx::query(
             "INSERT INTO links (proxy, partner_url, served_since, known_restore) VALUES ($1, $2, $3, $4) \
              ON CONFLICT DO NOTHING",
         )
         .bind(&link.proxy)
         .bind(&link.partner_url)
         .bind(to_i64("served_since", link.served_since)?)
-        .bind(to_i64("known_restore", link.known_restore)?)
-        .execute(self.database.writer())
-        .await?;
+        .bind(to_i64("known_restore", link.known_restore)?);
+        self.write(query).await?;
         Ok(())
     }
 
     /// Records the sequence of a request. Unless it is the greatest so far, changes nothing and returns the greatest.
     pub async fn admit(&self, proxy: &str, sequence: u64) -> Result<Result<(), u64>, StoreError> {
-        let done = sqlx::query("UPDATE links SET sequence = $2 WHERE proxy = $1 AND sequence < $2")
-            .bind(proxy)
-            .bind(to_i64("sequence", sequence)?)
-            .execute(self.database.writer())
-            .await?;
-        if done.rows_affected() == 1 {
+        let query =
+            sqlx::query("UPDATE links SET sequence = $2 WHERE proxy = $1 AND sequence < $2")
+                .bind(proxy)
+                .bind(to_i64("sequence", sequence)?);
+        if self.write(query).await? == 1 {
             return Ok(Ok(()));
         }
         let query = sqlx::query("SELECT sequence FROM links WHERE proxy = $1").bind(proxy);
-        let row = query.fetch_one(self.database.readers()).await?;
+        let row = query.fetch_one(self.store.database.readers()).await?;
         Ok(Err(get_u64(&row, "sequence")?))
     }
 
@@ -75,48 +83,44 @@ impl LinkStore {
         release: Option<&str>,
         now: u64,
     ) -> Result<(), StoreError> {
-        sqlx::query("UPDATE links SET partner_release = $2, last_heard = $3 WHERE proxy = $1")
-            .bind(proxy)
-            .bind(release.map(str::to_owned))
-            .bind(to_i64("now", now)?)
-            .execute(self.database.writer())
-            .await?;
+        let query =
+            sqlx::query("UPDATE links SET partner_release = $2, last_heard = $3 WHERE proxy = $1")
+                .bind(proxy)
+                .bind(release.map(str::to_owned))
+                .bind(to_i64("now", now)?);
+        self.write(query).await?;
         Ok(())
     }
 
     pub async fn set_partner_url(&self, proxy: &str, url: &str) -> Result<(), StoreError> {
-        sqlx::query("UPDATE links SET partner_url = $2 WHERE proxy = $1")
+        let query = sqlx::query("UPDATE links SET partner_url = $2 WHERE proxy = $1")
             .bind(proxy)
-            .bind(url)
-            .execute(self.database.writer())
-            .await?;
+            .bind(url);
+        self.write(query).await?;
         Ok(())
     }
 
     pub async fn note_unknown_statement(&self, proxy: &str, now: u64) -> Result<(), StoreError> {
-        sqlx::query("UPDATE links SET unknown_statement_at = $2 WHERE proxy = $1")
+        let query = sqlx::query("UPDATE links SET unknown_statement_at = $2 WHERE proxy = $1")
             .bind(proxy)
-            .bind(to_i64("now", now)?)
-            .execute(self.database.writer())
-            .await?;
+            .bind(to_i64("now", now)?);
+        self.write(query).await?;
         Ok(())
     }
 
     pub async fn set_delivered(&self, proxy: &str, number: u64) -> Result<(), StoreError> {
-        sqlx::query("UPDATE links SET delivered = $2 WHERE proxy = $1")
+        let query = sqlx::query("UPDATE links SET delivered = $2 WHERE proxy = $1")
             .bind(proxy)
-            .bind(to_i64("delivered", number)?)
-            .execute(self.database.writer())
-            .await?;
+            .bind(to_i64("delivered", number)?);
+        self.write(query).await?;
         Ok(())
     }
 
     pub async fn set_known_restore(&self, proxy: &str, restored_at: u64) -> Result<(), StoreError> {
-        sqlx::query("UPDATE links SET known_restore = $2 WHERE proxy = $1")
+        let query = sqlx::query("UPDATE links SET known_restore = $2 WHERE proxy = $1")
             .bind(proxy)
-            .bind(to_i64("known_restore", restored_at)?)
-            .execute(self.database.writer())
-            .await?;
+            .bind(to_i64("known_restore", restored_at)?);
+        self.write(query).await?;
         Ok(())
     }
 
@@ -127,7 +131,7 @@ impl LinkStore {
         )
         .bind(proxy)
         .bind(to_i64("number", number)?);
-        Ok(query.fetch_optional(self.database.readers()).await?)
+        Ok(query.fetch_optional(self.store.database.readers()).await?)
     }
 
     pub async fn keep_signed(
@@ -136,21 +140,20 @@ impl LinkStore {
         number: u64,
         signed: &str,
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        let query = sqlx::query(
             "INSERT INTO link_signatures (proxy, number, signed) VALUES ($1, $2, $3) \
              ON CONFLICT (proxy, number) DO UPDATE SET signed = excluded.signed",
         )
         .bind(proxy)
         .bind(to_i64("number", number)?)
-        .bind(signed)
-        .execute(self.database.writer())
-        .await?;
+        .bind(signed);
+        self.write(query).await?;
         Ok(())
     }
 
     pub async fn blocked_sites(&self) -> Result<Vec<String>, StoreError> {
         let query = sqlx::query_scalar("SELECT site FROM blocked_sites");
-        Ok(query.fetch_all(self.database.readers()).await?)
+        Ok(query.fetch_all(self.store.database.readers()).await?)
     }
 
     pub async fn set_blocked(&self, site: &str, is_blocked: bool) -> Result<(), StoreError> {
@@ -159,7 +162,7 @@ impl LinkStore {
             false => "DELETE FROM blocked_sites WHERE site = $1",
         };
         let query = sqlx::query(statement).bind(site);
-        query.execute(self.database.writer()).await?;
+        self.write(query).await?;
         Ok(())
     }
 }

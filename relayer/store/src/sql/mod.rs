@@ -140,8 +140,8 @@ impl SqlStore {
     /// Internal. Returns the tables of links with other sites.
     #[doc(hidden)]
     pub fn links(&self) -> LinkStore {
-        let database = self.database.clone();
-        LinkStore { database }
+        let store = self.clone();
+        LinkStore { store }
     }
 
     /// Waits for open transactions to end, then closes the database.
@@ -150,19 +150,19 @@ impl SqlStore {
     }
 
     /// Takes the durability settings for SQLite and for PostgreSQL.
-    async fn begin_writing(
-        &self,
-        sqlite: &str,
-        postgres: &str,
-    ) -> Result<Box<dyn Repository>, StoreError> {
+    async fn begin_writing(&self, sqlite: &str, postgres: &str) -> Result<Transaction, StoreError> {
         if matches!(self.database.source(), Source::Postgres(_)) {
-            return Ok(self.repository(self.database.begin_write_with(postgres).await?));
+            return Ok(self.database.begin_write_with(postgres).await?);
         }
         let pages = disk::checkpoint_pages(self.database.source());
         let pragmas =
             format!("PRAGMA synchronous = {sqlite}; PRAGMA wal_autocheckpoint = {pages};");
-        let transaction = self.writer_settings.begin(&self.database, pragmas).await?;
-        Ok(self.repository(transaction))
+        Ok(self.writer_settings.begin(&self.database, pragmas).await?)
+    }
+
+    /// Begins a transaction that survives a power failure.
+    async fn begin_synced(&self) -> Result<Transaction, StoreError> {
+        self.begin_writing("FULL", "").await
     }
 
     fn repository(&self, transaction: Transaction) -> Box<dyn Repository> {
@@ -174,12 +174,12 @@ impl SqlStore {
 #[async_trait]
 impl Store for SqlStore {
     async fn begin(&self) -> Result<Box<dyn Repository>, StoreError> {
-        self.begin_writing("FULL", "").await
+        Ok(self.repository(self.begin_synced().await?))
     }
 
     async fn begin_light(&self) -> Result<Box<dyn Repository>, StoreError> {
-        self.begin_writing("NORMAL", "SET LOCAL synchronous_commit = off;")
-            .await
+        let begun = self.begin_writing("NORMAL", "SET LOCAL synchronous_commit = off;");
+        Ok(self.repository(begun.await?))
     }
 
     async fn read(&self) -> Result<Box<dyn Repository>, StoreError> {

@@ -41,6 +41,12 @@ async fn only_a_light_transaction_skips_the_sync_whatever_came_before_it() {
         let setting = setting.fetch_one(store.database.writer()).await.unwrap();
         assert_eq!(setting, expected);
     }
+
+    store.begin_light().await.unwrap().save().await.unwrap();
+    store.links().set_blocked("a.example", true).await.unwrap();
+    let setting = sqlx::query_scalar::<_, i64>("PRAGMA synchronous");
+    let setting = setting.fetch_one(store.database.writer()).await.unwrap();
+    assert_eq!(setting, FULL, "the guard against replays must be synced");
 }
 
 #[tokio::test]

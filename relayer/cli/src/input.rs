@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal, stdin};
 use std::path::Path;
 
 use folkmoot_api::charter::{CharterSpec, UPSTREAM};
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_input::document::{Document, DocumentError, Format};
 use folkmoot_input::{Decoded, clean, read_file};
 use folkmoot_services::rules::{LowShare, RuleId};
@@ -92,6 +93,21 @@ pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
     })?;
     warn_of_low_shares(path, &charter);
     Ok(charter)
+}
+
+/// Like [`read_charter`], and also reads the special rules in the output of `charter show --json`.
+pub fn read_rules(path: &Path) -> Result<(CharterSpec, SpecialRules), CliError> {
+    #[derive(serde::Deserialize)]
+    struct Shown {
+        #[serde(default)]
+        special_rules: SpecialRules,
+    }
+
+    let (charter, shown) = read_document(path, Format::Json, "rules file", |file| {
+        Ok((file.read_nested("charter")?, file.read::<Shown>()?))
+    })?;
+    warn_of_low_shares(path, &charter);
+    Ok((charter, shown.special_rules))
 }
 
 /// Warns of rules that let a minority decide. A file has exact ratios, so they aren't refused.

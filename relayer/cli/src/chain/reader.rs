@@ -4,10 +4,11 @@ use std::ops::Deref;
 
 use async_trait::async_trait;
 use cosmwasm_std::Coin;
-use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
+use folkmoot_api::bylaws::{Bylaws, BylawsView, Formalities, Seating};
 use folkmoot_api::msg::{
     GroupView, KeysView, Origin, ProposalId, ProposalView, QueryMsg, SeatId, SeatView, TreasuryView,
 };
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_journal::{Treasury, freezes_seat};
 use folkmoot_protocol::reader::{BoxReader, GroupReader, QueryError};
@@ -110,6 +111,22 @@ impl<'a> Reader<'a> {
     pub async fn bylaws(&self) -> Result<BylawsView, CliError> {
         let answer = self.with_error::<ChainError>().bylaws().await;
         self.needs_upgrade_for("bylaws", answer).await
+    }
+
+    /// Returns the election rules, or `None` if the group has none or its contract is too old for them.
+    pub async fn adopted_bylaws(&self) -> Result<Option<Bylaws>, CliError> {
+        match self.with_error::<ChainError>().bylaws().await {
+            Err(error) if error.is_unknown_query() => Ok(None),
+            answer => Ok(self.map_error(answer).await?.bylaws),
+        }
+    }
+
+    /// Like [`GroupReader::special_rules`], but empty for a contract that is too old for them.
+    pub async fn special_rules(&self) -> Result<SpecialRules, CliError> {
+        match self.with_error::<ChainError>().special_rules().await {
+            Err(error) if error.is_unknown_query() => Ok(SpecialRules::default()),
+            answer => self.map_error(answer).await,
+        }
     }
 
     pub async fn require_bylaws(&self) -> Result<(), CliError> {

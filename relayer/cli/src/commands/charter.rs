@@ -36,3 +36,13 @@ pub async fn run(args: CharterArgs, output: &mut Output) -> Result<(), CliError>
         Command::Presets(args) => presets::run(&args, output),
     }
 }
+
+/// Warns a reader who has asked for a version of the rules.
+fn unversioned_rules() -> folkmoot_words::Section {
+    let note = "The chain keeps no earlier versions of special rules, such as a board's powers, or of election rules. \
+                Any that are shown here are today's.";
+    folkmoot_words::Section {
+        title: "About this version".to_owned(),
+        lines: vec![note.to_owned()],
+    }
+}

@@ -315,6 +315,8 @@ pub struct Opened {
     actions: Vec<String>,
     #[serde(skip)]
     procedure: Option<String>,
+    #[serde(skip)]
+    other_deciders: Vec<String>,
 }
 
 /// Opens a proposal with a single action and no text.
@@ -376,6 +378,8 @@ async fn open_in(
     for warning in conflicts::warnings(&reader, None, &actions).await? {
         crate::output::print_stderr(&warning);
     }
+    let special = reader.special_rules().await?;
+    let other_deciders = display::other_deciders(&called.words(target), &special, &actions);
     let message = match destination {
         Destination::Own => ExecuteMsg::Propose { proposal },
         Destination::Meeting(meeting) => ExecuteMsg::ProposeMotion { proposal, meeting },
@@ -419,6 +423,7 @@ async fn open_in(
             .collect(),
         payees,
         procedure: procedure.map(|one| display::procedure(&called.words(target), &one)),
+        other_deciders,
     })
 }
 
@@ -487,6 +492,7 @@ impl Report for Opened {
             lines.push("It will be decided by this procedure:".to_owned());
             lines.push(indent(procedure));
         }
+        lines.extend_from_slice(&self.other_deciders);
         lines.push(self.transaction.words());
         lines.join("\n")
     }

@@ -4,6 +4,7 @@ use clap::{Args, Subcommand};
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::Filling;
 use folkmoot_api::msg::{ExecuteMsg, NominationView, RoleView, SeatId};
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_chain::Client;
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -114,6 +115,8 @@ struct RoleList {
     group: String,
     group_name: String,
     roles: Vec<RoleView>,
+    #[serde(skip_serializing_if = "SpecialRules::is_empty")]
+    special_rules: SpecialRules,
     #[serde(skip)]
     now: u64,
     #[serde(skip)]
@@ -253,6 +256,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
         named: NameCache::seats_of(&reader).await,
         group_name: reader.group().await?.name,
         roles: reader.roles().await?,
+        special_rules: reader.special_rules().await?,
         now: reader.now().await?,
         group: group.clone(),
     };
@@ -337,8 +341,15 @@ impl Report for RoleList {
         if self.roles.is_empty() {
             lines.push("  There are none.".to_owned());
         }
-        let roles = self.roles.iter();
-        lines.extend(roles.map(|role| indent(&describe(&self.named, role, self.now))));
+        for view in &self.roles {
+            lines.push(indent(&describe(&self.named, view, self.now)));
+            for rule in &self.special_rules.rules {
+                if rule.office.as_ref() == Some(&view.role.name) {
+                    let powers = display::section(&self.named.special_rule(rule));
+                    lines.push(indent(&indent(&powers)));
+                }
+            }
+        }
         lines.join("\n")
     }
 }

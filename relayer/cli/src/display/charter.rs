@@ -1,13 +1,39 @@
 //! Describes charters and their procedures.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, Weighting,
 };
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_rules::{QuorumMissed, ThresholdMissed, Translation};
-use folkmoot_words::{Words, say};
+use folkmoot_words::{Section, Words, say};
 
 use super::{oversight, sanitize};
 use crate::output::indent;
+
+/// Describes a group's charter, and then its special rules, such as a board's powers.
+pub fn rules(named: &Words, spec: &CharterSpec, special: &SpecialRules) -> String {
+    let mut parts = vec![charter(named, spec)];
+    parts.extend(named.explain_special(special).iter().map(section));
+    parts.join("\n")
+}
+
+pub fn section(section: &Section) -> String {
+    format!("{}:\n{}", section.title, indent(&section.lines.join("\n")))
+}
+
+/// Names each office that could decide these actions instead of the members, with its limits.
+pub fn other_deciders(named: &Words, special: &SpecialRules, actions: &[Action]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for rule in &special.rules {
+        if let Some(office) = rule.office.as_ref().filter(|_| rule.has_topics_of(actions)) {
+            let role = named.quoted_name(office);
+            lines.push(say!(named, "cli-office-decides-too", role = role));
+            lines.extend(named.office_limits(rule).iter().map(|limit| indent(limit)));
+        }
+    }
+    lines
+}
 
 /// Describes a whole charter, over several lines.
 pub fn charter(named: &Words, charter: &CharterSpec) -> String {

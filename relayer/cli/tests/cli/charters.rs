@@ -1,9 +1,9 @@
 //! Charter presets and plain-language explanations. Only a group's own charter needs a chain.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::harness::{CommandOutput, Net, program};
+use super::harness::{CommandOutput, Net, assert_has, program};
 
 fn run(folder: &TempDir, line: &str) -> CommandOutput {
     let mut command = program(folder.path());
@@ -142,4 +142,63 @@ fn a_groups_charter_is_explained_in_figures_for_its_seats() {
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }
+}
+
+/// Returns a group whose board may pay 500 at a time.
+fn group_with_board(net: &Net) -> String {
+    let shown = net.json(0, &["charter", "show", "--preset", "association"]);
+    let mut charter = shown["charter"].clone();
+    charter["roles"] = json!([{"name": "directors", "places": 3, "filling": "decision"}]);
+    std::fs::write(
+        net.folder.path().join("group.json"),
+        json!({"charter": charter}).to_string(),
+    )
+    .unwrap();
+    let member = format!("Ann={}", net.address(1));
+    let group = net.create_group("Shop", &[member], &["--file", "group.json"]);
+
+    let mut round = charter["upstream"]["round"].clone();
+    round["rule"]["threshold"]["quorum"] = json!({"numerator": 1, "denominator": 2});
+    let coin = |amount: &str| json!({"denom": "ustake", "amount": amount});
+    let pay = json!({"pay": {"each": coin("500"), "total": {"amount": coin("2000"), "period": 2_592_000}}});
+    let rules = json!({"rules": [
+        {"name": "recall", "topics": ["recall"], "round": round},
+        {"name": "directors", "office": "directors", "topics": [pay], "round": round},
+    ]});
+    let change = json!({"special_rules": {"from": {}, "to": rules}});
+    let action = json!({"change_rules": {"version": 1, "changes": [change]}}).to_string();
+    net.json(
+        1,
+        &["propose", &group, "--title", "A board", "--action", &action],
+    );
+    net.json(1, &["vote", &group, "1", "yes"]);
+    net.json(0, &["localnet", "time", "forward", "15d"]);
+    net.json(1, &["execute", &group, "1"]);
+    group
+}
+
+#[test]
+fn every_description_of_a_groups_rules_names_a_board_that_can_spend() {
+    const POWER: [&str; 2] = ["directors", "Up to 500 ustake at a time"];
+    let net = Net::start();
+    let group = group_with_board(&net);
+    for command in [["charter", "show"], ["group", "show"], ["role", "list"]] {
+        let arguments = [command[0], command[1], &group];
+        assert_has(&net.text(1, &arguments), &POWER);
+        let rules = &net.json(1, &arguments)["special_rules"]["rules"];
+        assert_eq!(rules[1]["office"], "directors", "{command:?}");
+    }
+    let explain = ["charter", "explain", "--group", &group];
+    assert_has(&net.text(1, &explain), &POWER);
+    let earlier = net.text(1, &[&explain[..], &["--version", "1"]].concat());
+    assert_has(&earlier, &["are today's"]);
+
+    let shown = net.json(1, &["charter", "show", &group]);
+    std::fs::write(net.folder.path().join("shown.json"), shown.to_string()).unwrap();
+    assert_has(&net.text(1, &["charter", "explain", "shown.json"]), &POWER);
+
+    let spend = format!("{}:20ustake", net.address(2));
+    let propose = ["propose", &group, "--title", "Flour", "--spend", &spend];
+    assert_has(&net.text(1, &propose), &POWER);
+    assert!(!net.text(1, &propose[..4]).contains("directors"));
 }

@@ -101,7 +101,10 @@ async fn conclude(
     let cx = req.services();
     let mut summary = Summary::of(form, &group, cx.wallet()?);
     match complete {
-        Some(draft) => summary.add_officers_and_totals(req, draft),
+        Some(draft) => {
+            summary.add_officers_and_totals(req, draft);
+            summary.add_special_rules(&req.words, &group, draft);
+        }
         None => summary.add_voting(&req.words, &group.group.charter),
     }
     if !form.errors().is_empty() {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_founding::{FOUNDING_WAIT, Founding};
 use folkmoot_services::founding::{NewGroup, PersonDetails, officer_line};
+use folkmoot_services::rules::Rulebook;
 use folkmoot_words::{Words, say};
 
 use super::draft::{Complete, is_federation};
@@ -120,6 +121,16 @@ impl Summary {
             say!(words, "upstream"),
             words.rule(&charter.upstream.round.rule),
         ));
+    }
+
+    /// Adds a board's powers to the full rules. The election rules have a fold of their own.
+    pub(super) fn add_special_rules(&mut self, words: &Words, new: &NewGroup, draft: &Complete) {
+        let rules = Rulebook {
+            charter: new.group.charter.clone(),
+            bylaws: None,
+            ..draft.rules.clone()
+        };
+        self.rules = Rules::in_full(words, &rules);
     }
 
     pub(super) fn add_officers_and_totals(&mut self, req: &RequestContext, draft: &Complete) {

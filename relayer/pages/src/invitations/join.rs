@@ -34,8 +34,6 @@ struct Screen<'a> {
 struct Terms {
     officers: Vec<String>,
     dues: Option<String>,
-    /// The rules that the charter lacks, such as those for elections.
-    other_rules: Vec<String>,
     table: RulesTable,
     rules: Rules,
 }
@@ -56,19 +54,11 @@ async fn terms(req: &RequestContext, opened: &Opened<'_>) -> Result<Option<Terms
         .voters
         .unwrap_or(group.state.about.group.electorate.seats + absent);
     let rulebook = Rulebook::of(group);
-    let mut other_rules = req.words.special_rules(&rulebook.special);
-    other_rules.extend(
-        rulebook
-            .bylaws
-            .iter()
-            .flat_map(|bylaws| req.words.bylaws(bylaws)),
-    );
     Ok(Some(Terms {
         officers,
         dues,
-        other_rules,
         table: RulesTable::new(req, &rulebook, voters),
-        rules: Rules::new(&req.words, &rulebook.charter),
+        rules: Rules::in_full(&req.words, &rulebook),
     }))
 }
 

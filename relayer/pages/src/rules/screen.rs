@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_rules::Status;
-use folkmoot_words::{Section, Words, say};
+use folkmoot_words::{Words, say};
 
 use super::forms::draft::Draft;
 use super::table::{Controls, RulesTable};
@@ -31,12 +31,12 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let words = &req.words;
     let charter = &group.state.about.charter;
     let draft = Draft::of(req, group);
-    let mut sections = words.explain_special(&draft.rules.special);
-    sections.extend(words.explain(&charter.charter, Some(seated(group))));
-    sections.extend(draft.rules.bylaws.as_ref().map(|bylaws| Section {
-        title: req.t("bylaws-heading"),
-        lines: words.bylaws(bylaws),
-    }));
+    let sections = words.explain_rules(
+        &charter.charter,
+        &draft.rules.special,
+        draft.rules.bylaws.as_ref(),
+        Some(seated(group)),
+    );
     let controls = match req.only_reads(group) {
         true => Controls::None,
         false => Controls::Links(group.address()),

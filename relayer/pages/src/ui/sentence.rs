@@ -4,6 +4,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_services::group_names;
+use folkmoot_services::rules::Rulebook;
 use folkmoot_words::{Section, Words, say};
 
 /// The length of a SHA-256 hash in hexadecimal.
@@ -109,7 +110,18 @@ impl RuleSection {
 
 impl Rules {
     pub(crate) fn new(words: &Words, charter: &CharterSpec) -> Self {
-        let sections = words.explain(charter, None).into_iter();
+        Self::of_sections(words, words.explain(charter, None))
+    }
+
+    /// Includes a board's powers and the election rules.
+    pub(crate) fn in_full(words: &Words, rules: &Rulebook) -> Self {
+        let bylaws = rules.bylaws.as_ref();
+        let sections = words.explain_rules(&rules.charter, &rules.special, bylaws, None);
+        Self::of_sections(words, sections)
+    }
+
+    fn of_sections(words: &Words, sections: Vec<Section>) -> Self {
+        let sections = sections.into_iter();
         Self(sections.map(|one| RuleSection::new(words, one)).collect())
     }
 }

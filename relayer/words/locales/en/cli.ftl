@@ -8,6 +8,7 @@ cli-basis-capped = { $basis } No member has more than { $cap }.
 cli-procedures = Decisions (the first matching procedure applies):
 cli-only-groups = Only member groups decide.
 cli-only-representatives = Only representatives decide.
+cli-office-decides-too = Members with the role { $role } can also decide such a matter, within their limits. To ask them instead, use the web app.
 cli-only-role = Only holders of the role { $role } decide.
 cli-round-early = Voting is open for { $time }, or until the remaining votes can't change the outcome.
 cli-round-revoting = Voting is open for { $time }, and members can change their vote until then.

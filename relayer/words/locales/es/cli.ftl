@@ -8,6 +8,7 @@ cli-basis-capped = { $basis } Ningún puesto tiene más de { $cap }.
 cli-procedures = Decisiones (se aplica la primera regla de votación que corresponda):
 cli-only-groups = Solo deciden los grupos miembros.
 cli-only-representatives = Solo deciden los representantes.
+cli-office-decides-too = Los titulares de { $role } también pueden decidir un asunto así, dentro de sus límites. Para pedírselo a ellos, usa la aplicación web.
 cli-only-role = Solo deciden los titulares del cargo { $role }.
 cli-round-early = La votación dura { $time }, o hasta que los votos pendientes ya no puedan cambiar el resultado.
 cli-round-revoting = La votación dura { $time }, y los miembros pueden cambiar su voto hasta el cierre.

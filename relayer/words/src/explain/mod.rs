@@ -12,7 +12,9 @@ mod special_rules;
 #[cfg(test)]
 mod tests;
 
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::charter::{CharterSpec, Delegating};
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_rules::Electorate;
 use serde::Serialize;
 
@@ -38,7 +40,26 @@ pub struct Seated {
 }
 
 impl Words {
-    /// Explains a charter and its consequences.
+    /// Internal: explains all of a group's rules, for both pages and commands. The special rules come first, because they
+    /// are exceptions to the charter.
+    #[doc(hidden)]
+    pub fn explain_rules(
+        &self,
+        charter: &CharterSpec,
+        special: &SpecialRules,
+        bylaws: Option<&Bylaws>,
+        seated: Option<Seated>,
+    ) -> Vec<Section> {
+        let mut sections = self.explain_special(special);
+        sections.extend(self.explain(charter, seated));
+        sections.extend(bylaws.map(|bylaws| Section {
+            title: say!(self, "bylaws-heading"),
+            lines: self.bylaws(bylaws),
+        }));
+        sections
+    }
+
+    /// Explains a charter and its consequences. A board's powers and the election rules aren't part of the charter.
     pub fn explain(&self, charter: &CharterSpec, seated: Option<Seated>) -> Vec<Section> {
         let CharterSpec {
             weighting,

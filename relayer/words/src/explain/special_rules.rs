@@ -128,13 +128,6 @@ impl Words {
         lines
     }
 
-    /// Internal: explains all special rules, with one paragraph for each.
-    #[doc(hidden)]
-    pub fn special_rules(&self, rules: &SpecialRules) -> Vec<String> {
-        let sections = self.explain_special(rules).into_iter();
-        sections.map(|section| section.lines.join(" ")).collect()
-    }
-
     /// Internal: explains every setting, so that two records differ exactly where their explanations do.
     #[doc(hidden)]
     pub fn explain_special(&self, rules: &SpecialRules) -> Vec<Section> {
@@ -184,7 +177,9 @@ impl Words {
         self.list(rule.topics.iter().map(|topic| self.topic(topic)))
     }
 
-    fn special_rule(&self, rule: &SpecialRule) -> Section {
+    /// Internal: explains one rule.
+    #[doc(hidden)]
+    pub fn special_rule(&self, rule: &SpecialRule) -> Section {
         let mut lines = Vec::new();
         if rule.topics.is_empty() {
             lines.push(say!(self, "rule-is-optional"));

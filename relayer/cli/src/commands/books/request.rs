@@ -74,10 +74,13 @@ pub struct Requested {
     /// Whether the member's own group first votes on passing it on to a joint group.
     #[serde(skip)]
     is_indirect: bool,
+    #[serde(skip)]
+    other_deciders: Vec<String>,
 }
 
 pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError> {
     let session = Session::acting(&args.sign).await?;
+    let other_deciders = other_deciders(&session, args, &amount).await;
     let mut notices = Vec::new();
     let (own, act) = if session.dry_run {
         placeholder(&session, args, &amount).await?
@@ -91,7 +94,24 @@ pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError
         is_indirect: outcome.group != args.group,
         outcome,
         notices,
+        other_deciders,
     })
+}
+
+/// This command always asks the members, so it names any board that could decide the payment instead.
+async fn other_deciders(session: &Session, args: &RequestArgs, amount: &Coin) -> Vec<String> {
+    if args.role.is_some() || args.from_round {
+        return Vec::new();
+    }
+    let reader = Reader::new(&session.client, &args.group);
+    // A joint venture on another site has no contract here to ask.
+    let special = reader.special_rules().await.unwrap_or_default();
+    let payment = Action::Spend {
+        to: String::new(),
+        amount: vec![amount.clone()],
+        cycle: None,
+    };
+    display::other_deciders(display::locale(), &special, &[payment])
 }
 
 fn no_round() -> CliError {
@@ -251,6 +271,7 @@ impl Report for Requested {
                 outcome.group_name
             ));
         }
+        lines.extend_from_slice(&self.other_deciders);
         // The site's notices include the contract's warnings.
         match self.notices.is_empty() {
             true => lines.extend(outcome.warnings.iter().map(ProposalWarning::words)),

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_chain::Client;
 use folkmoot_words::{Seated, Section};
 use serde::Serialize;
@@ -10,7 +11,7 @@ use serde::Serialize;
 use crate::args::ChainArgs;
 use crate::chain::reader::Reader;
 use crate::commands::group::PresetArgs;
-use crate::input::read_charter;
+use crate::input::read_rules;
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, parse};
@@ -52,18 +53,18 @@ struct Explained {
 }
 
 pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError> {
-    let (name, charter) = match (&args.group, &args.file) {
+    let (name, (charter, special)) = match (&args.group, &args.file) {
         (Some(group), _) => return output.print(&of_group(&args, group).await?),
-        (None, Some(path)) => (path.display().to_string(), read_charter(path)?),
+        (None, Some(path)) => (path.display().to_string(), read_rules(path)?),
         (None, None) => (
             format!("preset {}", args.preset.preset()),
-            args.preset.charter(&[])?,
+            (args.preset.charter(&[])?, SpecialRules::default()),
         ),
     };
-    let named = NameCache::groups_at(&args.chain.node, &charter).await;
+    let named = NameCache::groups_at(&args.chain.node, &(&charter, &special)).await;
     output.print(&Explained {
         charter: name,
-        sections: named.explain(&charter, None),
+        sections: named.explain_rules(&charter, &special, None, None),
     })
 }
 
@@ -76,11 +77,16 @@ async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliErr
         all: group.electorate,
         groups: group.group_electorate,
     };
+    let special = reader.special_rules().await?;
+    let bylaws = reader.adopted_bylaws().await?;
+    let named = NameCache::groups_in(&reader, &(&view.charter, &special)).await;
+    let mut sections = named.explain_rules(&view.charter, &special, bylaws.as_ref(), Some(seated));
+    if args.number.is_some() && (!special.is_empty() || bylaws.is_some()) {
+        sections.insert(0, super::unversioned_rules());
+    }
     Ok(Explained {
         charter: format!("{}, version {}", group.name, view.version),
-        sections: NameCache::groups_in(&reader, &view.charter)
-            .await
-            .explain(&view.charter, Some(seated)),
+        sections,
     })
 }
 

@@ -3,6 +3,7 @@
 use clap::Args;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::CharterView;
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_chain::Client;
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -42,6 +43,10 @@ struct CharterReport {
     group: String,
     #[serde(flatten)]
     view: CharterView,
+    #[serde(skip_serializing_if = "SpecialRules::is_empty")]
+    special_rules: SpecialRules,
+    #[serde(skip)]
+    is_version_named: bool,
     #[serde(skip)]
     named: Words,
 }
@@ -71,8 +76,15 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &group);
     let view = reader.charter_version(args.number).await?;
-    let named = NameCache::groups_in(&reader, &view).await;
-    output.print(&CharterReport { group, view, named })
+    let special_rules = reader.special_rules().await?;
+    let named = NameCache::groups_in(&reader, &(&view, &special_rules)).await;
+    output.print(&CharterReport {
+        group,
+        view,
+        special_rules,
+        is_version_named: args.number.is_some(),
+        named,
+    })
 }
 
 impl Report for CharterReport {
@@ -83,10 +95,14 @@ impl Report for CharterReport {
             charter,
         } = &self.view;
         let head = bold(&format!("Rules, version {version}"));
-        format!(
-            "{head}, since block {since_height}\n{}",
-            display::charter(&self.named, charter)
-        )
+        let mut parts = vec![
+            format!("{head}, since block {since_height}"),
+            display::rules(&self.named, charter, &self.special_rules),
+        ];
+        if self.is_version_named && !self.special_rules.is_empty() {
+            parts.push(display::section(&super::unversioned_rules()));
+        }
+        parts.join("\n")
     }
 }
 

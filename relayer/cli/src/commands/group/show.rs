@@ -5,6 +5,7 @@ use folkmoot_api::msg::{
     CharterView, DocumentView, GroupView, HouseView, ProposalId, ProposalView, SeatView,
     SubgroupView, TreasuryView, UplinkView,
 };
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
 use folkmoot_rules::Status;
@@ -73,6 +74,8 @@ struct GroupReport {
     #[serde(serialize_with = "crate::former_names::add")]
     group: GroupView,
     charter: CharterView,
+    #[serde(skip_serializing_if = "SpecialRules::is_empty")]
+    special_rules: SpecialRules,
     seats: Vec<SeatView>,
     representatives: Vec<SeatView>,
     above: Vec<UplinkView>,
@@ -156,6 +159,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         around,
         group,
         charter: reader.charter().await?,
+        special_rules: reader.special_rules().await?,
         seats: reader.first_seats(most).await?,
         representatives: reader.representatives().await?,
         above: reader.uplinks().await?,
@@ -331,9 +335,10 @@ impl Report for GroupReport {
         lines.push(bold("Treasury"));
         lines.push(indent(&display::treasury(&self.treasury)));
         lines.push(bold(&format!("Rules, version {}", self.charter.version)));
-        lines.push(indent(&display::charter(
+        lines.push(indent(&display::rules(
             &self.around.words(&group.address),
             &self.charter.charter,
+            &self.special_rules,
         )));
         lines.join("\n")
     }

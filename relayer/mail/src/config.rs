@@ -62,6 +62,12 @@ impl Mail {
         self.from.to_string()
     }
 
+    /// Internal. Returns the sender's address alone.
+    #[doc(hidden)]
+    pub fn sender_address(&self) -> String {
+        self.from.email.to_string()
+    }
+
     /// The name for `EHLO`: the path of the server's URL, the site's public name, or else the sender's domain. Some
     /// providers refuse `localhost` and IP addresses.
     pub fn greeting_name(&self, origin: &str) -> String {

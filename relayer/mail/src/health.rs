@@ -5,6 +5,7 @@ use folkmoot_services::mail::Cause;
 use folkmoot_words::{Words, say};
 
 use crate::outbox::Outbox;
+use crate::schedule::Schedule;
 
 pub const NAME: &str = "mail";
 /// A few refusals in a row are typing errors. More suggest a problem with the account.
@@ -38,14 +39,8 @@ pub fn check(outbox: &Outbox) -> Check {
             false => Check::ok(NAME, found),
         };
     }
-    let refused = schedule.refused_in_a_row;
-    if refused > MAX_REFUSED_IN_A_ROW || schedule.is_sender_blamed {
-        let found = move |words: &Words| {
-            let detail = words.foreign(&detail);
-            let found = say!(words, "outbox-refusing", count = refused, detail = detail);
-            with_waiting(words, found, waiting)
-        };
-        return Check::warning(NAME, found, |words| say!(words, "outbox-remedy-refusing"));
+    if let Some(check) = refusals(&schedule, waiting, now) {
+        return check;
     }
     let last_sent = schedule.sent.back().copied();
     Check::ok(NAME, move |words| {
@@ -55,6 +50,34 @@ pub fn check(outbox: &Outbox) -> Check {
             (None, None) => say!(words, "outbox-nothing-sent"),
         };
         with_waiting(words, found, waiting)
+    })
+}
+
+/// Reports the messages that the server refused one by one. Only refusals that won't pass by themselves are a warning.
+fn refusals(schedule: &Schedule, waiting: usize, now: u64) -> Option<Check> {
+    let worst = schedule
+        .unsent(now)
+        .max_by_key(|unsent| (unsent.is_permanent, unsent.tried_at));
+    let in_a_row = schedule.refused_in_a_row;
+    let (key, count, detail) = match worst {
+        Some(unsent) => (
+            "outbox-unsent",
+            schedule.unsent(now).count(),
+            unsent.detail.clone(),
+        ),
+        None if in_a_row > 0 => ("outbox-refusing", in_a_row, schedule.detail.clone()),
+        None => return None,
+    };
+    let found = move |words: &Words| {
+        let found = say!(words, key, count = count, detail = words.foreign(&detail));
+        with_waiting(words, found, waiting)
+    };
+    let needs_host = worst.is_some_and(|unsent| unsent.is_permanent)
+        || in_a_row > MAX_REFUSED_IN_A_ROW
+        || schedule.is_sender_blamed;
+    Some(match needs_host {
+        true => Check::warning(NAME, found, |words| say!(words, "outbox-remedy-refusing")),
+        false => Check::ok(NAME, found),
     })
 }
 

@@ -75,7 +75,8 @@ impl Letter {
         let text = SinglePart::plain(self.body.clone());
         let message = match &self.calendar {
             Some(calendar) => {
-                let kind = ContentType::parse("text/calendar; charset=utf-8").ok()?;
+                let kind =
+                    ContentType::parse("text/calendar; charset=utf-8; method=PUBLISH").ok()?;
                 let file = Attachment::new("meeting.ics".to_owned()).body(calendar.clone(), kind);
                 message.multipart(MultiPart::mixed().singlepart(text).singlepart(file))
             }

@@ -106,10 +106,30 @@ impl Outbox {
 
     /// Makes at most one attempt, and doesn't wait for a pause to end.
     pub async fn send(&self, letter: &Letter, priority: Priority) -> Result<(), Failure> {
+        let sent = self.attempt(letter, priority).await;
+        sent.map_err(|(failure, _)| failure)
+    }
+
+    /// Sends the host's test message. An error comes with the server's whole reply.
+    pub async fn send_test(&self, letter: &Letter) -> Result<(), (Failure, String)> {
+        let sent = self.attempt(letter, Priority::Requested).await;
+        sent.map_err(|(failure, reply)| {
+            let reply = reply.unwrap_or_else(|| self.schedule().detail.clone());
+            (failure, reply)
+        })
+    }
+
+    /// An error has the server's reply, if the server was asked.
+    async fn attempt(
+        &self,
+        letter: &Letter,
+        priority: Priority,
+    ) -> Result<(), (Failure, Option<String>)> {
         let mut client = self.client.lock().await;
-        self.admit(&letter.to, priority)?;
-        let mail = self.mail().ok_or(Failure::Rejected)?;
-        let (to, message) = letter.encode(&mail.from).ok_or(Failure::Rejected)?;
+        let admitted = self.admit(&letter.to, priority);
+        admitted.map_err(|failure| (failure, None))?;
+        let mail = self.mail().ok_or((Failure::Rejected, None))?;
+        let (to, message) = letter.encode(&mail.from).ok_or((Failure::Rejected, None))?;
         let send = move |client: &mut Client| client.send(&to, &message);
         let Err(error) = self.run(&mut client, &mail, send).await else {
             let had_outage = self.schedule().outage.is_some();
@@ -122,9 +142,12 @@ impl Outbox {
         log(&error);
         if self.mail().as_ref() != Some(&mail) {
             // The error is about settings that have just been replaced.
-            return Err(Failure::Deferred { until: self.now() });
+            return Err((Failure::Deferred { until: self.now() }, Some(error.reply)));
         }
-        Err(self.schedule().record_error(&letter.to, &error, self.now()))
+        let failure = self
+            .schedule()
+            .record_error(&letter.to, priority, &error, self.now());
+        Err((failure, Some(error.reply)))
     }
 
     /// Sends a message that somebody is waiting for. If a limit is in the way, it is sent later.
@@ -202,11 +225,6 @@ impl Outbox {
     /// Counts the messages in memory, and the notices that a pause holds up.
     pub(crate) fn waiting(&self) -> usize {
         self.backlog.load(Ordering::Relaxed) + self.schedule().held_notices
-    }
-
-    /// Describes the last error for the host. It never has a member's address.
-    pub fn last_error(&self) -> String {
-        self.schedule().detail.clone()
     }
 
     pub fn now(&self) -> u64 {

@@ -32,6 +32,9 @@ const LIMIT_WORDS: [&str; 6] = [
     "too much",
 ];
 
+/// The most characters of a reply that are kept for the host and the log.
+const MAX_DETAIL: usize = 300;
+
 /// The steps of sending, in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
@@ -64,6 +67,8 @@ pub(crate) struct SendError {
     pub(crate) blames_sender: bool,
     /// For the host and the log. It never has a member's address.
     pub(crate) detail: String,
+    /// The whole reply. It may have the recipient's address, so only the sender of a test message sees it.
+    pub(crate) reply: String,
 }
 
 impl SendError {
@@ -75,7 +80,19 @@ impl SendError {
             code: None,
             blames_sender: false,
             detail: detail.to_owned(),
+            reply: detail.to_owned(),
         }
+    }
+
+    /// Whether the server has refused one recipient's mail for a reason that won't pass by itself.
+    pub(crate) fn is_permanent(&self) -> bool {
+        self.code.is_some_and(|code| code >= 500)
+    }
+
+    /// Whether the server took the message's content, and then refused it permanently or never answered.
+    pub(crate) fn is_about_content(&self) -> bool {
+        let is_final = self.code.is_none() || self.is_permanent();
+        self.step == Step::Content && is_final && !self.blames_sender
     }
 
     /// For `map_err`.
@@ -87,18 +104,28 @@ impl SendError {
                 return Self::local(step, without_reply(step, &error, text), text);
             };
             let reply = Reply::new(code, text);
+            let whole_reply = format!("{code} {}", text.trim_end().trim_end_matches('.'));
             Self {
                 step,
                 problem: reply.problem(step),
                 code: Some(code),
                 blames_sender: reply.blames_sender(),
                 detail: match step < Step::Recipient {
-                    true => format!("{code} {text}"),
-                    false => reply.summary(),
+                    true => whole_reply.clone(),
+                    false => without_addresses(&whole_reply),
                 },
+                reply: whole_reply,
             }
         }
     }
+}
+
+fn without_addresses(reply: &str) -> String {
+    let words = reply
+        .split_whitespace()
+        .map(|word| if word.contains('@') { "…" } else { word });
+    let text = Vec::from_iter(words).join(" ");
+    text.chars().take(MAX_DETAIL).collect()
 }
 
 fn without_reply(step: Step, error: &SmtpError, text: &str) -> Problem {
@@ -156,16 +183,6 @@ impl Reply {
 
     fn has_any(&self, words: &[&str]) -> bool {
         words.iter().any(|word| self.text.contains(word))
-    }
-
-    /// Describes the reply without its text, which may name a member.
-    fn summary(&self) -> String {
-        let codes = format!("{} {}", self.code, self.status);
-        let codes = codes.trim_end();
-        match self.blames_sender() {
-            true => format!("{codes} (sender or relaying refused)"),
-            false => codes.to_owned(),
-        }
     }
 
     /// Returns `None` if the reply concerns only one message.

@@ -22,6 +22,10 @@ const USUAL_WAITS: RangeInclusive<u64> = 5 * MINUTE..=2 * HOUR;
 const NOTICES_FIRST_FOR: u64 = 15 * MINUTE;
 /// A limit that the same recipient meets more often in a row is taken to be about that recipient.
 const MAX_LIMITS_IN_A_ROW: u32 = 2;
+/// After this many attempts, a message whose content fails is dropped if the server is accepting other mail.
+const MAX_CONTENT_FAILURES: u32 = 6;
+/// Mail that isn't tried again this soon after its wait is no longer due.
+const RETRY_WITHIN: u64 = 15 * MINUTE;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Priority {
@@ -92,6 +96,18 @@ struct Recipient {
     backoff: Backoff,
     limits_in_a_row: u32,
     needs_utf8: bool,
+    content_failures: u32,
+    /// `None` if only a requested message failed, because its sender has seen the error.
+    unsent: Option<Unsent>,
+}
+
+/// Why a recipient's mail is waiting, or was dropped.
+#[derive(Clone)]
+pub(crate) struct Unsent {
+    pub(crate) detail: String,
+    pub(crate) is_permanent: bool,
+    pub(crate) tried_at: u64,
+    reported_until: u64,
 }
 
 #[derive(Default)]
@@ -188,7 +204,13 @@ impl Schedule {
         }
     }
 
-    pub(crate) fn record_error(&mut self, to: &str, error: &SendError, now: u64) -> Failure {
+    pub(crate) fn record_error(
+        &mut self,
+        to: &str,
+        priority: Priority,
+        error: &SendError,
+        now: u64,
+    ) -> Failure {
         self.detail.clone_from(&error.detail);
         let mut problem = error.problem;
         if error.step >= Step::Recipient
@@ -211,12 +233,50 @@ impl Schedule {
             return Failure::Rejected;
         }
         let recipient = self.recipients.entry(to.to_owned()).or_default();
+        let accepts_others = self.sent.back() >= Some(&recipient.backoff.tried_at);
         let until = recipient.backoff.extend(&USUAL_WAITS, now);
         recipient.needs_utf8 = problem == Problem::NeedsUtf8;
-        match recipient.needs_utf8 {
+        let failure = match recipient.needs_utf8 {
             true => Failure::NeedsUtf8,
             false => Failure::Deferred { until },
+        };
+        if priority == Priority::Requested {
+            return failure;
         }
+        recipient.content_failures = match error.is_about_content() {
+            true => recipient.content_failures + 1,
+            false => 0,
+        };
+        let gives_up = accepts_others && recipient.content_failures >= MAX_CONTENT_FAILURES;
+        recipient.unsent = Some(Unsent {
+            detail: error.detail.clone(),
+            is_permanent: gives_up || error.is_permanent(),
+            tried_at: now,
+            reported_until: if gives_up {
+                now + DAY
+            } else {
+                until + RETRY_WITHIN
+            },
+        });
+        if !gives_up {
+            return failure;
+        }
+        // The recipient's next message needn't wait.
+        recipient.backoff = Backoff {
+            tried_at: now,
+            seconds: 1,
+        };
+        recipient.content_failures = 0;
+        Failure::Rejected
+    }
+
+    /// Returns an entry for each recipient whose mail is waiting, or was dropped in the last day.
+    pub(crate) fn unsent(&self, now: u64) -> impl Iterator<Item = &Unsent> {
+        let all = self
+            .recipients
+            .values()
+            .filter_map(|one| one.unsent.as_ref());
+        all.filter(move |unsent| now < unsent.reported_until)
     }
 
     pub(crate) fn begin_pause(&mut self, cause: Cause, now: u64) -> Pause {

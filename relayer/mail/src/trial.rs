@@ -58,7 +58,7 @@ const fn cause_of(error: &SendError) -> Option<Cause> {
 }
 
 fn explain(words: &Words, error: &SendError) -> String {
-    with_detail(words, cause_of(error), &error.detail)
+    with_detail(words, cause_of(error), &error.reply)
 }
 
 /// Without a cause, the server refused just one message.

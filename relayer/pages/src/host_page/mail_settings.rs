@@ -4,8 +4,7 @@ use std::num::NonZeroU32;
 
 use askama::Template;
 use folkmoot_mail::{
-    Failure, Letter, Mail, MailError, MailSecurity, MailServer, Priority, health, public_address,
-    trial,
+    Failure, Letter, Mail, MailError, MailSecurity, MailServer, health, public_address, trial,
 };
 use folkmoot_services::health::{Level, Report};
 use folkmoot_services::mail::Cause;
@@ -82,15 +81,15 @@ async fn test_form<'a>(page: &mut Page<'a>) -> Form<'a> {
     });
     if let Some(to) = form.submitted(to) {
         let letter = Letter::test(words, &outbox.origin, &to);
-        let sent = outbox.send(&letter, Priority::Requested).await;
-        let explain = |cause| trial::with_detail(words, cause, &outbox.last_error());
-        match sent {
+        match outbox.send_test(&letter).await {
             Ok(()) => page.success(say!(words, "mail-test-sent", address = to)),
-            Err(Failure::Paused(pause)) if pause.cause == Cause::Pace => {
+            Err((Failure::Paused(pause), _)) if pause.cause == Cause::Pace => {
                 form.add_error("mail", pause.cause.sentence(words));
             }
-            Err(Failure::Paused(pause)) => form.add_error("mail", explain(Some(pause.cause))),
-            Err(_) => form.add_error("mail", explain(None)),
+            Err((Failure::Paused(pause), reply)) => {
+                form.add_error("mail", trial::with_detail(words, Some(pause.cause), &reply));
+            }
+            Err((_, reply)) => form.add_error("mail", trial::with_detail(words, None, &reply)),
         }
     }
     page.check(&form);

@@ -69,7 +69,11 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
 
 /// Returns an iCalendar file with one meeting. Importing a later version updates or cancels the same event.
 pub(crate) fn meeting_file(req: &RequestContext, group: &Group, meeting: &Meeting) -> String {
-    single_event(&meeting_event(req, group, meeting), req.now())
+    let organiser = match req.site.outbox.mail() {
+        Some(mail) => format!("mailto:{}", mail.sender_address()),
+        None => req.site.settings.origin.clone(),
+    };
+    single_event(&meeting_event(req, group, meeting), &organiser, req.now())
 }
 
 fn meeting_event(req: &RequestContext, group: &Group, meeting: &Meeting) -> CalendarEvent {

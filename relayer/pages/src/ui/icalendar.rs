@@ -34,17 +34,24 @@ pub(crate) fn calendar(req: &RequestContext, name: &str, dates: &[CalendarEvent]
         .unwrap_or_default();
     // RFC 7986 defines `NAME`, but most programs read only the other. The library doesn't know to escape `NAME`.
     let name = legacy_name.replacen("X-WR-CALNAME", "NAME", 1);
-    let events: String = dates.iter().map(|date| event(date, req.now())).collect();
+    let events = dates
+        .iter()
+        .map(|date| event(date, req.now()).try_into_string());
+    let events: String = events.flatten().collect();
     let text = format!("{HEADER}{name}{legacy_name}{UTC}{events}END:VCALENDAR\r\n");
     Answer::Document("text/calendar; charset=utf-8", text)
 }
 
 /// The file has no calendar name, because some programs would then create a calendar for the one event.
-pub(crate) fn single_event(date: &CalendarEvent, now: u64) -> String {
-    format!("{HEADER}{}END:VCALENDAR\r\n", event(date, now))
+/// Mail programs expect a method, and a published event needs an organiser (RFC 5546), which is a URI.
+pub(crate) fn single_event(date: &CalendarEvent, organiser: &str, now: u64) -> String {
+    let mut event = event(date, now);
+    event.add_property("ORGANIZER", one_line(organiser));
+    let event = event.try_into_string().unwrap_or_default();
+    format!("{HEADER}METHOD:PUBLISH\r\n{event}END:VCALENDAR\r\n")
 }
 
-fn event(date: &CalendarEvent, now: u64) -> String {
+fn event(date: &CalendarEvent, now: u64) -> Event {
     let time = |at: u64| DateTime::from_timestamp(at.cast_signed(), 0).unwrap_or_default();
     let mut event = Event::new();
     event
@@ -62,7 +69,7 @@ fn event(date: &CalendarEvent, now: u64) -> String {
     if let Some(until) = date.until {
         event.ends(time(until));
     }
-    event.try_into_string().unwrap_or_default()
+    event
 }
 
 fn one_line(text: &str) -> String {

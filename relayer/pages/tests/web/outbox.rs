@@ -219,6 +219,61 @@ async fn a_spent_daily_quota_loses_no_notice_even_across_a_restart() {
 }
 
 #[tokio::test]
+async fn refused_mail_is_reported_with_the_servers_reason_also_while_other_mail_leaves() {
+    let club = Club::with_mail_due().await;
+    let unverified = "554 Message rejected: Email address is not verified: eve@example.org";
+    club.mailbox.refuse(END_OF_MESSAGE, unverified);
+    assert_eq!(club.mail().await, [""; 0]);
+    let (level, found) = club.mail_health().await;
+    assert_eq!(level, "warning");
+    assert!(found.contains("2 recipients"), "{found}");
+    assert!(
+        found.contains("Email address is not verified") && !found.contains('@'),
+        "{found}"
+    );
+
+    club.mailbox.refuse("RCPT TO:<eve@", "451 4.7.1 greylisted");
+    assert_eq!(club.mail_after(5).await.len(), 1);
+    let (level, found) = club.mail_health().await;
+    assert_eq!(level, "ok");
+    assert!(
+        found.contains("1 recipient. Details: 451 4.7.1 greylisted"),
+        "{found}"
+    );
+
+    club.mailbox.refuse_nothing();
+    assert_eq!(club.mail_after(10).await.len(), 1);
+    assert!(club.mail_health().await.1.starts_with("Working"));
+}
+
+#[tokio::test]
+async fn refused_content_is_dropped_only_once_other_mail_is_accepted() {
+    const SPAM: &str = "554 5.7.1 looks like spam";
+    let club = Club::with_mail_due().await;
+    club.mailbox.refuse(END_OF_MESSAGE, SPAM);
+    for _ in 0..8 {
+        assert_eq!(club.mail_after(120).await, [""; 0]);
+        assert_eq!(club.mailbox.new_commands("RCPT").len(), 2);
+    }
+
+    let mut is_for_eve = false;
+    club.mailbox.apply(move |line| {
+        if line.starts_with("RCPT") {
+            is_for_eve = line.contains("eve@");
+        }
+        (line == END_OF_MESSAGE && is_for_eve).then_some(SPAM)
+    });
+    assert_eq!(club.mail_after(120).await.len(), 1);
+    club.mail_after(120).await;
+    club.mailbox.new_commands("");
+    club.mail_after(120).await;
+    assert_eq!(club.mailbox.new_commands("RCPT"), [""; 0]);
+    let (level, found) = club.mail_health().await;
+    assert_eq!(level, "warning");
+    assert!(found.contains("looks like spam"), "{found}");
+}
+
+#[tokio::test]
 async fn unsent_invitations_show_at_once_after_a_failure_or_a_restart() {
     let mut coop = Coop::create("names", LIST).await;
     let task = "Send the invitations";

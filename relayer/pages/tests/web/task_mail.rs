@@ -189,7 +189,14 @@ async fn a_distant_meeting_is_mailed_once_with_a_calendar_file() {
     let meeting = [("title", "Assembly"), ("when", "2026-04-09T19:30")];
     club.member("Eve").await.send("meeting", &meeting).await;
     let [mail] = club.mail().await.try_into().unwrap();
-    for text in ["text/calendar", "meeting.ics", "BEGIN:VEVENT"] {
+    for text in [
+        "text/calendar",
+        "method=PUBLISH",
+        "meeting.ics",
+        "METHOD:PUBLISH",
+        "BEGIN:VEVENT",
+        "ORGANIZER:mailto:",
+    ] {
         assert!(mail.contains(text), "{text}: {mail}");
     }
     for _ in 0..3 {

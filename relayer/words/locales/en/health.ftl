@@ -34,6 +34,10 @@ outbox-refusing = { $count ->
         [one] The mail server refused the last message. Details: { $detail }.
        *[other] The mail server refused the last { $count } messages. Details: { $detail }.
     }
+outbox-unsent = { $count ->
+        [one] The mail server hasn't accepted the mail for { $count } recipient. Details: { $detail }.
+       *[other] The mail server hasn't accepted the mail for { $count } recipients. Details: { $detail }.
+    }
 outbox-waiting = { $count ->
         [one] { $count } message is waiting.
        *[other] { $count } messages are waiting.
@@ -44,7 +48,7 @@ outbox-remedy-refusing = Send a test message, and ask your mail provider whether
 page-host-mail = Mail
 host-mail-settings = Settings
 submit-mail-settings = Check and save
-mail-settings-saved = The mail server accepted these settings. They are saved and in use.
+mail-settings-saved = The mail server accepted these settings. They are saved and in use. Now send a test message, because some servers refuse only a real one.
 mail-test-heading = Send a test message
 submit-test-mail = Send
 mail-test-sent = The mail server accepted a message for { $address }. Check that it arrives, and isn't marked as spam.
@@ -121,6 +125,12 @@ link-health-skew = The two sites' clocks differ by { $difference }.
 link-health-skew-remedy = Correct this computer's clock, or tell the other site's host. Each site judges deadlines by its own clock.
 
 ## Backups
+
+checkup-address = Address
+address-pending = No request has reached the site at its new address, { $url }. Members keep using the current one.
+address-remedy-pending = Have your proxy serve that name too, and open it in a browser. To correct the name or call off the change, name the right address: folkmoot site address URL
+address-unreached = Since the site was restored, no request has reached it at { $urls }.
+address-remedy-unreached = Have your proxy serve each such name and pass on the Host header, and open it in a browser. If the site has a new name, run: folkmoot site address URL
 
 checkup-backups = Backups
 backups-off = Daily backups are off.

@@ -34,6 +34,10 @@ outbox-refusing = { $count ->
         [one] El servidor de correo ha rechazado el último mensaje. Detalles: { $detail }.
        *[other] El servidor de correo ha rechazado los últimos { $count } mensajes. Detalles: { $detail }.
     }
+outbox-unsent = { $count ->
+        [one] El servidor de correo no ha aceptado el correo para { $count } destinatario. Detalles: { $detail }.
+       *[other] El servidor de correo no ha aceptado el correo para { $count } destinatarios. Detalles: { $detail }.
+    }
 outbox-waiting = { $count ->
         [one] Hay { $count } mensaje en espera.
        *[other] Hay { $count } mensajes en espera.
@@ -44,7 +48,7 @@ outbox-remedy-refusing = Envía un mensaje de prueba y pregunta a tu proveedor d
 page-host-mail = Correo
 host-mail-settings = Ajustes
 submit-mail-settings = Comprobar y guardar
-mail-settings-saved = El servidor de correo ha aceptado estos ajustes. Están guardados y en uso.
+mail-settings-saved = El servidor de correo ha aceptado estos ajustes. Están guardados y en uso. Ahora envía un mensaje de prueba, porque algunos servidores solo rechazan los mensajes reales.
 mail-test-heading = Enviar un mensaje de prueba
 submit-test-mail = Enviar
 mail-test-sent = El servidor de correo ha aceptado un mensaje para { $address }. Comprueba que llega y que no se marca como spam.
@@ -119,6 +123,12 @@ partner-votes-differ =
        *[other] { $count } votos de otros sitios han fallado la comprobación.
     } Propuesta { $proposal } con { $site }: { $reason }
 partner-votes-remedy = Avisa a los grupos afectados y pregunta a quien administra el otro sitio. `folkmoot verify` comprueba un voto descargado de la página de la propuesta.
+
+checkup-address = Dirección
+address-pending = Ninguna petición ha llegado al sitio por su nueva dirección, { $url }. Los miembros siguen usando la actual.
+address-remedy-pending = Haz que tu proxy sirva también ese nombre, y ábrelo en un navegador. Para corregir el nombre o anular el cambio, indica la dirección correcta: folkmoot site address URL
+address-unreached = Desde que se restauró el sitio, no le ha llegado ninguna petición por { $urls }.
+address-remedy-unreached = Haz que tu proxy sirva cada uno de esos nombres y transmita la cabecera Host, y ábrelo en un navegador. Si el sitio tiene un nombre nuevo, ejecuta: folkmoot site address URL
 
 checkup-backups = Copias de seguridad
 backups-off = Las copias diarias están desactivadas.

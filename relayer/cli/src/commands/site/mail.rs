@@ -125,7 +125,10 @@ async fn show(home: &SiteHome) -> Result<Shown, CliError> {
     if let Some(running) = home.running().filter(|_| mail.is_some()) {
         let reports = server::reports(&running.admin).await.unwrap_or_default();
         let found = reports.into_iter().find(|report| report.name == "mail");
-        shown.state = found.map(|report| report.found);
+        if let Some(report) = found {
+            shown.state = Some(report.found);
+            shown.advice = report.remedy;
+        }
     }
     Ok(shown)
 }
@@ -164,6 +167,10 @@ async fn set(args: &SetArgs) -> Result<Shown, CliError> {
     mail::save(&home, Some(new))?;
     Ok(Shown {
         state: Some("The mail server accepted these settings, and they are saved.".to_owned()),
+        advice: Some(
+            "Some servers refuse only a real message, so now run `folkmoot site mail test EMAIL`."
+                .to_owned(),
+        ),
         ..shown
     })
 }
@@ -182,6 +189,8 @@ struct Shown {
     /// Null if the site sends no mail.
     mail: Option<Fields>,
     state: Option<String>,
+    #[serde(skip)]
+    advice: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -217,6 +226,7 @@ impl Shown {
         Self {
             mail: fields,
             state: None,
+            advice: None,
         }
     }
 }
@@ -234,6 +244,7 @@ impl Report for Shown {
             mail.per_minute.map(|limit| format!("Per minute  {limit}")),
             mail.per_day.map(|limit| format!("Per day     {limit}")),
             self.state.clone(),
+            self.advice.clone(),
         ];
         Vec::from_iter(lines.into_iter().flatten()).join("\n")
     }

@@ -1,6 +1,6 @@
 //! Mail settings, in set-up, on the host's page and with commands.
 
-use ::harness::mailbox::Mailbox;
+use ::harness::mailbox::{END_OF_MESSAGE, Mailbox};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use harness::wait::eventually;
@@ -10,6 +10,7 @@ use super::site::Site;
 use super::text;
 use crate::cli::harness::{CommandOutput, assert_has};
 
+const UNVERIFIED: &str = "554 Message rejected: Email address is not verified: club@example.org";
 const PASSWORD: &str = " p#ss/w?rd@:%41 ñ&+ ";
 
 fn require_password(mailbox: &Mailbox, password: &str) {
@@ -50,6 +51,9 @@ fn commands_try_save_and_test_the_settings_of_a_running_site() {
     assert_has(&set(&site, &server, PASSWORD).text(), &["are saved"]);
     site.text(&["site", "mail", "test", "ann@example.org"]);
     assert_has(&mailbox.new_mail().concat(), &["To: ann@example.org"]);
+    mailbox.refuse(END_OF_MESSAGE, UNVERIFIED);
+    let refused = site.run(&["site", "mail", "test", "ann@example.org"]);
+    assert_has(&refused.error(), &[UNVERIFIED]);
 
     // The provider changes the password. The site notices without any mail to send, and stays in service.
     require_password(&mailbox, "new");
@@ -115,6 +119,11 @@ fn setup_and_the_hosts_page_try_the_settings_before_saving_them() {
     host.send(page, "mail-settings", &fields("127.0.0.1", "new"));
     host.send(page, "test-mail", &[("mail", "bo@example.org")]);
     assert_has(&mailbox.new_mail().concat(), &["To: ann@", "To: bo@"]);
+
+    mailbox.refuse(END_OF_MESSAGE, UNVERIFIED);
+    host.send(page, "test-mail", &[("mail", "bo@example.org")]);
+    assert_has(&host.html, &[UNVERIFIED]);
+    assert!(!host.html.contains("Working"));
 
     let mut stranger = signed_in(&site, 2);
     stranger.send(page, "test-mail", &[("mail", "cy@example.org")]);

@@ -38,6 +38,10 @@ impl<'a> NewArchive<'a> {
             .map_err(CliError::file(self.path))
     }
 
+    pub fn as_file(&self) -> &File {
+        self.partial.as_file()
+    }
+
     pub fn finish(self) -> Result<(), CliError> {
         let Self { path, partial } = self;
         let persist = || -> io::Result<()> {

@@ -23,6 +23,7 @@ use folkmoot_localnet::ChainFile;
 use folkmoot_site::{SetupLink, SiteHome};
 use serde::Serialize;
 
+use crate::archive_file::NewArchive;
 use crate::args::{HomeArgs, SignArgs};
 use crate::commands::relay::ConfigArgs;
 use crate::commands::treasury;
@@ -125,11 +126,9 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
 fn export(home: &SiteHome, file: PathBuf) -> Result<Exported, CliError> {
     let failed = |error| CliError::other("the chain can't be exported", error);
     let chain = ChainFile::open(&home.chain_file()).map_err(failed)?;
-    let target = std::fs::File::create_new(&file).map_err(CliError::file(&file))?;
-    if let Err(error) = chain.export(target) {
-        std::fs::remove_file(&file).map_err(CliError::file(&file))?;
-        return Err(failed(error));
-    }
+    let target = NewArchive::create(&file)?;
+    chain.export(target.as_file()).map_err(failed)?;
+    target.finish()?;
     Ok(Exported {
         chain_id: chain.chain_id().to_owned(),
         height: chain.height(),

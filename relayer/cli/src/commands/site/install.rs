@@ -64,7 +64,12 @@ pub fn run(args: &InstallArgs, output: &mut Output) -> Result<(), CliError> {
     };
     let new_files = configuration(args, host);
     for (path, content) in &new_files {
-        if read(path)?.is_some_and(|present| present != *content) {
+        let is_proxy = path.extension().is_some_and(|kind| kind == "caddy");
+        let is_replaceable = |present: &str| match is_proxy {
+            true => is_part_of(present, content),
+            false => present == content,
+        };
+        if read(path)?.is_some_and(|present| !is_replaceable(&present)) {
             return Err(CliError::refused(format!(
                 "{} exists and has other settings, so nothing was installed. To replace it, delete it first",
                 path.display()
@@ -78,6 +83,7 @@ pub fn run(args: &InstallArgs, output: &mut Output) -> Result<(), CliError> {
     for (path, content) in new_files {
         create_parent(&path)
             .and_then(|()| fs::write(&path, content))
+            .and_then(|()| set_mode(&path, 0o644))
             .map_err(CliError::file(&path))?;
         files.push(path);
     }
@@ -124,12 +130,22 @@ fn copy_program(target: &Path) -> std::io::Result<()> {
     create_parent(target)?;
     let partial = target.with_extension("partial");
     fs::copy(std::env::current_exe()?, &partial)?;
-    #[cfg(unix)]
-    fs::set_permissions(
-        &partial,
-        std::os::unix::fs::PermissionsExt::from_mode(0o755),
-    )?;
+    set_mode(&partial, 0o755)?;
     fs::rename(partial, target)
+}
+
+/// Caddy and the service have users of their own, whom root's umask must not lock out.
+#[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has modes"))]
+fn set_mode(path: &Path, mode: u32) -> std::io::Result<()> {
+    #[cfg(unix)]
+    fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))?;
+    Ok(())
+}
+
+/// Whether `whole` has every line of `part`. An earlier release wrote fewer lines for Caddy.
+fn is_part_of(part: &str, whole: &str) -> bool {
+    part.lines()
+        .all(|line| whole.lines().any(|other| other == line))
 }
 
 impl Report for Installed {

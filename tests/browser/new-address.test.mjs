@@ -43,7 +43,7 @@ async function startMoving(member) {
 
 let nia, omar, group, hostLink;
 
-step('one command changes the address', async () => {
+step('the address changes once it has reached the site', async () => {
   const secretary = await setUp(host);
   await invite(secretary, ROWS);
   nia = await join(ROWS[0]);
@@ -52,9 +52,16 @@ step('one command changes the address', async () => {
   await secretary.open(`${group}/invitations/1`);
   await secretary.sees('open only on the computer that runs this site');
 
-  const changed = address(renamed);
-  assert.deepEqual(changed.not_moved[0].seats, [1, 2, 3]);
-  hostLink = changed.host_link;
+  address(host.site.replace('localhost', 'mistyped.localhost'));
+  await secretary.open('/host');
+  await secretary.sees('No request has reached the site at its new address');
+  assert.equal(secretary.page.url(), `${host.site}/host`);
+
+  hostLink = address(renamed, '--mistyped').host_link;
+  await nia.open(`${renamed}/`);
+  await nia.sees('This address works');
+  await nia.page.getByText('This site has moved from localhost').waitFor();
+  assert.deepEqual(address().not_moved[0].seats, [1, 2, 3]);
 });
 
 step('a member who is signed out moves her passkey, and can do nothing else at the former address', async () => {

@@ -13,6 +13,7 @@ mod commands;
 mod compat;
 mod display;
 mod error;
+mod file_owners;
 mod former_names;
 mod help;
 mod input;

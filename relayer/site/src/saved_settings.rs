@@ -66,6 +66,8 @@ impl SiteHost {
             self.changed.notify_one();
         }
 
+        current.pending_url.clone_from(&saved.pending_url);
+
         let is_mail_changed =
             saved.mail_server != current.mail_server || saved.mail_from != current.mail_from;
         if is_mail_changed

@@ -72,7 +72,12 @@ impl ServeOptions {
         let mut settings = Settings::read_or_new(home)?;
         if let Some(url) = &self.public_url {
             // A service's flag outlives `folkmoot site address`, and must not stop the next start.
-            match settings.addresses().earlier(&public_url(url)?) {
+            let given = public_url(url)?;
+            match settings.addresses().earlier(&given) {
+                _ if settings.pending_url.as_ref() == Some(&given) => tracing::warn!(
+                    given,
+                    "--public-url applies once a request has arrived for that address"
+                ),
                 Some(former) => tracing::warn!(
                     former,
                     "--public-url names a former address, and is ignored"
@@ -178,6 +183,7 @@ impl Site {
         let backups = SiteBackups::new(layout.clone(), daily_backups, checks.clone());
         parts.hosting.set_backups(Arc::new(backups.clone()));
         clock.report_to(&checks);
+        Arc::clone(&parts.host).report_addresses_to(&checks);
         let (relay, running, setup_link) = parts.start_relayer().await?;
         let file_checks = FileChecks::new(layout, checks);
         Box::pin(file_checks.run(Depth::Quick)).await;

@@ -36,6 +36,13 @@ pub struct Settings {
     /// Earlier addresses that only redirect.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) ended_urls: Vec<String>,
+    /// Internal. The address that becomes the public one when a request first arrives for it.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pending_url: Option<String>,
+    /// The current and former addresses for which no request has arrived since a restore.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) unreached_urls: Vec<String>,
     /// An SMTP URL, which may hold a password.
     pub mail_server: Option<String>,
     /// The sender of the site's mail.

@@ -5,13 +5,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_pages::{Host, MailSettings};
 use folkmoot_services::addresses::Addresses;
+use folkmoot_services::health::Checks;
 use sha2::{Digest, Sha256};
 use tokio::sync::Notify;
 
 use crate::clock::SiteClock;
 use crate::home::{remove_if_present, write_private};
 use crate::settings::public_url;
-use crate::{Settings, SiteError, SiteHome, random_hex};
+use crate::{Settings, SiteError, SiteHome, address, random_hex};
 
 /// How long a link works, in seconds.
 const LIFETIME: u64 = 24 * 60 * 60;
@@ -86,6 +87,10 @@ impl SiteHost {
         self.settings.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    pub fn report_addresses_to(self: Arc<Self>, checks: &Checks) {
+        checks.watch_all(address::CHECK, move || self.settings().address_checks());
+    }
+
     /// Saves a change, and restarts the relayer if it makes a difference.
     fn restart_with(
         &self,
@@ -106,6 +111,33 @@ impl Host for SiteHost {
 
     fn addresses(&self) -> Addresses {
         self.settings().addresses()
+    }
+
+    fn note_request(&self, authority: &str) {
+        if !self.settings().awaits_request(authority) {
+            return;
+        }
+        let before = self.addresses();
+        let saved = self.update_settings(|settings| {
+            settings.record_request(authority);
+            Ok(())
+        });
+        if let Err(error) = saved {
+            tracing::warn!(%error, "can't record that an address has reached the site");
+        }
+        if self.addresses() != before {
+            tracing::info!(
+                authority,
+                "the new address has reached the site, and is now in use"
+            );
+            self.changed.notify_one();
+        }
+    }
+
+    fn is_unreached(&self) -> bool {
+        let settings = self.settings();
+        let current = settings.public_url.as_ref();
+        current.is_some_and(|url| settings.unreached_urls.contains(url))
     }
 
     fn founders(&self) -> Vec<String> {

@@ -6,10 +6,11 @@ use clap::Args;
 use folkmoot_backup::{Decryption, RestoreOptions};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::passphrase_of_file;
+use folkmoot_site::{Settings, SiteHome};
 
 use crate::commands::backup::reports::RestoreReport;
 use crate::commands::relay::ConfigArgs;
-use crate::{CliError, Output};
+use crate::{CliError, Output, input};
 
 /// Check a backup and restore it into an empty home folder
 #[derive(Args, Debug)]
@@ -53,9 +54,27 @@ pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError>
             .map_or(Decryption::None, Decryption::IdentityFile),
     };
     let restored = folkmoot_backup::restore(&args.file, &home, options, SystemClock.now()).await;
+    let restored = restored.map_err(|error| CliError::other("nothing was restored", error))?;
     output.print(&RestoreReport {
-        restored: restored.map_err(|error| CliError::other("nothing was restored", error))?,
+        restored,
+        addresses: expect_requests(&SiteHome::new(home.clone())),
         is_move: args.is_move,
         home: home.folder().display().to_string(),
     })
+}
+
+/// Returns the addresses that the proxy must serve. The site warns its host until each of them has reached it.
+fn expect_requests(home: &SiteHome) -> Vec<String> {
+    let site = Settings::read(home).ok();
+    let Some(mut settings) = site.filter(|site| site.moved_at_height.is_none()) else {
+        return Vec::new();
+    };
+    let addresses = settings.expect_requests();
+    if !addresses.is_empty()
+        && let Err(error) = settings.write(home)
+    {
+        let text = format!("the site won't check that these addresses reach it: {error}");
+        input::warn(&home.settings_file(), &text);
+    }
+    addresses
 }

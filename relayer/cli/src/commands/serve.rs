@@ -5,13 +5,13 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::Args;
-use folkmoot_site::{Contracts, ServeOptions, Site, SiteHome};
+use folkmoot_site::{Contracts, ServeOptions, Site, SiteError, SiteHome};
 use serde::Serialize;
 
 use crate::args::HomeArgs;
 use crate::output::{Report, bold};
 use crate::runtime::{stop_signal, with_log};
-use crate::{CliError, Output, parse};
+use crate::{CliError, Output, file_owners, parse};
 
 /// Host your cooperative's site: chain, relayer and web app in one process and one folder
 #[derive(Args, Debug)]
@@ -73,6 +73,9 @@ pub(super) fn contracts() -> Contracts {
 /// Runs the site until Ctrl-C or SIGTERM.
 pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     let home = SiteHome::new(args.home.find()?);
+    let folder = home.home().folder();
+    file_owners::refuse_root(folder)?;
+    let not_started = |error: SiteError| file_owners::explain_failed_start(folder, error.into());
     let mut options = ServeOptions::default();
     options.listen = args.listen;
     options.admin_listen = args.admin_listen;
@@ -82,14 +85,14 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     options.commons = args.commons;
     options.daily_backups = args.daily_backups;
     options.trust_clock = args.trust_clock;
-    let config = options.relayer_config(&home)?;
+    let config = options.relayer_config(&home).map_err(not_started)?;
     let contracts = contracts();
     let serve = async {
         let stop = stop_signal();
         tokio::pin!(stop);
         // Startup waits for an unreachable database, so it must be interruptible.
         let site = tokio::select! {
-            site = Site::start(home.clone(), &options, &contracts) => site?,
+            site = Site::start(home.clone(), &options, &contracts) => site.map_err(not_started)?,
             stopped = &mut stop => return stopped,
         };
         output.print(&Started::of(&site, &home))?;

@@ -1,6 +1,6 @@
 //! `folkmoot serve`, as a host and members use it.
 
-mod address;
+pub mod address;
 mod clock;
 mod closed_chain;
 pub mod computer;

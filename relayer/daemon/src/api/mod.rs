@@ -3,6 +3,7 @@
 //! On the public address, members submit signed ballots and orders and look up their receipts. The handlers pass these to
 //! [`folkmoot_engine::intake`]. On a second address, the operator reads probes and metrics.
 
+mod arrivals;
 mod ballot_boxes;
 mod ballots;
 mod closed_chain;

@@ -23,8 +23,8 @@ use utoipa_axum::routes;
 
 use super::openapi::document;
 use super::{
-    AppState, MAX_BODY, ballots, closed_chain, former_address, links, metrics, middleware, orders,
-    probes, problem, receipts,
+    AppState, MAX_BODY, arrivals, ballots, closed_chain, former_address, links, metrics,
+    middleware, orders, probes, problem, receipts,
 };
 
 /// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
@@ -76,6 +76,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
             )
         })
     });
+    let host = state.hosting.clone().map(|hosting| hosting.host);
     let chain = state.hosting.clone().map(|hosting| {
         let limit = from_fn_with_state(limiter.clone(), middleware::limit_chain_requests);
         let admit = from_fn_with_state(pages.clone(), closed_chain::admit);
@@ -107,6 +108,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         None => guarded(Router::new().fallback(problem::no_such_path)),
     });
     all.layer(map_response(middleware::suggest_retry))
+        .layer(from_fn_with_state(host, arrivals::note))
 }
 
 fn cors() -> CorsLayer {

@@ -1,5 +1,6 @@
 //! Limits a former address to approving a new passkey. Every other page redirects to the current address.
 
+use axum::http::header;
 use axum::response::{IntoResponse, Redirect, Response};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_services::hosting::record_visit;
@@ -12,6 +13,9 @@ use crate::ui::Page;
 
 /// Returns a response in place of the page, if the request's address doesn't serve that page.
 pub(super) async fn intercept(req: &RequestContext) -> Option<Response> {
+    if req.posted.is_empty() && req.site.is_about_to_serve(&req.headers) {
+        return Some(wait_for_restart(req));
+    }
     if req.site.earlier_address(&req.headers).is_none() {
         // If this fails, the member's next page records the visit.
         drop(record_visit(req.services()).await);
@@ -33,6 +37,13 @@ pub(super) async fn intercept(req: &RequestContext) -> Option<Response> {
         page.quote_fields(&req.posted);
     }
     Some(req.respond(page.html()))
+}
+
+/// The browser loads the page again by itself.
+fn wait_for_restart(req: &RequestContext) -> Response {
+    let mut page = Page::new(req, req.t("moved-heading"));
+    page.success(req.t("moved-just-now"));
+    ([(header::REFRESH, "5")], req.respond(page.html())).into_response()
 }
 
 fn is_approval_page(req: &RequestContext) -> bool {

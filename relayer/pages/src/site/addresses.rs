@@ -1,6 +1,7 @@
 //! Works out which of the site's addresses a request was sent to.
 
 use axum::http::{HeaderMap, header};
+use folkmoot_services::addresses::has_same_host;
 
 use super::{Pages, Site};
 
@@ -38,6 +39,24 @@ impl Site {
         open.any(|former| former == earlier).then_some(earlier)
     }
 
+    /// Whether a request was sent to an address that has just become the site's. The pages are about to restart with it.
+    pub(crate) fn is_about_to_serve(&self, headers: &HeaderMap) -> bool {
+        let Some((host, served)) = self.host.get().zip(self.registers.addresses.get()) else {
+            return false;
+        };
+        let Some(current) = host.public_url().filter(|url| *url != served.current) else {
+            return false;
+        };
+        !has_same_host(&current, &self.settings.origin) && is_sent_to(headers, &current)
+    }
+
+    /// Whether a restored site has so far been reached only at other names than its own, such as this request's.
+    pub(crate) fn is_misaddressed(&self, headers: &HeaderMap) -> bool {
+        self.host.get().is_some_and(|host| host.is_unreached())
+            && !is_sent_to(headers, &self.settings.origin)
+            && self.earlier_address(headers).is_none()
+    }
+
     /// Updates a link to this site that was stored before its address changed.
     pub(crate) fn current_link(&self, link: &str) -> String {
         let addresses = self.registers.addresses.get();
@@ -50,4 +69,11 @@ impl Site {
         self.former_address(headers)
             .unwrap_or(&self.settings.origin)
     }
+}
+
+fn is_sent_to(headers: &HeaderMap, url: &str) -> bool {
+    let host = headers
+        .get(header::HOST)
+        .and_then(|host| host.to_str().ok());
+    host.is_some_and(|host| has_same_host(&format!("http://{host}"), url))
 }

@@ -13,6 +13,16 @@ pub trait Host: Send + Sync {
         Addresses::default()
     }
 
+    /// Internal. Reports that a request has arrived for `_authority`, which is a host name with an optional port.
+    #[doc(hidden)]
+    fn note_request(&self, _authority: &str) {}
+
+    /// Internal. Whether no request has arrived for the public address since the site was restored.
+    #[doc(hidden)]
+    fn is_unreached(&self) -> bool {
+        false
+    }
+
     /// The wallets that may create groups, besides those in the configuration.
     fn founders(&self) -> Vec<String>;
 

@@ -29,6 +29,11 @@ pub(crate) fn warn_if_local(page: &mut Page<'_>) {
 /// Tells a visitor at a new address why their passkey isn't offered there.
 pub(crate) fn announce_move(page: &mut Page<'_>) {
     let req = page.req;
+    if req.site.is_misaddressed(&req.headers) {
+        let origin = req.site.settings.origin.as_str();
+        page.warning(say!(req.words, "moved-wrong-name", url = origin));
+        return;
+    }
     let Some(former) = req.site.former_addresses().first() else {
         return;
     };

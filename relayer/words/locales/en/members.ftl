@@ -427,6 +427,8 @@ moved-too-late = Passkeys can no longer be moved from { $host }. If yours is sti
 moved-recover = Get back in
 moved-start = Move my passkey
 moved-heading = New address
+moved-just-now = This address works, and the site is switching to it. This page reloads in a few seconds.
+moved-wrong-name = This site's address is { $url }, and passkeys work only there. If the site has moved here, its host must first change the address.
 moved-former-open = Members can still move their passkeys from { $former }.
 moved-group = { $group }: { $count ->
         [one] 1 member hasn't

@@ -427,6 +427,8 @@ moved-too-late = Ya no se pueden trasladar llaves de acceso desde { $host }. Si 
 moved-recover = Recuperar el acceso
 moved-start = Trasladar mi llave de acceso
 moved-heading = Nueva dirección
+moved-just-now = Esta dirección funciona, y el sitio está pasando a usarla. Esta página se recargará en unos segundos.
+moved-wrong-name = La dirección de este sitio es { $url }, y las llaves de acceso solo funcionan allí. Si el sitio se ha trasladado aquí, quien lo aloja debe cambiar antes la dirección.
 moved-former-open = Los miembros aún pueden trasladar sus llaves de acceso desde { $former }.
 moved-group = { $group }: { $count ->
         [one] 1 miembro no ha

@@ -21,6 +21,9 @@ pub struct RestoreReport {
     pub home: String,
     #[serde(skip)]
     pub is_move: bool,
+    /// The site's address, and then the former ones that are still open.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub addresses: Vec<String>,
     #[serde(flatten)]
     pub restored: Restored,
 }
@@ -132,6 +135,7 @@ impl Report for RestoreReport {
                 .push("The site has moved with all its data. Members stay signed in.".to_owned()),
             false => lines.extend(self.losses(&from, &to)),
         }
+        lines.extend(self.describe_addresses());
         if self.restored.needs_postgres_setting {
             lines.push(warn(
                 "First set `postgres` in relay.toml, or the service's FOLKMOOT_POSTGRES, to the database that you restored into.",
@@ -154,6 +158,25 @@ impl Report for RestoreReport {
 }
 
 impl RestoreReport {
+    fn describe_addresses(&self) -> Option<String> {
+        let (current, former) = self.addresses.split_first()?;
+        let mut lines = vec![format!(
+            "The site keeps its address, so your proxy must serve {current}. To use another name, run `folkmoot site address` too."
+        )];
+        if !former.is_empty() {
+            let names = self
+                .addresses
+                .iter()
+                .map(|url| url.trim_start_matches("https://"));
+            lines.push(format!(
+                "It must also serve {}, where members still move their passkeys. With Caddy, start the site's block in /etc/caddy/folkmoot.caddy with:\n  {} {{",
+                former.join(", "),
+                Vec::from_iter(names).join(", ")
+            ));
+        }
+        Some(warn(&lines.join("\n")))
+    }
+
     fn losses(&self, from: &str, to: &str) -> Vec<String> {
         let manifest = &self.restored.manifest;
         let mut lines = Vec::new();

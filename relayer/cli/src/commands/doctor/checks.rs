@@ -6,8 +6,8 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind, Keystore};
 use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::config::Config;
-use folkmoot_site::SiteHome;
 use folkmoot_site::clock::check_stopped_site;
+use folkmoot_site::{Settings, SiteHome};
 use folkmoot_store::{Source, SqlStore, Store, StoreError};
 use folkmoot_words::Words;
 
@@ -19,6 +19,7 @@ use crate::chain::code::group_code;
 use crate::chain::nodes;
 use crate::chain::reader::Reader;
 use crate::display;
+use crate::file_owners::RootFiles;
 use crate::keystore::address_of;
 use crate::site_discovery::has_moved;
 
@@ -63,9 +64,20 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
 /// Checks a site's files, and adds the site's own checks if it is running.
 async fn of_site(site: &SiteHome) -> Vec<Check> {
     let mut checks = files::checks(site).await;
+    if let Some(files) = RootFiles::find(site.home().folder()) {
+        checks.push(Check::warning(
+            "file owners",
+            files.describe(),
+            files.remedy(),
+        ));
+    }
     let Some(running) = site.running() else {
         let clock = check_stopped_site(site, SystemClock.now());
         checks.extend(clock.map(|clock| Check::from(clock.report(&Words::default()))));
+        let addresses = Settings::read(site).map(|settings| settings.address_checks());
+        for check in addresses.unwrap_or_default() {
+            checks.push(Check::from(check.report(&Words::default())));
+        }
         return checks;
     };
     match server::checks(&running.admin).await {

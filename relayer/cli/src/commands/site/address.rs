@@ -3,14 +3,16 @@
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_services::hosting::{NotMoved, has_anybody_moved};
-use folkmoot_site::{Settings, SiteHome};
-use folkmoot_words::say;
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_services::hosting::{LINK_PATH, NotMoved, has_anybody_moved, new_link_for_move};
+use folkmoot_site::{Running, Settings, SiteHome};
+use folkmoot_words::{Words, say};
 use serde::Serialize;
 
 use super::host_link;
 use super::local_site::{LocalSite, database_failed, refused};
 use crate::args::HomeArgs;
+use crate::commands::doctor::server;
 use crate::commands::relay::ConfigArgs;
 use crate::output::Report;
 use crate::site_discovery::{existing, has_moved, not_running};
@@ -23,7 +25,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot site address https://vote.example.coop")]
 pub struct AddressArgs {
-    /// The new address. Keep serving the former one, where members approve their new passkeys
+    /// The new address, which applies once a request reaches the site there. Keep serving the former one, where members approve their new passkeys
     url: Option<String>,
     /// Correct the last change: forget the current address, instead of keeping it as a former one
     #[arg(long, requires = "url")]
@@ -41,6 +43,9 @@ pub struct AddressArgs {
 #[derive(Serialize)]
 struct Address {
     url: Option<String>,
+    /// The address that applies once a request reaches the site there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pending_url: Option<String>,
     former_urls: Vec<String>,
     not_moved: Vec<NotMoved>,
     /// The host's passkey doesn't work at a new host name either.
@@ -57,19 +62,18 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
         config: None,
         home: args.home,
     };
-    let mut site = LocalSite::open(&config).await?;
+    let site = LocalSite::open(&config).await?;
     let mut settings = Settings::read(&home)?;
-    let mistake = match args.mistyped {
-        true => Some(unused_address(&site, &settings).await?),
-        false => None,
-    };
+    // An address that never reached the site needs only to be replaced.
+    let must_undo = args.mistyped && settings.pending_url.is_none();
+    if must_undo {
+        check_unused(&site, &settings).await?;
+        settings.undo_address();
+    }
     let needs_passkeys = match &args.url {
-        Some(url) => settings.change_address(url)?,
+        Some(url) => settings.request_address(url)?,
         None => false,
     };
-    settings
-        .former_urls
-        .retain(|url| Some(url) != mistake.as_ref());
     let url = settings.public_url.clone().unwrap_or_default();
     let mut not_moved = Vec::new();
     if !settings.former_urls.is_empty() {
@@ -83,23 +87,31 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
         settings.write(&home)?;
     } else if args.url.is_some() {
         settings.write(&home)?;
-        wait_until_applied(&home, &url).await?;
+        wait_until_applied(&home, &settings).await?;
     }
-    site.origin = url;
-    let host_link = match needs_passkeys {
-        true => Some(host_link::create(&site).await?.link),
+    let host_link = match needs_passkeys || must_undo {
+        true => Some(new_host_link(&site, settings.pending_url.as_ref().unwrap_or(&url)).await?),
         false => None,
     };
     output.print(&Address {
         url: settings.public_url,
+        pending_url: settings.pending_url,
         former_urls: settings.former_urls,
         not_moved,
         host_link,
     })
 }
 
-/// Returns the current address, unless a member may have a passkey that works only there.
-async fn unused_address(site: &LocalSite, settings: &Settings) -> Result<String, CliError> {
+async fn new_host_link(site: &LocalSite, url: &str) -> Result<String, CliError> {
+    let expires = host_link::LIFETIME.after(SystemClock.now());
+    let secret = new_link_for_move(&site.db, expires)
+        .await
+        .map_err(database_failed)?;
+    Ok(format!("{url}{LINK_PATH}{secret}"))
+}
+
+/// Fails if a member may have a passkey that works only at the current address.
+async fn check_unused(site: &LocalSite, settings: &Settings) -> Result<(), CliError> {
     let url = settings.public_url.clone().unwrap_or_default();
     // Outside a move, the record of visits may be incomplete.
     let may_be_used = settings.former_urls.is_empty()
@@ -110,7 +122,7 @@ async fn unused_address(site: &LocalSite, settings: &Settings) -> Result<String,
         true => Err(CliError::refused(format!(
             "members may have passkeys for {url}: leave out --mistyped, so that they can move them"
         ))),
-        false => Ok(url),
+        false => Ok(()),
     }
 }
 
@@ -124,9 +136,31 @@ fn check_everybody_moved(not_moved: &[NotMoved], is_forced: bool) -> Result<(), 
     )))
 }
 
-async fn wait_until_applied(home: &SiteHome, url: &str) -> Result<(), CliError> {
+/// Whether a running site has read these settings. Its health checks name the address that it is waiting for.
+async fn has_read(site: &Running, settings: &Settings) -> bool {
+    if settings.pending_url.as_ref() == Some(&site.url) {
+        return true;
+    }
+    let Ok(reports) = server::reports(&site.admin).await else {
+        return false;
+    };
+    let words = Words::default();
+    let remedy = Some(say!(words, "address-remedy-pending"));
+    let reported = reports.into_iter().find(|report| report.remedy == remedy);
+    let pending = settings.pending_url.as_deref();
+    let expected = pending.map(|url| say!(words, "address-pending", url = url));
+    reported.map(|report| report.found) == expected
+        && settings
+            .public_url
+            .as_ref()
+            .is_none_or(|url| *url == site.url)
+}
+
+async fn wait_until_applied(home: &SiteHome, settings: &Settings) -> Result<(), CliError> {
     let applied = async {
-        while home.running().is_some_and(|site| site.url != url) {
+        while let Some(site) = home.running()
+            && !has_read(&site, settings).await
+        {
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     };
@@ -152,13 +186,22 @@ fn describe(late: &NotMoved) -> String {
 
 impl Report for Address {
     fn words(&self) -> String {
-        let Some(url) = &self.url else {
-            return "The site has no address yet.".to_owned();
-        };
-        let mut lines = vec![format!("The site's address is {url}.")];
+        let mut lines = vec![match &self.url {
+            Some(url) => format!("The site's address is {url}."),
+            None => "The site has no address yet.".to_owned(),
+        }];
+        if let Some(pending) = &self.pending_url {
+            lines.push(format!(
+                "It changes to {pending} when a request first reaches the site there. Until then, nothing changes for members.\n\
+                 Have your proxy serve that name too, and open {pending} in a browser."
+            ));
+        }
+        let url = self.url.as_deref().unwrap_or_default();
         let former = self.former_urls.join(", ");
         if former.is_empty() {
-            lines.push("No former address accepts passkeys.".to_owned());
+            if self.url.is_some() && self.pending_url.is_none() {
+                lines.push("No former address accepts passkeys.".to_owned());
+            }
         } else if self.not_moved.is_empty() {
             lines.push(format!(
                 "Everybody has moved. To end {former}, run `folkmoot site address --end-former`."

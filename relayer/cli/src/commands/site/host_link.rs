@@ -10,14 +10,14 @@ use crate::commands::relay::ConfigArgs;
 use crate::output::Report;
 use crate::{CliError, Output};
 
-const LIFETIME: Seconds = Seconds::hours(24);
+pub(super) const LIFETIME: Seconds = Seconds::hours(24);
 
 pub async fn run(args: &ConfigArgs, output: &mut Output) -> Result<(), CliError> {
     let site = LocalSite::open(args).await?;
     output.print(&create(&site).await?)
 }
 
-pub(super) async fn create(site: &LocalSite) -> Result<HostLink, CliError> {
+async fn create(site: &LocalSite) -> Result<HostLink, CliError> {
     let expires = LIFETIME.after(SystemClock.now());
     let secret = new_link(&site.db, expires).await.map_err(database_failed)?;
     site.notify().await;
@@ -28,8 +28,8 @@ pub(super) async fn create(site: &LocalSite) -> Result<HostLink, CliError> {
 }
 
 #[derive(Serialize)]
-pub(super) struct HostLink {
-    pub link: String,
+struct HostLink {
+    link: String,
     /// In Unix seconds.
     expires: u64,
 }

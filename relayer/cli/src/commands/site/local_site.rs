@@ -128,8 +128,8 @@ impl LocalSite {
         if let Some(id) = &self.config.chain_id {
             return Ok(id.clone());
         }
-        let node = self.config.nodes.first().map_or(NO_NODE, String::as_str);
-        Ok(Client::connect(node).await?.chain_id().to_owned())
+        let client = Client::connect_any(&self.config.nodes).await?;
+        Ok(client.chain_id().to_owned())
     }
 
     pub async fn admin<'a>(&'a self, model: &'a Arc<Model>) -> Result<Admin<'a>, CliError> {

@@ -60,6 +60,7 @@ fn a_partner_follows_a_new_address_by_itself() {
 
     let renamed = text(&country.started["url"]).replace("localhost", "farm.localhost");
     country.json(&["site", "address", &renamed]);
+    crate::cli::serve::address::arrive(&country, &renamed);
     eventually("the town has the new address", || {
         let links = town.run(&["doctor"]).stdout;
         links.contains("farm.localhost").then_some(())

@@ -57,6 +57,18 @@ pub async fn new_link(db: &Database, expires: u64) -> Result<String, sqlx::Error
     Ok(secret)
 }
 
+/// Like [`new_link`], but the host's key works until the link is used. A change of address may never take effect.
+pub async fn new_link_for_move(db: &Database, expires: u64) -> Result<String, sqlx::Error> {
+    let secret = random_token();
+    let replace = sqlx::query(
+        "INSERT INTO site_host (id, wallet, link_hash, link_expires_at) VALUES (1, '', $1, $2) \
+         ON CONFLICT (id) DO UPDATE SET link_hash = $1, link_expires_at = $2",
+    );
+    let replace = replace.bind(id_of(&secret)).bind(expires.cast_signed());
+    replace.execute(db.writer()).await?;
+    Ok(secret)
+}
+
 const fn unusable() -> Error {
     Error::missing("host-link")
 }

@@ -11,7 +11,9 @@ mod suspension;
 pub use crate::base::admin::Admin;
 pub use crate::governance::founding::founders::Founder;
 pub use groups::{GroupState, HostedGroup};
-pub use host_key::{LINK_PATH, check_link, is_host, name_first_host, new_link, use_link};
+pub use host_key::{
+    LINK_PATH, check_link, is_host, name_first_host, new_link, new_link_for_move, use_link,
+};
 pub(crate) use moved_keys::move_task;
 pub use moved_keys::{NotMoved, has_anybody_moved, has_spare_key, record_visit};
 pub use suspension::suspend_subgroups;

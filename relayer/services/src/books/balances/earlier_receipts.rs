@@ -69,6 +69,12 @@ fn is_refund_to(obligation: &Obligation<'_>, partner: &Group) -> bool {
         && is_from_bank
 }
 
+/// Whether a payer on another site may have recorded the same transfer again. This site keeps its copy of a row that
+/// the payer has lost in a restore.
+fn may_have_repeated(side: &Side<'_>) -> bool {
+    side.role == Role::Payer && side.bank.remote().is_some() && side.is_stated
+}
+
 /// Adds a row that is never stored. The unlisted refund keeps the transfer and its entry.
 fn credit(refund: &mut Obligation<'_>, role: Role, amount: i64) {
     for side in refund
@@ -119,7 +125,8 @@ pub(super) fn count(
                     obligation.change_by(0);
                 }
                 let owed = obligation.side(role).map_or(0, Side::owed);
-                let amount = if index == last {
+                let is_repeated = obligation.side(role).is_some_and(may_have_repeated);
+                let amount = if index == last && !is_repeated {
                     left
                 } else {
                     owed.clamp(0, left)

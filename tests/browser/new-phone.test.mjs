@@ -22,6 +22,16 @@ const newPhone = await Visitor.new('Rosa Marin', host.site, [], { ...PHONE, user
 /** @type {{ name: string, founder: Visitor, path: string }[]} */
 const clubs = [];
 
+/**
+ * The audit resizes the window, and taps must be counted on a phone.
+ * @param {Visitor} phone
+ * @param {string} name
+ */
+async function inspect({ page }, name) {
+  await check(page, name, 'en');
+  await page.setViewportSize(PHONE.viewport);
+}
+
 /** @param {string} title */
 async function proposeEverywhere(title) {
   for (const { founder, path } of clubs) {
@@ -53,33 +63,33 @@ step('signing in on the new phone leads to the steps, and warns of an empty acco
   assert.equal(await newPhone.person.control('Create a passkey').isVisible(), false);
   await newPhone.presses('Sign in with a passkey', 'cancelled');
   assert.match(await newPhone.person.text(), /Add a device[^]*new, empty account[^]*Create a passkey/);
-  await check(newPhone.page, 'sign-in-new-device', 'en');
+  await inspect(newPhone, 'sign-in-new-device');
 });
 
 step('she adds the new phone and removes the old one in at most 12 taps', async (t) => {
   const before = log.clicks.length;
   await oldPhone.follows(YOU);
-  await check(oldPhone.page, 'account-add-device', 'en');
+  await inspect(oldPhone, 'account-add-device');
   await oldPhone.follows('Add a device');
-  await check(oldPhone.page, 'add-device', 'en');
+  await inspect(oldPhone, 'add-device');
   await newPhone.opens(await oldPhone.page.locator('#device-link').innerText());
-  await check(newPhone.page, 'new-device', 'en');
+  await inspect(newPhone, 'new-device');
   await newPhone.follows('Create a passkey');
-  await check(newPhone.page, 'new-device-code', 'en');
+  await inspect(newPhone, 'new-device-code');
   await oldPhone.types({ [CODE]: await newPhone.page.locator('#short-code').innerText() });
   await oldPhone.follows('Approve the new device');
   await oldPhone.sees('Now finish on your new device');
   await newPhone.sees('Adding a device for Rosa Marin', /(Approved, but not finished[^]*){3}/);
-  await check(newPhone.page, 'new-device-finish', 'en');
+  await inspect(newPhone, 'new-device-finish');
   await newPhone.follows('Finish adding this device');
-  await newPhone.sees('Safari', 'Chrome on Android');
-  await check(newPhone.page, 'own-devices', 'en');
+  await newPhone.sees('The device has been added', 'Safari', 'Chrome on Android');
+  await inspect(newPhone, 'own-devices');
 
   log.clicks.push('Remove');
   await newPhone.page.locator('#own-keys li', { hasText: 'Android' }).getByText('Remove').click();
   await newPhone.page.waitForURL(/remove=/);
   await newPhone.sees('Chrome on Android', 'Stops working after 7 days');
-  await check(newPhone.page, 'remove-device', 'en');
+  await inspect(newPhone, 'remove-device');
   await newPhone.follows('Remove from my groups');
   await newPhone.sees(...clubs.map(({ name }) => `${name}: stops working`));
   const taps = log.clicks.slice(before).filter((tap) => !tap.endsWith(CODE));

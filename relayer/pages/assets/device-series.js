@@ -11,7 +11,9 @@ async function signAll(form, signatures) {
   for (let signed = 0; signed < signatures; signed += 1) {
     if (!(await signAndWait(form))) return;
   }
-  location.assign(new URL(form.action).pathname);
+  const next = new URL(form.action);
+  next.searchParams.delete('link');
+  location.assign(next);
 }
 
 // The form can arrive later, in a live region.

@@ -11,6 +11,11 @@ use crate::paths;
 use crate::request::{NEW_PASSKEY_COOKIE, RequestContext};
 use crate::ui::{Buttons, Form, Notice, Page};
 
+/// The form with which the new key accepts its seats.
+const CONFIRM: &str = "confirm-device";
+/// The query parameter with the key whose addition the visitor is finishing.
+pub(super) const ADDED: &str = "added";
+
 /// The additions of one key that one other key has approved.
 pub(super) struct Run {
     pub(super) key: String,
@@ -92,7 +97,10 @@ impl Run {
 
     fn form<'a>(&self, req: &'a RequestContext, kind: &'static str) -> Form<'a> {
         let mut form = Form::about(req, kind, self.other_key(req));
-        form.post_to(paths::DEVICES.to_owned());
+        form.post_to(match kind {
+            CONFIRM => paths::with(paths::DEVICES, &[(ADDED, &self.key)]),
+            _ => paths::DEVICES.to_owned(),
+        });
         form
     }
 
@@ -102,7 +110,7 @@ impl Run {
         if self.is_own(req) && self.count(Progress::ToApprove) > 0 {
             Some((Progress::ToApprove, "approve-device"))
         } else if has_new_key && self.count(Progress::ToConfirm) > 0 {
-            Some((Progress::ToConfirm, "confirm-device"))
+            Some((Progress::ToConfirm, CONFIRM))
         } else {
             None
         }

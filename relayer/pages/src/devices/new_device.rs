@@ -32,6 +32,7 @@ struct Status<'a> {
     /// Set until the member has typed it.
     code: Option<String>,
     run: Option<RunCard<'a>>,
+    is_too_late: bool,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -43,9 +44,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .is_none_or(|claim| claim.browser == req.browser_id())
     };
     let Some(link) = found.filter(is_usable) else {
-        page.refusal(&Refusal::missing("device-link-ended"));
-        additions::remind(&mut page).await;
-        return page.finish();
+        return show_ended(page).await;
     };
     let mut screen = Screen {
         req,
@@ -74,6 +73,33 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             &candidates,
         ));
     }
+    page.screen(&screen);
+    page.finish()
+}
+
+/// A page that is still waiting ignores an error, so its poll gets a status instead.
+async fn show_ended(mut page: Page<'_>) -> Reply {
+    let req = page.req;
+    if req.query_param("shown").is_empty() {
+        page.refusal(&Refusal::missing("device-link-ended"));
+        additions::remind(&mut page).await;
+        return page.finish();
+    }
+    let runs = match req.signed_in() {
+        Some(_) => additions::unfinished(req).await?,
+        None => Vec::new(),
+    };
+    let status = Status {
+        req,
+        code: None,
+        run: None,
+        is_too_late: runs.is_empty(),
+    };
+    let screen = Screen {
+        req,
+        choice: None,
+        status: Some(page.live_region(None, &status)),
+    };
     page.screen(&screen);
     page.finish()
 }
@@ -112,6 +138,7 @@ async fn status(page: &mut Page<'_>, link: &DeviceLink, key: &Wallet) -> Result<
         req,
         code: (!link.is_approved).then(|| short_code(key)),
         run: None,
+        is_too_late: false,
     };
     let mut is_waiting = !link.is_approved;
     if link.is_approved {

@@ -28,11 +28,17 @@ struct LinkScreen<'a> {
     req: &'a RequestContext,
     url: String,
     qr_code: Option<Figure>,
+    /// A used link would push the field for the code, and its error, off a phone's screen.
+    is_used: bool,
     code: Series<'a>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "devices");
+    if has_removed_itself(req) {
+        page.success(req.t("device-removed-itself"));
+        return page.finish();
+    }
     let signed_in = signing::require_sign_in(&mut page).await;
     let Some(wallet) = signed_in.and(req.wallet.as_ref()) else {
         return page.finish();
@@ -58,11 +64,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         )));
     }
     let mut runs = Vec::new();
+    let added = req.query_param(additions::ADDED);
+    let mut is_finished = true;
     for run in additions::unfinished(req).await? {
+        is_finished &= run.key != added;
         run.handle(&mut page).await?;
         runs.push(run.card(req).await?);
     }
     let keys = removal::own_keys(req).await?;
+    if is_finished && keys.iter().any(|key| key.wallet.key() == added) {
+        page.success(req.t("device-all-done"));
+    }
     page.screen(&ListScreen {
         req,
         runs,
@@ -70,6 +82,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         add,
     });
     page.finish()
+}
+
+/// Such a device has no session any more, and asking it to sign in would lead nowhere.
+fn has_removed_itself(req: &RequestContext) -> bool {
+    let key = req.query_param("remove");
+    let mut seats = req.chain.seats_of(key);
+    let own = req.read_wallet(req.cookie("wallet"));
+    own.is_ok_and(|own| own.key() == key) && seats.all(|(_, seat)| seat.left_at.is_some())
 }
 
 async fn show_link(mut page: Page<'_>, secret: &str, link: &DeviceLink) -> Reply {
@@ -107,6 +127,7 @@ async fn show_link(mut page: Page<'_>, secret: &str, link: &DeviceLink) -> Reply
         req,
         qr_code: Figure::qr_code(req.t("device-scan"), &url),
         url,
+        is_used: link.claim.is_some(),
         code: Series {
             form,
             signatures: req.seats().len(),

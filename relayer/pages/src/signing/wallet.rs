@@ -83,9 +83,13 @@ impl<'v> NewPasskey<'v> {
         existing_passkey: Option<Vec<u8>>,
         candidates: &[Wallet],
     ) -> Self {
+        // An attempt that was given up has left a passkey without groups. A further one would only confuse her.
+        let has_spare = matches!(req.wallet, Some(Wallet::Passkey(_)))
+            && req.signed_in().is_some()
+            && req.seats().is_empty();
         let setup = json!({
             "wallets": [],
-            "isNewcomer": candidates.is_empty(),
+            "isNewcomer": candidates.is_empty() && !has_spare,
             "existingPasskey": existing_passkey,
             "say": {
                 "passkey-use": req.t("use-existing-passkey"),

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { check } from './lib/audit.mjs';
 import { linkFor, setUp, step } from './lib/cooperative.mjs';
-import { hosted } from './lib/site.mjs';
+import { hosted, inDays } from './lib/site.mjs';
 import { Visitor } from './lib/visitor.mjs';
 
 const IBAN = 'DE89370400440532013000';
@@ -37,6 +37,12 @@ step('a founder must choose a currency, and Back and reload keep every step', as
   await eve.press('Continue', 'Continue', 'Continue');
   await page.reload();
   await eve.sees('Ben Okafor', 'USD', "can't change either later");
+  await eve.fill({ 'bank-details': IBAN });
+  await eve.press('Change these rules', 'Let a board or an officer decide');
+  await page.goBack();
+  await eve.press('Use these rules');
+  await eve.sees('Ben Okafor');
+  assert.equal(await valueOf('bank-details'), '');
   await eve.press('Create group');
   ({ group } = eve);
   assert.doesNotMatch(await stored(), /Okafor/);
@@ -65,6 +71,17 @@ step('a claim keeps its receipt through an error, Back, reload and Edit', async 
   assert.deepEqual([await valueOf('title'), await field('kept-file').isChecked()], ['', false]);
 });
 
+step('an expired session keeps a claim with its receipt', async () => {
+  await eve.fill({ title: 'Oars', amount: '80' });
+  await attach('oars.txt', 'Two oars');
+  await eve.context.clearCookies({ name: /session$/ });
+  await eve.press('Review and sign', /^\s*Sign in\s*$/, 'Sign in with a passkey');
+  await eve.sees('We have filled in', 'Keep oars.txt');
+  await eve.proposes({});
+  const receipt = await eve.context.request.get(await eve.control('oars.txt').first().getAttribute('href'));
+  assert.equal(await receipt.text(), 'Two oars');
+});
+
 step('another form on the page leaves a text alone, and a choice is never kept', async () => {
   await eve.open(proposal);
   await eve.fill({ choice: 'no', reason: 'Too short', words: 'Is it hemp?' });
@@ -86,8 +103,65 @@ step('a draft never replaces what was saved since', async () => {
   await Promise.all([tab.waitForEvent('load'), tab.press('[name=mail]', 'Enter')]);
   await page.reload();
   assert.equal(await valueOf('mail'), 'saved@example.org');
+  await eve.fill({ mail: 'second.draft@example.org' });
   await eve.open('/');
   await eve.sees('You get no email about Rowing Club');
+  await tab.fill('[name=mail]', 'newest@example.org');
+  await Promise.all([tab.waitForEvent('load'), tab.press('[name=mail]', 'Enter')]);
+  await page.goBack();
+  assert.equal(await valueOf('mail'), 'newest@example.org');
+});
+
+step("a long list's columns survive a reload", async () => {
+  const names = Array.from({ length: 110 }, (_, row) => `Walker ${row + 100}\tPlot ${row}`);
+  await eve.open('/found/group');
+  await eve.fill({ name: 'Walking Club', preset: 'Association', currency: 'USD' });
+  await eve.press('Continue');
+  await eve.fill({ 'own-name': ' ', members: ['Name\tWhere', ...names].join('\n') });
+  await eve.press('Continue');
+  const column = page.locator('.list-columns select').last();
+  await column.selectOption('last-name');
+  await page.reload();
+  assert.equal(await column.inputValue(), 'last-name');
+  assert.match(await valueOf('members'), /Walker 209/);
+  await column.selectOption('unused');
+  await eve.fill({ 'own-name': 'Eve Oakes' });
+  await eve.press('Continue', 'Continue', 'Create group');
+});
+
+step("a meeting's notes survive a lost connection, but never replace another editor's", async () => {
+  await eve.open(`${eve.group}/meetings`);
+  await eve.fill({ title: 'Spring meeting', when: `${inDays(-1)}T19:00`, 'agenda-topics': 'Boots\nMaps' });
+  await page.locator('#form-meeting [name^=already-held]').check();
+  await eve.press('Schedule meeting');
+  await page.locator('main a', { hasText: 'Spring meeting' }).first().click();
+  const notes = (tab) => tab.locator('.meeting-item [name$=-notes]');
+  await notes(page).first().waitFor();
+  await page.route(page.url(), (route) => (route.request().method() === 'POST' ? route.abort() : route.continue()));
+  await notes(page).nth(0).fill('Older note');
+  await notes(page).nth(1).fill('Buy two maps');
+  await eve.sees('Not saved yet');
+  const tab = await eve.context.newPage();
+  await tab.goto(page.url());
+  await Promise.all([tab.waitForResponse((response) => response.request().redirectedFrom()), notes(tab).nth(0).fill('Newer note')]);
+  await page.reload();
+  await page.unrouteAll();
+  const values = (shown) => notes(shown).evaluateAll((all) => all.map(({ value }) => value));
+  assert.deepEqual(await values(page), ['Newer note', 'Buy two maps']);
+  await eve.sees('Everything is saved');
+  await tab.reload();
+  assert.deepEqual(await values(tab), ['Newer note', 'Buy two maps']);
+});
+
+step('members who were found by name stay ticked after a reload', async () => {
+  const form = page.locator('#form-attendance');
+  await eve.reach(form.locator('[type=search]').first());
+  for (const name of ['Walker 150', 'Walker 207']) {
+    await form.locator('[type=search]').first().fill(name);
+    await form.getByLabel(name).check();
+  }
+  await page.reload();
+  for (const name of ['Walker 150', 'Walker 207']) assert.ok(await form.getByLabel(name).isChecked(), name);
 });
 
 step('the time zone lasts as long as the session', async () => {

@@ -1,8 +1,7 @@
 // Saves a meeting's notes and results while the secretary types. It sends only the items that have changed, so that two
 // people can work on one meeting. The tab keeps each change until the site has it, in case the connection is lost.
 
-// This first clears what another visitor has left in the tab.
-import './typed-text.js';
+export {};
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field */
 
@@ -14,6 +13,13 @@ const status = /** @type {HTMLElement} */ (document.getElementById('record-statu
 const closingNotes = /** @type {HTMLElement} */ (form.querySelector('.field:has([name=minutes-notes])'));
 const items = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-item]'))];
 const unsaved = new Set(items.filter((item) => 'unsaved' in item.dataset));
+/** A voting card is used on other people's devices, so its tab keeps nothing. */
+const tab = document.getElementById('card-session') ? undefined : sessionStorage;
+/**
+ * The states of each part that this page was given or has sent. If the site has another, somebody has saved it since.
+ * @type {Map<HTMLElement, string[]>}
+ */
+const known = new Map();
 let timer = 0;
 /** Requests run one after another, so that an older one can't arrive last. */
 let queue = Promise.resolve();
@@ -23,7 +29,7 @@ let isSubmitting = false;
 const fieldsOf = (part) => [.../** @type {NodeListOf<Field>} */ (part.querySelectorAll('[name]:not([type=hidden])'))];
 
 /** @param {HTMLElement} part */
-const storageKey = (part) => `record ${location.pathname} ${part.dataset.item ?? ''}`;
+const storageKey = (part) => `changes ${location.pathname} ${part.dataset.item ?? ''}`;
 
 /**
  * @param {Field} field
@@ -72,6 +78,8 @@ async function sendChanges() {
  */
 async function send(part) {
   const sent = encode(part);
+  known.get(part)?.push(sent);
+  keep(part);
   const body = new URLSearchParams(`${sent}&form=minutes&button=save-record`);
   body.set('csrf', String(new FormData(form).get('csrf')));
   const response = await fetch(location.pathname, { method: 'POST', body });
@@ -82,11 +90,17 @@ async function send(part) {
     if (fresh && !fresh.isEqualNode(old)) old.replaceChildren(...fresh.childNodes);
   }
   const isSaved = response.redirected && page.getElementById(status.id) !== null;
+  if (isSaved) known.set(part, [sent]);
   if (isSaved && encode(part) === sent) {
     unsaved.delete(part);
-    sessionStorage.removeItem(storageKey(part));
+    tab?.removeItem(storageKey(part));
   }
   return isSaved;
+}
+
+/** @param {HTMLElement} part */
+function keep(part) {
+  tab?.setItem(storageKey(part), JSON.stringify([encode(part), ...new Set(known.get(part))]));
 }
 
 /** @param {HTMLElement} part */
@@ -94,19 +108,27 @@ function markChanged(part) {
   unsaved.add(part);
   report('saving');
   saveAfter(PAUSE_MS);
-  sessionStorage.setItem(storageKey(part), encode(part));
+  keep(part);
 }
 
-/** @param {HTMLElement} part */
+/**
+ * Fills in the changes that the site hasn't got, except in a field that somebody else has saved since.
+ * @param {HTMLElement} part
+ */
 function restore(part) {
-  const kept = sessionStorage.getItem(storageKey(part));
-  if (kept === null) return;
-  const values = new URLSearchParams(kept);
+  const shown = encode(part);
+  known.set(part, [shown]);
+  /** @type {string[]} */
+  const kept = JSON.parse(tab?.getItem(storageKey(part)) ?? '[]');
+  const [typed, ...earlier] = kept.map((state) => new URLSearchParams(state));
+  const saved = new URLSearchParams(shown);
   for (const field of fieldsOf(part)) {
-    if (isCheckbox(field)) field.checked = values.has(field.name);
-    else field.value = values.get(field.name) ?? field.value;
+    if (earlier.every((state) => state.get(field.name) !== saved.get(field.name))) continue;
+    if (isCheckbox(field)) field.checked = typed.has(field.name);
+    else field.value = typed.get(field.name) ?? field.value;
   }
-  markChanged(part);
+  if (encode(part) !== shown) markChanged(part);
+  else if (!unsaved.has(part)) tab?.removeItem(storageKey(part));
 }
 
 report(unsaved.size === 0 ? 'saved' : 'refused');
@@ -115,6 +137,8 @@ for (const part of [...items, closingNotes]) {
   part.addEventListener('input', () => markChanged(part));
   part.addEventListener('focusout', () => saveAfter(0));
   restore(part);
+  // After Back, the browser would itself put older values over those that the site has.
+  for (const field of fieldsOf(part)) field.setAttribute('autocomplete', 'off');
 }
 
 form.addEventListener('formdata', ({ formData }) => {

@@ -36,12 +36,15 @@ function addFilter(picker) {
 /**
  * Fetches this page with the matches of a search, and returns its copy of the picker. The page knows who can be chosen.
  * @param {HTMLInputElement} search
- * @param {AbortSignal} signal
+ * @param {string} text
+ * @param {AbortSignal} [signal]
  */
-async function fetchPicker(search, signal) {
+async function fetchPicker(search, text, signal) {
   const url = new URL(location.href);
+  // A step's address would show the form as it was sent, without searching.
+  url.searchParams.delete('entered');
   url.searchParams.set('find-in', search.name);
-  url.searchParams.set('find', search.value);
+  url.searchParams.set('find', text);
   const html = await (await fetch(url, { signal })).text();
   return new DOMParser().parseFromString(html, 'text/html').getElementById(search.id)?.parentElement;
 }
@@ -73,7 +76,7 @@ function addSuggestions(picker, search) {
     request = new AbortController();
     timer = window.setTimeout(async () => {
       // If this fails, sending the form still searches.
-      const copy = await fetchPicker(search, request.signal).catch(() => null);
+      const copy = await fetchPicker(search, search.value, request.signal).catch(() => null);
       if (copy) showMatches(picker, copy);
     }, PAUSE);
   });
@@ -85,8 +88,30 @@ function addSuggestions(picker, search) {
   });
 }
 
+/**
+ * Lists the members again who were ticked before the visitor left the page, and the matches of a restored search.
+ * @param {Element} picker
+ * @param {HTMLInputElement} search
+ * @param {boolean} hasCheckboxes
+ */
+async function restoreChoices(picker, search, hasCheckboxes) {
+  if (!search.form || document.getElementById('card-session')) return;
+  const { keptTicks } = await import('./typed-text.js');
+  for (const number of hasCheckboxes ? keptTicks(search.form, `${search.name}-`) : []) {
+    if (picker.querySelector(`[type=checkbox][value="${number}"]`)) continue;
+    const box = (await fetchPicker(search, number))?.querySelector('[type=checkbox]');
+    if (!(box instanceof HTMLInputElement && box.parentElement)) continue;
+    box.checked = true;
+    picker.querySelector('div')?.append(box.parentElement);
+  }
+  if (search.value !== search.defaultValue) search.dispatchEvent(new Event('input'));
+}
+
 for (const picker of document.querySelectorAll('.picker')) {
   const search = picker.querySelector('[type=search]');
-  if (search instanceof HTMLInputElement) addSuggestions(picker, search);
-  else addFilter(picker);
+  if (search instanceof HTMLInputElement) {
+    // Only a choice of several members has a button.
+    restoreChoices(picker, search, picker.querySelector('button') !== null).catch(() => {});
+    addSuggestions(picker, search);
+  } else addFilter(picker);
 }

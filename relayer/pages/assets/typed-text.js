@@ -6,7 +6,7 @@
  * @typedef {Record<string, { value: string, defaults: string[] }>} Draft
  */
 
-const { visitor = '', outcome, secretFields = '' } = /** @type {HTMLElement} */ (document.querySelector('[data-visitor]')).dataset;
+const { visitor = '', outcome, step, secretFields = '' } = /** @type {HTMLElement} */ (document.querySelector('[data-visitor]')).dataset;
 const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
 const isNewVisit = visit?.type === 'navigate';
 
@@ -82,7 +82,12 @@ function restore(form) {
   const draft = read(keyOf(form)) ?? {};
   for (const field of fieldsOf(form)) {
     const kept = draft[nameOf(field)];
-    if (!kept?.defaults.includes(defaultOf(field)) || answered.includes(field.name)) continue;
+    if (!kept || answered.includes(field.name)) continue;
+    if (!kept.defaults.includes(defaultOf(field))) {
+      // After Back, the browser would itself put the older value back.
+      field.setAttribute('autocomplete', 'off');
+      continue;
+    }
     if (field instanceof HTMLSelectElement && [...field.options].every(({ value }) => value !== kept.value)) continue;
     if (kept.value === (isTickable(field) ? String(field.checked) : field.value)) continue;
     if (isTickable(field)) field.checked = kept.value === 'true';
@@ -96,6 +101,18 @@ function restore(form) {
   Object.assign(box, { value: file.reference, checked: true });
   box.parentElement.querySelector('bdi')?.replaceChildren(file.name);
   box.parentElement.hidden = false;
+}
+
+/**
+ * Returns the values of a form's ticked boxes, including those that the page no longer lists.
+ * @param {HTMLFormElement} form
+ * @param {string} start The start of their names.
+ */
+export function keptTicks(form, start) {
+  /** @type {Draft} */
+  const draft = read(keyOf(form)) ?? {};
+  const names = Object.keys(draft).filter((name) => name.startsWith(start) && draft[name].value === 'true');
+  return names.map((name) => name.split('=')[1]);
 }
 
 /** Notes the file that the site has accepted with the last form, or that it has none. */
@@ -136,6 +153,13 @@ forms.forEach(restore);
 // The site may have changed a value, such as by reading an uploaded list into its field.
 if (isAnswer) returned.forEach(keep);
 
+/** Back can't return to the answer to a POST. This makes it open the form instead, or the step without its secrets. */
+function allowBack() {
+  const address = new URL(location.href);
+  if (step) address.searchParams.set('entered', step);
+  history.replaceState(null, '', address);
+}
+
 document.addEventListener('input', ({ target }) => {
   const { form } = /** @type {Field} */ (target);
   if (isKept(form)) keep(form);
@@ -150,10 +174,11 @@ document.addEventListener('submit', ({ target }) => {
   }
   write('sent', keys);
   write('sent fields', fieldsOf(form).map(({ name }) => name));
-  // Back can't return to the answer to a POST. This makes it open the form instead.
-  history.replaceState(null, '', location.href);
+  allowBack();
 }, true);
 
 document.addEventListener('click', ({ target }) => {
-  if (/** @type {Element} */ (target).closest('a:not([href^="#"], [target])')) sessionStorage.removeItem('sent');
+  if (!(/** @type {Element} */ (target).closest('a:not([href^="#"], [target])'))) return;
+  sessionStorage.removeItem('sent');
+  allowBack();
 });

@@ -42,9 +42,7 @@ impl RequestContext {
         if !is_needed {
             return self.forget_file(&self.posted).await;
         }
-        let name = Values::from([(FILE.to_owned(), self.form_value(FILE).to_owned())]);
-        let mut kept = Unsent::new(self, name);
-        kept.file = BASE64_STANDARD.encode(&self.file);
+        let kept = self.upload();
         // If this fails, the form asks for the file again.
         drop(
             self.site
@@ -52,6 +50,36 @@ impl RequestContext {
                 .put_as(token, &kept, self.from, self.clock())
                 .await,
         );
+    }
+
+    /// Stores the upload of a proposal whose sender's session has ended, and returns its reference. Only the member
+    /// whom the browser names can use it, once she has signed in again.
+    pub(super) async fn keep_file_until_sign_in(&self) -> Option<String> {
+        if self.file.is_empty() || self.form_value("form") != "review" {
+            return None;
+        }
+        let key = self.wallet.as_ref()?.key();
+        self.chain.seats_of(key).next()?;
+        let mut kept = self.upload();
+        key.clone_into(&mut kept.wallet);
+        let tokens = &self.site.tokens;
+        tokens.put(&kept, self.from, self.clock()).await.ok()
+    }
+
+    /// Adds the name of the file that a form refers to, or drops a reference that the visitor can't use.
+    pub(super) async fn with_file_name(&self, mut form: Values) -> Values {
+        match Unsent::find_own(self, value(&form, KEPT_FILE)).await {
+            Some(kept) => form.extend(kept.values),
+            None => drop(form.remove(KEPT_FILE)),
+        }
+        form
+    }
+
+    fn upload(&self) -> Unsent {
+        let name = Values::from([(FILE.to_owned(), self.form_value(FILE).to_owned())]);
+        let mut kept = Unsent::new(self, name);
+        kept.file = BASE64_STANDARD.encode(&self.file);
+        kept
     }
 
     /// Deletes the file that a form refers to. If this fails, the file expires within a day.

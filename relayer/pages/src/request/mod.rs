@@ -21,5 +21,5 @@ pub(crate) use compression::{accepts_gzip, gzip};
 pub(crate) use context::{FILE, RequestContext};
 pub(crate) use cookies::{NEW_PASSKEY_COOKIE, RETURN_COOKIE, SEED_COOKIE};
 pub(crate) use kept_file::KEPT_FILE;
-pub(crate) use unsent::SECRET_FIELDS;
+pub(crate) use unsent::{SECRET_FIELDS, is_secret};
 pub(crate) use values::{Submission, Values, value};

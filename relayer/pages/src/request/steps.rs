@@ -12,6 +12,9 @@ use crate::paths;
 /// The query parameter with the token of a step. It is always the last one.
 const PARAMETER: &str = "entered";
 
+/// Starts an attribute of the tag that loads `assets/typed-text.js`.
+const SCRIPT_ATTRIBUTE: &str = r#" data-outcome=""#;
+
 /// The buttons that save something without a signature.
 const SAVING_BUTTONS: [&str; 4] = ["found", "found-for-site", "add-partner", "draft"];
 
@@ -37,11 +40,7 @@ impl RequestContext {
             .is_some_and(|mode| mode == "navigate");
         let is_new = !self.posted.is_empty() && !self.is_repeated;
         let is_step = matches!(status.as_u16(), 200 | 422) && self.is_repeatable();
-        let has_secret = self
-            .posted
-            .iter()
-            .any(|(name, typed)| is_secret(name) && !typed.is_empty());
-        let may_keep = self.signed_in().is_some() && !self.has_card_session() && !has_secret;
+        let may_keep = self.signed_in().is_some() && !self.has_card_session();
         // A refused file isn't kept, so its error couldn't be shown again.
         let has_refused_file = !status.is_success()
             && !self.form_value(FILE).is_empty()
@@ -52,14 +51,25 @@ impl RequestContext {
         if !(is_browser && is_new && is_step && may_keep) || has_refused_file {
             return reply;
         }
-        let step = Unsent::new(self, self.posted.clone());
-        match self.site.tokens.put(&step, self.from, self.clock()).await {
-            Ok(token) => Ok(Answer::redirect(paths::with(
-                self.local_url(),
-                &[(PARAMETER, &token)],
-            ))),
-            Err(_) => reply,
+        let mut values = self.posted.clone();
+        values.retain(|name, typed| !is_secret(name) || typed.is_empty());
+        let has_secret = values.len() < self.posted.len();
+        // Without a secret that was refused, the form could be accepted.
+        if has_secret && !status.is_success() {
+            return reply;
         }
+        let step = Unsent::new(self, values);
+        let Ok(token) = self.site.tokens.put(&step, self.from, self.clock()).await else {
+            return reply;
+        };
+        // A redirect would lose the secret. The script sets the address once the visitor leaves the page.
+        if has_secret {
+            let attributes = format!(r#" data-step="{token}"{SCRIPT_ATTRIBUTE}"#);
+            let html = html.replacen(SCRIPT_ATTRIBUTE, &attributes, 1);
+            return Ok(Answer::Html(*status, html));
+        }
+        let address = paths::with(self.local_url(), &[(PARAMETER, &token)]);
+        Ok(Answer::redirect(address))
     }
 
     /// Turns a request for a step's address into the POST that led to it. The address survives signing in.

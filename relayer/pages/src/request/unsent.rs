@@ -4,6 +4,7 @@ use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
 
 use super::context::{FILE, RequestContext};
+use super::kept_file::KEPT_FILE;
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::paths;
@@ -13,9 +14,9 @@ use crate::site::token::{Expiring, id_of};
 const PARAMETER: &str = "unsent";
 
 /// The fields that neither the site nor the browser keeps, by the ends of their names.
-pub(crate) const SECRET_FIELDS: &str = "password mail-server code signature choice poll-answer marks booth-output bank-details -bank partner-link";
+pub(crate) const SECRET_FIELDS: &str = "password mail-server code signature choice poll-answer blank marks booth-output bank-details -bank partner-link";
 
-pub(super) fn is_secret(field: &str) -> bool {
+pub(crate) fn is_secret(field: &str) -> bool {
     field.starts_with("candidate-") && field != "candidate-statement"
         || SECRET_FIELDS.split(' ').any(|end| field.ends_with(end))
 }
@@ -27,7 +28,7 @@ pub(super) struct Unsent {
     /// being the first field.
     browser: String,
     /// The key that was signed in, if any.
-    wallet: String,
+    pub(super) wallet: String,
     /// Lets the deletion of a group find the form.
     group: String,
     /// A hash of the page's path, which may contain a secret.
@@ -88,10 +89,13 @@ impl RequestContext {
             && !self.wants_problem_details()
     }
 
-    /// Stores the posted form without its file and secrets, and returns the URL at which this page shows it again.
+    /// Stores the posted form without its secrets, and returns the URL at which this page shows it again.
     pub(crate) async fn keep_unsent(&self) -> Result<String, Refusal> {
         let mut values = self.posted.clone();
         values.retain(|name, _| name != FILE && !is_secret(name));
+        if let Some(reference) = self.keep_file_until_sign_in().await {
+            values.insert(KEPT_FILE.to_owned(), reference);
+        }
         let unsent = Unsent::new(self, values);
         let token = self
             .site
@@ -115,7 +119,7 @@ impl RequestContext {
             // If this fails, the values expire within the hour.
             drop(tokens.take::<Unsent>(token, now).await);
         } else {
-            self.unsent = values;
+            self.unsent = self.with_file_name(values).await;
         }
     }
 

@@ -67,8 +67,8 @@ impl Form<'_> {
 
     /// Returns the reference to the file that this form has accepted, or an empty text.
     pub(super) fn kept_file(&self) -> &str {
-        match self.is_sent() && self.error_of(FILE).is_empty() {
-            true => self.req.form_value(KEPT_FILE),
+        match self.is_in_use() && self.error_of(FILE).is_empty() {
+            true => self.raw(KEPT_FILE),
             false => "",
         }
     }

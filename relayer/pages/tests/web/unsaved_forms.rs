@@ -70,6 +70,18 @@ async fn an_expired_session_keeps_a_claim_without_its_bank_details() {
 }
 
 #[tokio::test]
+async fn a_browser_is_told_not_to_remember_bank_details() {
+    let (coop, [mut ada, ..]) = Coop::with_members("members").await;
+    ada.open(&coop.at("payments/new?payee=supplier")).await;
+    let is_remembered = |name: &str| {
+        let tag = between(&ada.html, &format!(" name=\"{name}\""), ">");
+        !tag.contains("autocomplete=\"off\"")
+    };
+    assert!(is_remembered("title"));
+    assert!(!is_remembered("supplier-bank"));
+}
+
+#[tokio::test]
 async fn confirm_with_a_reason_neither_confirms_nor_discards() {
     let (coop, [_, mut bo, _]) = Coop::with_members("members").await;
     coop.record_income(&[

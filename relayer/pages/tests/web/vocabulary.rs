@@ -190,7 +190,12 @@ async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
     super::remote_steps::save_page(&hana, "rules");
     let words = unfolded_words(&hana.html);
     let text = words.join(" ");
-    assert!(words.len() < 180 && text.contains("Two thirds"), "{text}");
+    assert!(words.len() < 200 && text.contains("Two thirds"), "{text}");
+    assert_eq!(
+        text.matches("after a notice period of 7 days").count(),
+        1,
+        "{text}"
+    );
 
     let terms = [("side", "overseer"), ("other", "Hikers")];
     let plan = site

@@ -2,7 +2,7 @@
 
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::changes::quorum_of;
-use folkmoot_api::charter::{Basis, ElectorateKind, Procedure, Round};
+use folkmoot_api::charter::{Basis, Covers, ElectorateKind, Procedure, Round};
 use folkmoot_api::special_rules::{SpecialRule, Topic};
 use folkmoot_rules::{Base, Count, Fallback, Ratio, Rule, Silence, Threshold};
 use folkmoot_words::{Words, say};
@@ -118,7 +118,33 @@ impl Table<'_> {
         if procedure.stages.len() > 1 {
             row.notes.push(say!(words, "rules-more-stages"));
         }
+        row.notes.extend(self.notice_period(procedure));
         Some(row)
+    }
+
+    /// Says which of a procedure's decisions wait for the notice period, which the row's time leaves out.
+    fn notice_period(&self, procedure: &Procedure) -> Option<String> {
+        let words = self.words;
+        let bylaws = self.rules.bylaws.as_ref()?;
+        let is_decided_here = |kind: &&ActionKind| {
+            let mut procedures = self.rules.charter.procedures.iter();
+            let deciding = procedures.find(|other| match &other.covers {
+                Covers::Kinds(kinds) => kinds.contains(kind),
+                Covers::SpendsAbove(_) => **kind == ActionKind::Spend && *other == procedure,
+                Covers::Everything {} => true,
+            });
+            deciding == Some(procedure)
+        };
+        let kinds = bylaws.notice_for.iter().filter(is_decided_here);
+        let kinds = Vec::from_iter(kinds.map(|kind| words.term("kind", kind.as_str())));
+        (!kinds.is_empty()).then(|| {
+            say!(
+                words,
+                "bylaws-notice",
+                time = words.time(bylaws.notice),
+                kinds = words.list(kinds)
+            )
+        })
     }
 
     fn row(&self, id: RuleId, matter: String, voters: &ElectorateKind, round: &Round) -> RuleRow {

@@ -121,6 +121,10 @@ fn oversight(req: &RequestContext, group: &Group) -> Option<Link> {
 
 async fn add_notices(page: &mut Page<'_>, group: &Group) {
     let req = page.req;
+    if !req.query_param("joined").is_empty() && req.seat_in(group).is_some() {
+        let name = req.words.foreign(group.name());
+        page.success(say!(req.words, "joined-group", group = name));
+    }
     proposals::list::unreadable(page, group);
     if has_closed(group) {
         let name = req.group_label(group);

@@ -106,7 +106,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let coop = (is_delegate && is_usable).then(|| words.foreign(&opened.name));
     let mut page = Page::named(req, "join");
     let step = match &opened.usability {
-        Usability::UsedByCaller => return Ok(welcome(&opened)),
+        Usability::UsedByCaller => return Ok(welcome(req, &opened)),
         Usability::UsedByAnother => Step::Closed(format!(
             "{} {}",
             req.t("invitation-used"),
@@ -130,7 +130,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         Usability::Open { invitation, .. } => {
             if req.form_value("form") == "claim" {
                 let claimed = claim(req, &opened, req.form_value("signature")).await;
-                page.attempt(claimed.map(|()| welcome(&opened)));
+                page.attempt(claimed.map(|()| welcome(req, &opened)));
             }
             let mail_note = mail_note(req, &opened).await?;
             let has_account =
@@ -157,9 +157,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn welcome(opened: &Opened<'_>) -> Answer {
+/// Leads to the group, unless losing this device would lock the newcomer out.
+fn welcome(req: &RequestContext, opened: &Opened<'_>) -> Answer {
+    let address = opened.group.address();
+    let page = match crate::signing::has_synced_passkey(req) {
+        true => paths::group(address),
+        false => paths::below(address, "backup"),
+    };
     // An empty fragment replaces the secret in the address bar.
-    Answer::redirect(paths::below(opened.group.address(), "backup?joined=yes#"))
+    Answer::redirect(format!("{page}?joined=yes#"))
 }
 
 /// Says that joining turns on mail. A member who gets mail already is shown its address, which may not be the invited one.

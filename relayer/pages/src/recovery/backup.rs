@@ -1,4 +1,4 @@
-//! The page on which a member prepares for losing their device. A newcomer arrives here after joining.
+//! The page on which a member prepares for losing their device. A newcomer without a synced passkey arrives here.
 
 use askama::Template;
 use folkmoot_api::msg::{ExecuteMsg, KeysView, PendingChange, RecoveryPlan, SeatView};

@@ -43,6 +43,12 @@ pub(crate) enum BackupButton {
     Hidden,
 }
 
+/// Whether the visitor signed in with a passkey that her other devices also get.
+pub(crate) fn has_synced_passkey(req: &RequestContext) -> bool {
+    let is_passkey = matches!(req.wallet, Some(Wallet::Passkey(_))) && !req.has_card_session();
+    is_passkey && req.cookie(UNSYNCED).is_empty()
+}
+
 /// Warns of a passkey without a backup, until each of its seats has a spare wallet.
 pub(crate) async fn warn_if_unsynced(page: &mut Page<'_>, button: BackupButton) {
     let req = page.req;

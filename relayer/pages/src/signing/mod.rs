@@ -21,7 +21,7 @@ pub(crate) mod session;
 pub(crate) mod transaction;
 mod wallet;
 
-pub(crate) use advice::{BackupButton, warn_if_unsynced};
+pub(crate) use advice::{BackupButton, has_synced_passkey, warn_if_unsynced};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, minutes, order};

@@ -1,6 +1,6 @@
 //! Getting back in with guardians or a decision. `tests/browser` tests recovery codes, which need JavaScript.
 
-use super::coop::Coop;
+use super::coop::{Coop, LIST};
 use super::{Browser, DAY, between, ethereum};
 
 /// Signs in with a new key, and returns its browser and its short code.
@@ -209,4 +209,14 @@ async fn approval_by_all_other_members_shows_its_numbers_but_not_the_code() {
         .open(&format!("{receipt}?paper=recovery-code&shown=old"))
         .await
         .shows(200, "Come back to");
+}
+
+#[tokio::test]
+async fn a_newcomer_is_asked_for_a_backup_unless_her_passkey_is_synced() {
+    let mut coop = Coop::create("members", LIST).await;
+    let links = coop.mail_invitations(1, &[], 3).await;
+    let mut with_passkey = coop.join(&links[0], "Ada").await;
+    with_passkey.lacks("Create a recovery code");
+    let mut with_wallet = coop.join(&links[1], "Bo's wallet").await;
+    with_wallet.shows(200, "Create a recovery code");
 }

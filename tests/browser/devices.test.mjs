@@ -1,4 +1,4 @@
-// Joining and signing on other people's devices: mail filters, in-app browsers, older Safari, and Keplr's own fee.
+// Joining and signing on other people's devices: mail filters, in-app browsers, cancelled prompts, and Keplr's own fee.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -75,32 +75,8 @@ test("a passkey has its member's name, and a second one must be on another devic
   await bo.sees('Type this code');
 });
 
-/** Before 17.4, Safari shows only one prompt for each page unless the prompt is asked for while a tap is being handled. */
-function olderSafari() {
-  let isTapped = false;
-  let hasSpare = true;
-  addEventListener('click', () => {
-    isTapped = true;
-    setTimeout(() => (isTapped = false));
-  }, true);
-  const { fetch } = window;
-  window.fetch = (...request) => {
-    isTapped = false;
-    return fetch(...request);
-  };
-  for (const method of ['create', 'get']) {
-    const prompt = navigator.credentials[method].bind(navigator.credentials);
-    navigator.credentials[method] = (options) => {
-      const isAllowed = isTapped || hasSpare;
-      hasSpare &&= isTapped;
-      isTapped = false;
-      return isAllowed ? prompt(options) : Promise.reject(new DOMException('', 'NotAllowedError'));
-    };
-  }
-}
-
-test('in older Safari, a member who cancels a prompt can still sign in and vote', async () => {
-  const cy = await member(ROWS[2], olderSafari);
+test('a member who cancels a prompt can still sign in and vote', async () => {
+  const cy = await member(ROWS[2]);
   await cy.press('Join with a passkey');
   await cy.sees(`You have joined ${GROUP}`);
   await cy.signsOut();
@@ -119,7 +95,7 @@ test('in older Safari, a member who cancels a prompt can still sign in and vote'
   await cy.sees('The request was cancelled');
   await cy.wallet.confirms(true);
   await cy.press(VOTE);
-  await cy.signs();
+  await cy.sees('You voted yes');
 });
 
 test('Keplr adds no fee on a site, and a fee that its owner sets is refused', async () => {

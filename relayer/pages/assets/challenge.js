@@ -12,31 +12,17 @@ export async function requestChallenge(wallet = '') {
   return response.json();
 }
 
-/** @typedef {{ wallet: string, token: string, hash: Uint8Array<ArrayBuffer>, requestedAt: number }} PasskeyChallenge */
-
-/** Half of a challenge's lifetime on the server. */
-const REUSE_MILLISECONDS = 5 * 60_000;
-
-/** @type {PasskeyChallenge | undefined} */
-let unanswered;
-
 /**
- * Has a passkey sign a challenge. After a failed prompt, the next call prompts at once with the same challenge, because Safari
- * before 17.4 refuses a second prompt that comes after a request to the server.
+ * Has a passkey sign a challenge.
  * @template T
  * @param {string} wallet Empty for an existing passkey.
  * @param {(hash: Uint8Array<ArrayBuffer>) => Promise<T>} prompt
  * @returns {Promise<{ token: string, hash: Uint8Array<ArrayBuffer>, answer: T }>}
  */
 export async function answerChallenge(wallet, prompt) {
-  if (unanswered?.wallet !== wallet || Date.now() - unanswered.requestedAt > REUSE_MILLISECONDS) {
-    const { challenge, text } = await requestChallenge(wallet);
-    unanswered = { wallet, token: challenge, hash: await hashOf(text), requestedAt: Date.now() };
-  }
-  const { token, hash } = unanswered;
-  const answer = await prompt(hash);
-  unanswered = undefined;
-  return { token, hash, answer };
+  const { challenge, text } = await requestChallenge(wallet);
+  const hash = await hashOf(text);
+  return { token: challenge, hash, answer: await prompt(hash) };
 }
 
 /**

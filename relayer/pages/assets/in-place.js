@@ -13,9 +13,6 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MILLISECON
 const loadPasskey = () => import('./passkey.js').then((module) => module.default, () => undefined);
 document.addEventListener('change', loadPasskey, { once: true });
 
-/** Whether a prompt on this page was cancelled or refused. */
-let wasRefused = false;
-
 /** @typedef {{ url: URL, ok: boolean, status: number, html: Document }} Page */
 
 /** An error whose message is meant for the member. */
@@ -77,12 +74,8 @@ async function sign(page) {
   }
   if (prompts.length === 0) return page;
   const signature = await prompts[0]().catch(({ message }) => {
-    // Safari before 17.4 refuses a second prompt here, and reports that as a cancellation. The sign page prompts on a tap.
-    if (message === 'refused' && wasRefused) return undefined;
-    wasRefused ||= message === 'refused';
     throw new Notice((setup.say[message] ?? setup.say.failed).replace('%', () => message));
   });
-  if (!signature) return page;
   const signForm = /** @type {HTMLFormElement} */ (page.html.getElementById('form-sign'));
   const next = await loadWithRetries(page.url, { ...fieldsOf(signForm), ...signature });
   if (!next.ok) throw new Notice(next.html.querySelector('[role=alert]')?.textContent ?? '');

@@ -168,6 +168,10 @@ impl<'a> Panel<'a> {
             self.notes.push(status::ballot(req, group, ballot));
         }
         if ballot.candidates.is_none() {
+            // A voting card's owner was shown the code before signing.
+            if self.deadline.is_some() && ballot.cast_by == own && !req.has_card_session() {
+                self.notes.push(req.t("note-tracking-code"));
+            }
             let path = paths::proposal(group.address(), proposal.view.proposal);
             self.links
                 .push(req.nav_link("check-my-ballot", format!("{path}/check")));

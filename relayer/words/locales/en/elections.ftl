@@ -143,6 +143,7 @@ cast-own-ballot = Go to my own ballot
 vote-as-proxy = Vote on behalf of { $name }
 change-proxy-vote = Change the vote I cast on behalf of { $name }
 ballot-in-box = Your ballot is in the box.
+note-tracking-code = Choose “Check my ballot”, and write down your tracking code. A browser may forget it after a week.
 ballot-was-counted = Your ballot was counted.
 ballot-not-counted = You voted, but the ballots weren't counted.
 no-ballot-of-yours = You haven't voted on this.

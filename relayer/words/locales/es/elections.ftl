@@ -143,6 +143,7 @@ cast-own-ballot = Ir a mi propia papeleta
 vote-as-proxy = Votar en nombre de { $name }
 change-proxy-vote = Cambiar el voto que emití en nombre de { $name }
 ballot-in-box = Tu papeleta está en la urna.
+note-tracking-code = Elige «Comprobar mi papeleta» y anota tu código de seguimiento. Un navegador puede olvidarlo al cabo de una semana.
 ballot-was-counted = Tu papeleta se ha contado.
 ballot-not-counted = Votaste, pero no hubo recuento.
 no-ballot-of-yours = No has votado en esta decisión.

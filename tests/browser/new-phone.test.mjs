@@ -107,7 +107,8 @@ step('once the old phone has stopped working, she gets each mail once and votes 
   await oldPhone.opens(clubs[0].path);
   await oldPhone.sees('Sign in');
   for (const club of clubs) {
-    const letter = await mailAbout(club, 'Meet on Fridays');
+    // One round of mail moves her subscription, and the next sends a minute later. That can outlast one wait.
+    const letter = await mailAbout(club, 'Meet on Fridays').catch(() => mailAbout(club, 'Meet on Fridays'));
     assert.match(letter.text, new RegExp(`Proposed by ${club.founder.name}[^]*We talked about it in May`));
     await newPhone.opens(linkIn(letter, '/groups/'));
     await newPhone.ticks(/^\s*yes/i);

@@ -85,6 +85,8 @@ step('the old phone removes itself, and her mail continues', async () => {
   await ben.types({ Title: 'Plant pears' });
   await ben.follows(/^Review/);
   await ben.signs();
-  await mail.mailTo(oldPhone.email, /Plant pears/);
+  // One round of mail moves her subscription, and the next sends a minute later. That can outlast one wait.
+  const letter = () => mail.mailTo(oldPhone.email, /Plant pears/);
+  await letter().catch(letter);
   await newPhone.takesUp('Plant pears');
 });

@@ -74,6 +74,9 @@ pub use site::client_addr::ClientAddr;
 pub use site::client_addr::KnownMember;
 pub use site::client_queue::{ClientQueues, ClientTurn, QueueFull};
 pub use site::database::{DatabaseError, schema};
+/// Internal.
+#[doc(hidden)]
+pub use site::demo_tasks::{DemoRepeat, DemoTasks};
 pub use site::host::{Host, MailSettings};
 pub use site::intake::Intake;
 /// Internal.

@@ -18,6 +18,7 @@ use folkmoot_services::{api_tokens, file_store, restores};
 use tokio::sync::{Notify, mpsc, watch};
 
 use crate::site::database::{Database, DatabaseError};
+use crate::site::demo_tasks::DemoTour;
 use crate::site::host::Host;
 use crate::site::intake::Intake;
 use crate::site::logo_cache::LogoCache;
@@ -109,6 +110,7 @@ impl Pages {
             host: OnceLock::new(),
             playground: OnceLock::new(),
             demo_visits: OnceLock::new(),
+            demo_tour: DemoTour::default(),
             endpoints: watch::Sender::new(None),
         })))
     }

@@ -84,7 +84,7 @@ fn site_routes() -> Router<Pages> {
         )
         .route("/preferences", page!(preferences::show))
         .route("/playground", page!(playground::show, await))
-        .route("/demo", page!(crate::demo::enter, await))
+        .route("/demo", page!(crate::demo::handle, await))
         .route("/setup/{token}", page!(setup::address, await))
         .route("/setup/{token}/founder", page!(setup::founder, await))
         .route("/start/{secret}", page!(founding::group, await))

@@ -3,11 +3,15 @@
 mod comments;
 pub(crate) mod member;
 pub(crate) mod playground;
+pub(crate) mod tour;
 
 use folkmoot_api::wallet::Wallet;
+use folkmoot_rules::{Seconds, Status};
 use tokio::sync::{mpsc, oneshot};
 
+use self::tour::Subjects;
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::demo_key::{KEY_COOKIE, key_of, parse};
 use crate::signing::start_session;
@@ -17,8 +21,40 @@ use crate::site::token::random_token;
 /// The visitor's name in a story that has no members for visitors to take over.
 const GUEST: &str = "Maya Okafor";
 
+pub(crate) async fn handle(req: &RequestContext) -> Reply {
+    match req.form_value("form") {
+        tour::SKIP => skip_review(req).await,
+        tour::REPEAT => repeat_review(req).await,
+        _ => enter(req).await,
+    }
+}
+
+/// Moves the clock to the end of the review of the visitor's payment.
+async fn skip_review(req: &RequestContext) -> Reply {
+    let (Some(playground), Some(subjects)) = (req.site.playground.get(), Subjects::of(req)) else {
+        return Err(Refusal::missing("no-such-path"));
+    };
+    if let Status::Referred { until } = subjects.payment.view.status {
+        let skip = PlaygroundCommand::Forward(Seconds(until.saturating_sub(req.now()) + 1));
+        ask(playground, |reply_to| (skip, reply_to)).await?;
+    }
+    Ok(Answer::redirect(subjects.payment_path()))
+}
+
+/// Gives the visitor a payment that is still under review.
+async fn repeat_review(req: &RequestContext) -> Reply {
+    let tour = &req.site.demo_tour;
+    let missing = || Refusal::missing("no-such-path");
+    let story = tour.repeats.get().ok_or_else(missing)?;
+    let wallet = req.signed_in().ok_or_else(missing)?;
+    tour.tasks_of(wallet).ok_or_else(missing)?;
+    ask(story, |reply_to| (wallet.to_owned(), reply_to)).await?;
+    let (team, payment) = tour.tasks_of(wallet).ok_or_else(missing)?.payment;
+    Ok(Answer::redirect(paths::proposal(&team, payment)))
+}
+
 /// Signs the visitor in as a member who has a vote waiting.
-pub(crate) async fn enter(req: &RequestContext) -> Reply {
+async fn enter(req: &RequestContext) -> Reply {
     let playground = req.site.playground.get();
     let playground = playground.ok_or_else(|| Refusal::missing("no-such-path"))?;
     // A visitor who sends the form twice stays the same member.

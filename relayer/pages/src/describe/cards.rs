@@ -70,7 +70,9 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
             .chain(progress)
             .chain(wording::joint_progress(req.services(), group, proposal))
             .collect(),
-        bar: (status::meters(words, proposal).into_iter().next()).map(|meter| meter.bar),
+        bar: (status::meters(words, proposal).into_iter().next())
+            .filter(|_| !status::is_stopped(proposal))
+            .map(|meter| meter.bar),
         chip: (!is_waiting).then(|| status::chip(req, group, proposal)),
         action: is_waiting.then(|| req.t("cast-vote")),
     }

@@ -77,6 +77,22 @@ pub(crate) fn has_lapsed_unreviewed(proposal: &Proposal) -> bool {
         && current.is_some_and(|current| matches!(&current.stage, LaterStage::Refer(review) if review.mode == ReviewMode::Optimistic))
 }
 
+/// Whether a review has ended a decision that the group had made.
+pub(crate) fn is_stopped(proposal: &Proposal) -> bool {
+    matches!(proposal.view.status, Status::Vetoed | Status::Lapsed)
+}
+
+/// Whether a proposal is a veto that has stopped its decision.
+pub(crate) fn has_vetoed(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Executed && proposal.content.veto().is_some()
+}
+
+/// Whether a decision has gone to an oversight group.
+pub(crate) fn is_reviewed(proposal: &Proposal) -> bool {
+    let mut stages = proposal.view.stages.iter();
+    stages.any(|stage| stage.begun.is_some() && matches!(stage.stage, LaterStage::Refer(_)))
+}
+
 /// Returns the message that replaces the name of the group's status.
 fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)> {
     Some(match stage(proposal) {
@@ -86,6 +102,7 @@ fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)
         _ if is_outdated(proposal) => ("board-status-outdated", Tone::Neutral),
         _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
         _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
+        _ if has_vetoed(proposal) => ("status-veto-carried", Tone::Bad),
         _ if may_propose(proposal)
             && matches!(proposal.view.status, Status::Passed | Status::Executed) =>
         {
@@ -155,6 +172,7 @@ pub(crate) fn step(req: &RequestContext, group: &Group, proposal: &Proposal, kin
     match kind {
         "consensus_reached" if may_propose(proposal) => req.t("outcome-may-propose"),
         "consensus_reached" if election(proposal).is_some() => req.t("step-election-counted"),
+        "consensus_reached" if is_reviewed(proposal) => req.t("step-agreed"),
         "proposal_rejected" if stage(proposal) == Some(VoteStage::NotCounted) => {
             req.t("outcome-not-counted")
         }
@@ -193,28 +211,50 @@ pub(crate) fn recusal(req: &RequestContext, group: &Group, proposal: &Proposal) 
     Some(say!(req.words, "member-is-recused", name = name))
 }
 
+/// Returns the number of voters who made each choice, if there is a tally.
+pub(crate) fn counts(proposal: &Proposal) -> Vec<(Choice, u128)> {
+    if !has_tally(proposal) {
+        return Vec::new();
+    }
+    let seats = &proposal.view.tally.seats;
+    let count = |choice| match choice {
+        Choice::Yes => seats.yes,
+        Choice::No => seats.no,
+        Choice::Abstain => seats.abstain,
+        Choice::StandAside => seats.stand_aside,
+        Choice::Block => seats.block,
+    };
+    let choices = proposal.view.ballot_options.choices().iter();
+    choices.map(|choice| (*choice, count(*choice))).collect()
+}
+
+/// Returns the CSS class that colours a choice.
+pub(crate) const fn class_of(choice: Choice) -> &'static str {
+    match choice {
+        Choice::Yes => "yes",
+        Choice::No | Choice::Block => "no",
+        Choice::Abstain | Choice::StandAside => "abstain",
+    }
+}
+
+pub(crate) fn count_label(
+    words: &Words,
+    proposal: &Proposal,
+    choice: Choice,
+    count: u128,
+) -> String {
+    let choice = words.choice(choice, proposal.view.ballot_options);
+    format!("{choice}: {count}")
+}
+
 /// Returns the CSS class and the count of each choice, if there is a tally.
 pub(crate) fn choice_counts(
     req: &RequestContext,
     proposal: &Proposal,
 ) -> Vec<(&'static str, String)> {
-    if !has_tally(proposal) {
-        return Vec::new();
-    }
-    let view = &proposal.view;
-    let (words, seats) = (&req.words, &view.tally.seats);
-    let entry = |choice: &Choice| {
-        let (class, count) = match choice {
-            Choice::Yes => ("yes", seats.yes),
-            Choice::No => ("no", seats.no),
-            Choice::Abstain => ("abstain", seats.abstain),
-            Choice::StandAside => ("abstain", seats.stand_aside),
-            Choice::Block => ("no", seats.block),
-        };
-        (
-            class,
-            format!("{}: {count}", words.choice(*choice, view.ballot_options)),
-        )
+    let entry = |(choice, count)| {
+        let label = count_label(&req.words, proposal, choice, count);
+        (class_of(choice), label)
     };
-    view.ballot_options.choices().iter().map(entry).collect()
+    counts(proposal).into_iter().map(entry).collect()
 }

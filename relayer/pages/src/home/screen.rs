@@ -10,6 +10,7 @@ use folkmoot_services::subscriptions::offers::omitted_groups;
 use folkmoot_words::say;
 
 use super::landing;
+use crate::demo::tour::Tour;
 use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
 use crate::error::Refusal;
@@ -29,6 +30,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     greeting: String,
     summary: String,
+    tour: Option<Tour<'a>>,
     inbox: Vec<ProposalCard>,
     pager: Pager,
     /// `None` unless the site knows that the inbox is complete.
@@ -101,6 +103,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         greeting: greeting(req),
         summary,
+        tour: Tour::on_home(req),
         inbox,
         pager,
         nothing: empty_inbox(req).filter(|_| is_current),

@@ -4,12 +4,14 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::ConcernView;
-use folkmoot_journal::{Group, Notice, Proposal};
+use folkmoot_journal::{Group, Notice};
 use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_services::oversight::{overseen_by, overseers};
 use folkmoot_services::preflight::may_propose;
 use folkmoot_words::say;
 
+use super::line::{ReviewLine, decision_of};
+use crate::demo::tour::Tour;
 use crate::describe::effects::Effects;
 use crate::describe::{cards, review_state, status};
 use crate::error::Refusal;
@@ -22,6 +24,7 @@ use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard,
 #[template(path = "screens/oversight.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
+    tour: Option<Tour<'a>>,
     /// The other groups, each with whether reviews have started.
     groups: Vec<ProposalCard>,
     money: Vec<Link>,
@@ -41,6 +44,7 @@ struct OpenReview<'a> {
     title: Text,
     group: String,
     effects: Option<Effects<'a>>,
+    line: Option<ReviewLine>,
     review: Review,
 }
 
@@ -48,7 +52,8 @@ struct OpenReview<'a> {
 #[derive(Template)]
 #[template(path = "components/review.html")]
 pub(crate) struct Review {
-    deadline: Chip,
+    /// When the review ends, unless it has ended.
+    deadline: Option<String>,
     notes: Vec<String>,
     /// The oversight group's own votes on the decision.
     votes: Vec<ProposalCard>,
@@ -86,18 +91,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         export(&mut page, &notices);
     }
     let (open, past): (Vec<_>, Vec<_>) = notices.into_iter().partition(|one| one.is_open());
-    let open = open.into_iter().map(|one| OpenReview {
-        avatar: Avatar::group(&req.group_link(&one.view.group).text),
-        title: title(req, one),
-        group: req.group_link(&one.view.group).text,
-        effects: reviewed(req, one).map(|(group, proposal)| {
-            let mut effects = Effects::of(req, group, proposal);
-            effects.fold_addresses();
-            effects
-        }),
-        review: Review::new(req, group, one),
-    });
-    let open: Vec<_> = open.collect();
+    let open = Vec::from_iter(open.into_iter().map(|one| OpenReview::new(req, group, one)));
     let (past, pager) = page.paginate("notices", past);
     let empty = |key| EmptyState {
         icon: Icon::Eye,
@@ -106,6 +100,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     let screen = Screen {
         req,
+        tour: Tour::on_oversight(req, group),
         groups: links.iter().map(|link| link.card(req, group)).collect(),
         money: links.iter().filter_map(|link| link.money(req)).collect(),
         meetings,
@@ -143,17 +138,8 @@ async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings
     Ok(sections)
 }
 
-fn reviewed<'r>(req: &'r RequestContext, notice: &Notice) -> Option<(&'r Group, &'r Proposal)> {
-    let group = req.model.group(&notice.view.group)?;
-    let proposal = group.proposal(notice.view.proposal)?;
-    // After a restore, a group on another site can have other content under the same number.
-    let is_same =
-        group.remote().is_none() || proposal.view.content_hash == notice.view.content_hash;
-    is_same.then_some((group, proposal))
-}
-
 fn title(req: &RequestContext, notice: &Notice) -> Text {
-    reviewed(req, notice).map_or_else(
+    decision_of(req, notice).map_or_else(
         || req.words.foreign(&notice.view.title).into(),
         |(group, it)| req.proposal_link(group, it),
     )
@@ -165,7 +151,8 @@ fn export(page: &mut Page<'_>, notices: &[&Notice]) {
         ["proposal", "group", "status", "concerns", "until"],
     );
     page.export("notices", columns, notices, |one| {
-        let status = reviewed(req, one).map(|(group, proposal)| status::cell(req, group, proposal));
+        let status =
+            decision_of(req, one).map(|(group, proposal)| status::cell(req, group, proposal));
         [
             title(req, one),
             req.group_link(&one.view.group),
@@ -177,7 +164,7 @@ fn export(page: &mut Page<'_>, notices: &[&Notice]) {
 }
 
 fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
-    let (words, view, found) = (&req.words, &notice.view, reviewed(req, notice));
+    let (words, view, found) = (&req.words, &notice.view, decision_of(req, notice));
     let name = req.group_link(&view.group).text;
     ProposalCard {
         avatar: Some(Avatar::group(&name)),
@@ -232,6 +219,25 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     cards.collect()
 }
 
+impl<'a> OpenReview<'a> {
+    fn new(req: &'a RequestContext, house: &Group, notice: &Notice) -> Self {
+        let name = req.group_link(&notice.view.group).text;
+        let decision = decision_of(req, notice);
+        Self {
+            avatar: Avatar::group(&name),
+            title: title(req, notice),
+            group: name,
+            effects: decision.map(|(team, decision)| {
+                let mut effects = Effects::of(req, team, decision);
+                effects.fold_addresses();
+                effects
+            }),
+            line: decision.and_then(|(team, decision)| ReviewLine::of(req, team, decision, None)),
+            review: Review::new(req, house, notice),
+        }
+    }
+}
+
 impl Review {
     pub(crate) fn new(req: &RequestContext, house: &Group, notice: &Notice) -> Self {
         let (words, view) = (&req.words, &notice.view);
@@ -256,6 +262,7 @@ impl Review {
                     group = req.group_label(house)
                 )
             }),
+            (waits_for_silence && req.seat_in(house).is_some()).then(|| req.t("review-do-nothing")),
             is_overdue.then(|| req.t("waits-for-blocks")),
             view.extended.then(|| req.t("window-extended")),
         ];
@@ -269,17 +276,15 @@ impl Review {
             actions.push(req.propose_link(house, "veto", &[("notice", &key), ("title", &title)]));
         }
         let decision = paths::proposal(&view.group, view.proposal);
-        if reviewed(req, notice).is_some() && req.uri.path() != decision {
+        if decision_of(req, notice).is_some() && req.uri.path() != decision {
             actions.push(req.link("oversight-discuss", format!("{decision}#posts")));
         }
         actions.retain(|link| !link.text.is_empty());
         let time = req.instant(view.ends.at).text;
         Self {
-            deadline: match notice.is_open() {
-                true => Chip::new(say!(words, "oversight-until", time = time), Tone::Warn)
-                    .with_icon(Icon::Clock),
-                false => Chip::new(req.t("oversight-ended"), Tone::Neutral),
-            },
+            deadline: notice
+                .is_open()
+                .then(|| say!(words, "oversight-until", time = time)),
             notes: notes.into_iter().flatten().collect(),
             votes: mirror.into_iter().chain(vetoes).collect(),
             concerns: (notice.concerns.iter())

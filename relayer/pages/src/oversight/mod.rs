@@ -2,3 +2,4 @@
 
 pub(crate) mod forms;
 pub(crate) mod house;
+pub(crate) mod line;

@@ -8,8 +8,8 @@ use folkmoot_services::oversight::is_linked;
 use folkmoot_words::say;
 
 use super::tables;
-use crate::describe::diff;
 use crate::describe::diff::Version;
+use crate::describe::{diff, status};
 use crate::oversight::house::Review;
 use crate::request::RequestContext;
 use crate::ui::{Page, Sentence, Table};
@@ -18,6 +18,7 @@ use crate::ui::{Page, Sentence, Table};
 #[template(path = "screens/aftermath.html")]
 pub(super) struct Aftermath<'a> {
     req: &'a RequestContext,
+    heading: String,
     stages: Vec<Stage>,
     objections: Table,
     versions: Vec<Version>,
@@ -72,6 +73,10 @@ impl<'a> Aftermath<'a> {
         });
         Self {
             req,
+            heading: match status::is_reviewed(proposal) {
+                true => req.t("review-heading"),
+                false => req.t("after-the-vote"),
+            },
             stages: stages.collect(),
             objections: tables::objections(page, group, proposal),
             versions: diff::versions(words, group, proposal),

@@ -14,6 +14,7 @@ use folkmoot_services::meetings::awaits_wording;
 use folkmoot_services::remote::awaits_content;
 use folkmoot_words::{Words, say};
 
+use super::deciding_vote::DecidingVote;
 use crate::describe::own_votes::own_votes;
 use crate::describe::status;
 use crate::elections::{Panel, proxies};
@@ -31,6 +32,7 @@ pub(super) struct VotePanel<'a> {
     cast: Vec<String>,
     /// The receipt of a vote that was just cast in place.
     receipt: Option<Link>,
+    deciding: Option<DecidingVote>,
     ballot: Option<Ballot>,
     /// Replaces `ballot` during a notice period, in an election and in a secret vote.
     pub(super) formal: Option<Panel<'a>>,
@@ -89,6 +91,7 @@ impl<'a> VotePanel<'a> {
             cast: Vec::new(),
             receipt: is_receipt
                 .then(|| req.nav_link("see-receipt", format!("/receipts/{receipt}"))),
+            deciding: DecidingVote::of(req, group, proposal),
             ballot: None,
             formal: None,
             refusal: None,

@@ -8,29 +8,28 @@ use folkmoot_rules::{Signal, UpstreamBallot};
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
+use super::group_card::GroupCard;
+use super::outcome::banner;
 use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, status};
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Chip, Icon, Link, Meter, Tone};
+use crate::ui::{Chip, Icon, Link, Tone};
 
 /// The most groups of a tree on one page. Each group's own page shows its branch.
 const MAX_SHOWN: usize = 200;
 
-/// One group in the tree, with the groups that it has asked.
+/// One group in the tree, with the groups that it has asked. It renders as text, and the picture draws its card.
 #[derive(Template)]
 #[template(path = "screens/joint_node.html")]
 pub(super) struct Node {
-    avatar: Avatar,
-    name: Link,
-    members: String,
-    is_own: bool,
-    chip: Chip,
-    meter: Option<Meter>,
-    notes: Vec<String>,
-    /// A summary, and the sentences that explain how the result becomes the group's vote.
-    translation: Option<(String, [String; 3])>,
-    children: Vec<Node>,
+    pub(super) card: GroupCard,
+    /// Whether this branch has the page's own proposal, or a group of the reader's.
+    pub(super) concerns_reader: bool,
+    facts: Vec<String>,
+    /// The sentences that explain how the result becomes the group's vote.
+    translation: Option<[String; 3]>,
+    pub(super) children: Vec<Node>,
 }
 
 impl askama::filters::HtmlSafe for Node {}
@@ -45,6 +44,7 @@ struct Builder<'a> {
 
 impl Node {
     /// Returns the whole joint decision that a proposal is part of, or only its branch if the whole doesn't include it.
+    /// Returns `None` if that leaves a single group.
     pub(super) fn around(
         req: &RequestContext,
         group: &Group,
@@ -67,10 +67,12 @@ impl Node {
                 room: MAX_SHOWN,
             };
             let mut node = builder.node(group, root);
-            if let Some(reason) = unpaid.filter(|_| root.mirrors().is_none()) {
-                node.chip = reason.chip(req);
+            if root.mirrors().is_none()
+                && let Some(result) = banner(req, group, root, false, unpaid)
+            {
+                node.card.chip = Some(result);
             }
-            builder.has_current.then_some(node)
+            (builder.has_current && !node.children.is_empty()).then_some(node)
         })
     }
 }
@@ -78,57 +80,38 @@ impl Node {
 impl Builder<'_> {
     fn node(&mut self, group: &Group, proposal: &Proposal) -> Node {
         let (req, words, view) = (self.req, &self.req.words, &proposal.view);
-        self.has_current |= std::ptr::eq(proposal, self.current);
+        let is_current = std::ptr::eq(proposal, self.current);
+        self.has_current |= is_current;
         let asks = proposal
             .asks
             .get(..proposal.asks.len().min(self.room))
             .unwrap_or_default();
         self.room -= asks.len();
-        let is_readable = req.model.group(group.address()).is_some();
-        let is_own = is_readable && req.seat_in(group).is_some();
-        let (count, only_groups) = (
-            view.electorate.seats,
-            view.electorate.seats as usize == proposal.asks.len(),
-        );
-        let members = say!(
-            words,
-            if only_groups {
-                "count-groups"
-            } else {
-                "count-members"
-            },
-            count = count
-        );
-        let mut meters = status::meters(words, proposal).into_iter();
-        let meter = meters.next();
-        let others = meters.map(|meter| format!("{} ({})", meter.label, meter.needs));
-        let hidden = proposal.asks.len() - asks.len();
-        let hidden = (hidden > 0).then(|| say!(words, "groups-hidden", count = hidden));
+        let mut card = GroupCard::of_vote(req, group, proposal, link(req, group, proposal));
+        card.chip = Some(chip(req, group, proposal, card.is_own));
+        card.notes = notes(req, group, proposal, proposal.asks.len() - asks.len());
+        let mut facts = vec![members(req, proposal, card.is_own)];
+        let meters = status::meters(words, proposal).into_iter();
+        facts.extend(meters.map(|meter| match meter.needs.is_empty() {
+            true => meter.label,
+            false => format!("{} ({})", meter.label, meter.needs),
+        }));
+        // A vote that wasn't simply counted needs its explanation in the picture.
+        let is_counted = remote::delivery(&req.chain, group, proposal)
+            == Some(Delivery::Answered(Verdict::Counted));
+        match is_counted && status::stage(proposal) != Some(VoteStage::NotCounted) {
+            true => facts.extend(delivery(req, group, proposal)),
+            false => card.notes.extend(delivery(req, group, proposal)),
+        }
+        let children = Vec::from_iter(asks.iter().map(|ask| self.child(group, proposal, ask)));
         Node {
-            avatar: req.group_avatar(group),
-            name: link(req, group, proposal),
-            members: match other_sites::whereabouts(req, group) {
-                Some(site) => format!("{members} · {site}"),
-                None if is_own => say!(words, "including-you", members = members),
-                None => members,
-            },
-            is_own,
-            chip: chip(req, group, proposal, is_own),
-            meter,
-            notes: totals(req, proposal)
-                .into_iter()
-                .chain(status::abstention(words, proposal))
-                .chain(others)
-                .chain(status::kind(&req.words, proposal))
-                .chain(delivery(req, group, proposal))
-                .chain(hidden)
-                .collect(),
-            translation: (view.translation.as_ref())
-                .map(|how| (req.t("translation"), words.translation(&view.rule, how))),
-            children: asks
-                .iter()
-                .map(|ask| self.child(group, proposal, ask))
-                .collect(),
+            concerns_reader: is_current
+                || card.is_own
+                || children.iter().any(|child| child.concerns_reader),
+            card,
+            facts,
+            translation: (view.translation.as_ref()).map(|how| words.translation(&view.rule, how)),
+            children,
         }
     }
 
@@ -148,29 +131,65 @@ impl Builder<'_> {
             AskState::Failed { reason } => ("ask-failed", Some(reason)),
             AskState::NotAsked { reason } => ("ask-never", reason.as_ref()),
         };
-        let name = req.member_name(group, ask.seat);
-        let ballot = group.ballot(joint, ask.seat);
-        let vote = ballot.map(|ballot| req.vote_label(&ballot.cast, joint.view.ballot_options));
+        let state = (req.chain.group(&ask.group))
+            .and_then(|below| other_sites::whereabouts(req, below))
+            .filter(|_| matches!(ask.state, AskState::Asked { .. }))
+            .unwrap_or_else(|| req.t(key));
+        let reason =
+            reason.map(|reason| req.words.foreign(&req.words.reason_for_members(reason).0));
+        let mut card = GroupCard::named(Link {
+            label: req.member_name(group, ask.seat),
+            href: paths::seat(group.address(), ask.seat),
+        });
+        card.notes.push(state.clone());
+        card.chip = Some(match group.ballot(joint, ask.seat) {
+            Some(ballot) => {
+                let vote = req.vote_label(&ballot.cast, joint.view.ballot_options);
+                let tone = match ballot.cast {
+                    Cast::Upstream { ballot, .. } => tone_of(ballot),
+                    _ => Tone::Neutral,
+                };
+                Chip::new(vote, tone)
+            }
+            None => Chip::new(req.t("no-vote-yet"), Tone::Neutral),
+        });
         Node {
-            avatar: Avatar::group(&name),
-            name: Link {
-                label: name,
-                href: paths::seat(group.address(), ask.seat),
-            },
-            members: (req.chain.group(&ask.group))
-                .and_then(|below| other_sites::whereabouts(req, below))
-                .filter(|_| matches!(ask.state, AskState::Asked { .. }))
-                .unwrap_or_else(|| req.t(key)),
-            is_own: false,
-            chip: Chip::new(vote.unwrap_or_else(|| req.t("no-vote-yet")), Tone::Neutral),
-            meter: None,
-            notes: Vec::from_iter(
-                reason.map(|reason| req.words.foreign(&req.words.reason_for_members(reason).0)),
-            ),
+            card,
+            concerns_reader: false,
+            facts: [state].into_iter().chain(reason).collect(),
             translation: None,
             children: Vec::new(),
         }
     }
+}
+
+fn members(req: &RequestContext, proposal: &Proposal, is_own: bool) -> String {
+    let count = proposal.view.electorate.seats;
+    let key = match count as usize == proposal.asks.len() {
+        true => "count-groups",
+        false => "count-members",
+    };
+    let members = say!(req.words, key, count = count);
+    match is_own {
+        true => say!(req.words, "including-you", members = members),
+        false => members,
+    }
+}
+
+/// Returns what is unusual about a group's vote. `hidden` of its member groups aren't in the tree.
+fn notes(req: &RequestContext, group: &Group, proposal: &Proposal, hidden: usize) -> Vec<String> {
+    let words = &req.words;
+    let voters = proposal.view.electorate.seats as usize;
+    let people = voters.saturating_sub(proposal.asks.len());
+    let is_mixed = people > 0 && !proposal.asks.is_empty();
+    let notes = [
+        status::kind(words, proposal),
+        status::abstention(words, proposal),
+        is_mixed.then(|| say!(words, "flow-direct-voters", count = people)),
+        (hidden > 0).then(|| say!(words, "groups-hidden", count = hidden)),
+        other_sites::whereabouts(req, group),
+    ];
+    notes.into_iter().flatten().collect()
 }
 
 /// Whether another site's account of its vote is about this content, and has the vote that the joint group counted.
@@ -193,10 +212,12 @@ fn link(req: &RequestContext, group: &Group, proposal: &Proposal) -> Link {
     }
 }
 
-fn totals(req: &RequestContext, proposal: &Proposal) -> Option<String> {
-    let counts = status::choice_counts(req, proposal).into_iter();
-    let counts = Vec::from_iter(counts.map(|(_, count)| count));
-    (!counts.is_empty() && status::turnout(proposal) > 0).then(|| counts.join(", "))
+const fn tone_of(ballot: UpstreamBallot) -> Tone {
+    match ballot {
+        UpstreamBallot::Signal(Signal::Yes) => Tone::Good,
+        UpstreamBallot::Signal(Signal::No) => Tone::Bad,
+        _ => Tone::Neutral,
+    }
 }
 
 /// Shows the vote that a group has cast, or that it is still voting. Only the visitor's own group shows how long.
@@ -219,11 +240,9 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
         let vote = words.upstream_ballot(&up.ballot);
         return Chip::new(say!(words, "group-vote-sent", vote = vote), Tone::Warn);
     }
-    let tone = match up.ballot {
-        _ if delivery != Some(Delivery::Answered(Verdict::Counted)) => Tone::Neutral,
-        UpstreamBallot::Signal(Signal::Yes) => Tone::Good,
-        UpstreamBallot::Signal(Signal::No) => Tone::Bad,
-        _ => Tone::Neutral,
+    let tone = match delivery == Some(Delivery::Answered(Verdict::Counted)) {
+        true => tone_of(up.ballot),
+        false => Tone::Neutral,
     };
     Chip::new(
         say!(
@@ -236,7 +255,7 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
 }
 
 /// Says whether a group's vote was counted. It gives no deadline, which a member could take for their own.
-fn delivery(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+pub(super) fn delivery(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
     let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
     match &view.roll_up {
         _ if stage == Some(VoteStage::NotCounted) => Some(req.t("delivery-not-counted")),

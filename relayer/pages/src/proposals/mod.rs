@@ -4,12 +4,18 @@ mod aftermath;
 mod ballot;
 mod code_check;
 mod deciders;
+mod deciding_vote;
+mod flow;
+mod group_card;
 mod joint;
 pub(crate) mod list;
 pub(crate) mod outages;
+mod outcome;
 pub(crate) mod partner_votes;
+mod polling;
 pub(crate) mod record;
 mod results;
+mod state;
 mod tables;
 mod timeline;
 mod withdrawal;
@@ -20,31 +26,26 @@ use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::groups::wording;
 use folkmoot_services::proposal_content;
-use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
 use self::aftermath::Aftermath;
 use self::ballot::VotePanel;
+use self::deciding_vote::DecidingVote;
 use self::partner_votes::PartnerVotes;
 use self::results::Results;
+use self::state::State;
 use crate::commons::motion::Terms;
 use crate::describe::description::Description;
 use crate::describe::effects::Effects;
-use crate::describe::unpaid::{Unpaid, UnpaidReason};
+use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, own_votes, status};
 use crate::discussion::Discussion;
 use crate::elections::{Candidates, Secrecy, warn_of_other_box};
 use crate::meetings::motions::MotionPanel;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Chip, Facts, Icon, Link, Live, Page, Table, Text, Timeline, Tone};
-
-/// The polling interval for the results. A change in the group itself also triggers a request.
-const POLL_SECONDS: u32 = 60;
-/// The interval for a joint decision, whose other groups trigger none.
-const JOINT_POLL_SECONDS: u32 = 20;
+use crate::ui::{Facts, Link, Live, Page, Table, Text};
 
 #[derive(Template)]
 #[template(path = "screens/proposal.html")]
@@ -53,12 +54,10 @@ struct Screen<'a> {
     group: Link,
     title: String,
     number: String,
-    chips: Vec<Chip>,
+    state: State<'a>,
     byline: String,
     /// Explains a vote that only asks for permission to propose in a joint group.
     permission: Option<Permission>,
-    /// The joint group's outcome, and then this group's.
-    outcomes: Vec<Chip>,
     effects: Effects<'a>,
     code_check: Option<code_check::CodeCheck<'a>>,
     description: Description,
@@ -70,16 +69,47 @@ struct Screen<'a> {
     secrecy: Option<Secrecy<'a>>,
     vote: Option<VotePanel<'a>>,
     results: Live,
+    /// Whether the results are the picture of a joint decision, which leads the page.
+    is_picture: bool,
+    /// Whether the review comes before the results.
+    is_reviewed: bool,
     partner_votes: PartnerVotes,
     voters_heading: String,
     voters: tables::Voters,
     aftermath: Aftermath<'a>,
     discussion: Discussion<'a>,
-    timeline: Timeline,
     actions: Vec<Text>,
     undo: Option<Text>,
     requirements: Facts,
     steps: Table,
+}
+
+/// The answer to a poll.
+#[derive(Template)]
+#[template(path = "screens/proposal_update.html")]
+struct Update<'a> {
+    results: Live,
+    state: State<'a>,
+    has_ballot: bool,
+    deciding: Option<DecidingVote>,
+}
+
+impl<'a> Update<'a> {
+    fn new(
+        req: &RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+        results: Live,
+        state: State<'a>,
+    ) -> Self {
+        let votes = own_votes::own_votes(req, group, proposal);
+        Self {
+            results,
+            state,
+            has_ballot: votes.iter().any(|(_, vote, seat)| vote.waits_for(*seat)),
+            deciding: DecidingVote::of(req, group, proposal),
+        }
+    }
 }
 
 struct Permission {
@@ -95,9 +125,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let unpaid = Unpaid::check(req, group, proposal).await?;
     let joint_unpaid = Unpaid::check_joint(req, group, proposal).await?;
     let results = Results::of(req, group, proposal, unpaid, joint_unpaid);
-    let results = page.live_region(polling(req, group, proposal), &results);
+    let is_picture = results.is_picture();
+    let mut state = State::of(req, group, proposal, unpaid, joint_unpaid).await?;
+    let every = polling::interval(req, group, proposal);
+    let results = page.live_region_with(every, &results, &state.news());
     if !req.query_param("shown").is_empty() {
-        page.screen(&results);
+        page.screen(&Update::new(req, group, proposal, results, state));
         return page.finish();
     }
     for notice in
@@ -106,13 +139,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.warning(notice);
     }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
-    outages::on_proposal(&mut page, group, proposal).await;
-    crate::describe::other_sites::add_notices(&mut page, group);
-    crate::rules::low_shares::warn_on_proposal(&mut page, group, proposal);
-    if group.remote().is_none() {
-        warn_of_other_box(&mut page, group, proposal).await;
-        crate::rules::updates::warn_of_other_code(&mut page, group, proposal).await;
+    if let Some(deadline) = vote.as_ref().and_then(VotePanel::deadline) {
+        state.chips = state::chips(req, group, proposal, Some(deadline), unpaid);
     }
+    add_warnings(&mut page, group, proposal).await;
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     crate::books::decisions::warn_of_dues(&mut page, group, proposal).await?;
@@ -128,10 +158,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         title,
         code_check: code_check::CodeCheck::of(req, proposal),
         number: view.proposal.to_string(),
-        chips: chips(req, group, proposal, vote.as_ref(), unpaid),
+        state,
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
-        outcomes: results::banners(req, group, proposal, unpaid, joint_unpaid),
         effects,
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
@@ -142,12 +171,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         secrecy: Secrecy::of_vote(req, group, proposal),
         vote,
         results,
+        is_picture,
+        is_reviewed: status::is_reviewed(proposal),
         partner_votes: PartnerVotes::of(&mut page, group, proposal).await?,
         voters_heading: tables::voters_heading(req, proposal),
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
-        timeline: timeline::of(req, group, proposal, unpaid),
         actions: action_buttons(req, group, proposal),
         undo: withdrawal::rescission(req, group, proposal),
         requirements,
@@ -157,56 +187,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Polls for as long as the proposal, or the joint decision that it is part of, can change.
-fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u32> {
-    // The other site's answer can come after both votes have closed.
-    if remote::delivery(&req.chain, group, proposal) == Some(Delivery::Sent) {
-        return Some(JOINT_POLL_SECONDS);
+async fn add_warnings(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    outages::on_proposal(page, group, proposal).await;
+    crate::describe::other_sites::add_notices(page, group);
+    crate::rules::low_shares::warn_on_proposal(page, group, proposal);
+    if group.remote().is_none() {
+        warn_of_other_box(page, group, proposal).await;
+        crate::rules::updates::warn_of_other_code(page, group, proposal).await;
     }
-    let original = req.model.original(group, proposal);
-    let until = original.and_then(|(_, original)| original.until());
-    until.or(proposal.until())?;
-    Some(if wording::is_joint(proposal) {
-        JOINT_POLL_SECONDS
-    } else {
-        POLL_SECONDS
-    })
-}
-
-/// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's.
-fn chips(
-    req: &RequestContext,
-    group: &Group,
-    proposal: &Proposal,
-    vote: Option<&VotePanel<'_>>,
-    unpaid: Option<UnpaidReason>,
-) -> Vec<Chip> {
-    let words = &req.words;
-    let deadline = vote.and_then(VotePanel::deadline);
-    let deadline =
-        deadline.or(status::is_voting(proposal).then(|| own_votes::deadline(req, group, proposal)));
-    let status = match deadline.filter(|_| !req.model.is_called_off(group, proposal)) {
-        Some(at) => {
-            let key = match (proposal.asks.is_empty(), at == proposal.closes_at()) {
-                (true, _) => "closes",
-                (false, true) => "closes-joint-vote",
-                (false, false) => "closes-own-vote",
-            };
-            let closes = say!(words, key, at = words.moment(at, req.now()));
-            Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
-        }
-        None => match unpaid {
-            Some(reason) => reason.chip(req),
-            None => status::chip(req, group, proposal),
-        },
-    };
-    let stage = wording::joint_stage(words, proposal);
-    let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));
-    [status]
-        .into_iter()
-        .chain(status::kind_chip(req, proposal))
-        .chain(stage)
-        .collect()
 }
 
 fn byline(req: &RequestContext, group: &Group, Proposal { view, .. }: &Proposal) -> String {

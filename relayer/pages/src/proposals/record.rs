@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::Origin;
 use folkmoot_hub::Download;
 use folkmoot_journal::{Group, Proposal, Record};
+use folkmoot_rules::Outcome;
 use folkmoot_services::deciding::offices::office_of;
 
 use super::aftermath::Aftermath;
@@ -48,8 +49,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "record");
     page.shows_all_rows =
         decided.view.electorate.seats <= MAX_LISTED || req.query_param("rows") == "all";
-    let outcome = status::outcome(&req.words, group, decided)
-        .unwrap_or_else(|| req.words.term("status", receipt.outcome.as_str()));
+    let outcome = match status::outcome(&req.words, group, decided) {
+        _ if status::is_stopped(decided) && receipt.outcome == Outcome::Passed => {
+            req.t("outcome-stopped")
+        }
+        Some(outcome) => outcome,
+        None => req.words.term("status", receipt.outcome.as_str()),
+    };
     let head = [
         ("proposal", req.proposal_link(group, decided)),
         ("group", req.group_link(group.address())),

@@ -1,4 +1,4 @@
-//! A proposal's results as bars, or a joint decision's as a tree of groups.
+//! A proposal's results as bars, or a joint decision's as a picture of its groups.
 
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
@@ -7,35 +7,47 @@ use folkmoot_services::deciding::offices::{is_outdated, office_of};
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
-use super::joint::Node;
+use super::flow::Flow;
+use super::joint::{self, Node};
+use super::outcome::outcome;
 use crate::describe::status;
 use crate::describe::unpaid::UnpaidReason;
 use crate::elections::Count;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Chip, Link, Meter, Tone, tone};
+use crate::ui::{Chip, Link, Meter, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/results.html")]
 pub(super) struct Results<'a> {
     req: &'a RequestContext,
-    /// The outcome, once there is one.
-    outcome: Option<String>,
+    heading: String,
     chip: Chip,
     notes: Vec<String>,
     /// Why the last execution failed.
     failure: Option<String>,
+    /// Whether the votes are drawn in grey, because a review has stopped the decision.
+    is_stopped: bool,
     meters: Vec<Meter>,
     /// The CSS class and the count of each choice.
     key: Vec<(&'static str, String)>,
+    /// How the result becomes the group's vote in another group.
+    translation: Option<[String; 3]>,
     pub(super) record: Option<Link>,
-    tree: Option<Node>,
-    /// Whether the whole joint decision is still open, even if this group has voted.
-    is_tree_open: bool,
+    /// Replaces the bars.
+    joint: Option<Joint>,
     count: Option<Count>,
 }
 
 impl askama::filters::HtmlSafe for Results<'_> {}
+
+struct Joint {
+    flow: Flow,
+    /// The same votes in words, with their details.
+    tree: Node,
+    /// The group that the notes are about, unless it is the joint group.
+    own_group: Option<String>,
+}
 
 impl<'a> Results<'a> {
     pub(super) fn of(
@@ -46,7 +58,6 @@ impl<'a> Results<'a> {
         joint_unpaid: Option<UnpaidReason>,
     ) -> Self {
         let (words, view) = (&req.words, &proposal.view);
-        let outcome = outcome(req, group, proposal, proposal.mirrors().is_some());
         let failure = view
             .failure
             .as_ref()
@@ -54,111 +65,69 @@ impl<'a> Results<'a> {
         let failure = failure.map(|reason| words.reason_for_members(reason).0);
         let record = format!("{}/record", paths::proposal(group.address(), view.proposal));
         let original = req.model.original(group, proposal);
+        let decision = original.map_or(proposal, |(_, decision)| decision);
+        let tree = Node::around(req, group, proposal, joint_unpaid.or(unpaid));
+        let joint = tree.map(|tree| Joint {
+            flow: Flow::of(words, &tree),
+            tree,
+            own_group: proposal.mirrors().map(|_| req.group_label(group)),
+        });
         let mut notes = notes(req, group, proposal);
         if office_of(proposal).is_none() {
             notes.extend(req.quorum_note(group));
         }
+        // The picture has these sentences in the group's card.
+        if joint.is_none() {
+            notes.extend(status::abstention(words, proposal));
+            notes.extend(joint::delivery(req, group, proposal));
+        }
         Self {
             req,
-            record: outcome
-                .as_ref()
-                .map(|_| req.nav_link("page-record", record)),
-            outcome,
+            heading: match joint {
+                Some(_) if decision.is_undecided() => req.t("groups-voting"),
+                Some(_) => req.t("groups-voted"),
+                None => heading(req, group, proposal),
+            },
+            record: (proposal.receipt.as_ref()).map(|_| req.nav_link("page-record", record)),
             chip: match unpaid {
                 Some(reason) => reason.chip(req),
                 None => chip(req, group, proposal),
             },
             notes,
             failure: failure.map(|reason| words.foreign(&reason)),
+            is_stopped: match joint {
+                Some(_) => status::is_stopped(decision),
+                None => status::is_stopped(proposal),
+            },
             meters: status::meters(words, proposal),
             key: status::choice_counts(req, proposal),
+            translation: (view.translation.as_ref()).map(|how| words.translation(&view.rule, how)),
             count: Count::of(req, group, proposal),
-            tree: Node::around(req, group, proposal, joint_unpaid.or(unpaid)),
-            is_tree_open: original.map_or(proposal, |(_, joint)| joint).is_undecided(),
+            joint,
         }
+    }
+
+    pub(super) const fn is_picture(&self) -> bool {
+        self.joint.is_some()
     }
 }
 
-fn outcome(
-    req: &RequestContext,
-    group: &Group,
-    proposal: &Proposal,
-    names_group: bool,
-) -> Option<String> {
-    let words = &req.words;
-    let outcome = words.term("outcome", proposal.receipt.as_ref()?.outcome.as_str());
-    let outcome = status::outcome(words, group, proposal).unwrap_or(outcome);
-    let name = words.foreign(group.name());
-    if let Some(vote) = status::own_vote(proposal) {
-        return Some(say!(words, format!("named-vote-{vote}"), group = name));
+fn heading(req: &RequestContext, group: &Group, proposal: &Proposal) -> String {
+    // The vote isn't the result of a decision that goes to a review.
+    if status::is_reviewed(proposal) {
+        return say!(
+            req.words,
+            "votes-before-review",
+            group = req.group_label(group)
+        );
     }
-    Some(match names_group {
-        true if status::abstains(proposal) => say!(words, "group-abstains", group = name),
-        true => say!(words, "outcome-in", outcome = outcome, group = name),
-        false => outcome,
-    })
-}
-
-/// Returns the lines that lead a closed proposal: the outcome of the joint decision that it is part of, and its own.
-pub(super) fn banners(
-    req: &RequestContext,
-    group: &Group,
-    proposal: &Proposal,
-    unpaid: Option<UnpaidReason>,
-    joint_unpaid: Option<UnpaidReason>,
-) -> Vec<Chip> {
-    let model = req.model_with_original(group, proposal);
-    let original = proposal.mirrors().and(model.original(group, proposal));
-    let joint =
-        original.and_then(|(home, original)| banner(req, home, original, true, joint_unpaid));
-    let own = banner(req, group, proposal, proposal.mirrors().is_some(), unpaid);
-    let progress = wording::joint_progress(req.services(), group, proposal);
-    let waiting = progress
-        .filter(|_| joint.is_none())
-        .map(|text| Chip::new(text, Tone::Warn));
-    joint.into_iter().chain(own).chain(waiting).collect()
-}
-
-/// A decision that passed can still be vetoed or fail to be paid, so its status follows its outcome.
-fn banner(
-    req: &RequestContext,
-    group: &Group,
-    proposal: &Proposal,
-    names_group: bool,
-    unpaid: Option<UnpaidReason>,
-) -> Option<Chip> {
-    let (view, status) = (&proposal.view, proposal.view.status);
-    let Some(outcome) = outcome(req, group, proposal, names_group) else {
-        return status.is_final().then(|| req.status_chip(status));
-    };
-    if let Some(reason) = unpaid {
-        let text = format!("{outcome} · {}", reason.text(req));
-        let tone = match reason {
-            UnpaidReason::AwaitingTransfer => Tone::Good,
-            UnpaidReason::Cancelled => Tone::Neutral,
-        };
-        return Some(Chip::new(text, tone));
-    }
-    if status::own_vote(proposal).is_some() || wording::is_outvoted(group, proposal) {
-        return Some(Chip::new(outcome, Tone::Neutral));
-    }
-    let is_seated = status == Status::Executed && status::election(proposal).is_some();
-    let text = match view.outcome == Outcome::Passed && status != Status::Passed && !is_seated {
-        true if status::has_lapsed_unreviewed(proposal) => {
-            format!("{outcome} · {}", req.t("status-unreviewed"))
+    match outcome(req, group, proposal, proposal.mirrors().is_some()) {
+        None => req.t("votes-so-far"),
+        Some(outcome) if status::has_tally(proposal) => {
+            format!("{}: {outcome}", req.t("table-result"))
         }
-        // This status already says that the proposal has passed.
-        true if matches!(status, Status::Delayed { .. }) && outcome == req.t("outcome-passed") => {
-            req.status(status).text
-        }
-        true => format!("{outcome} · {}", req.status(status).text),
-        false => outcome,
-    };
-    let tone = match status::abstains(proposal) {
-        true => Tone::Neutral,
-        false => tone(status),
-    };
-    Some(Chip::new(text, tone))
+        Some(_) => req.t("table-result"),
+    }
 }
 
 fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
@@ -212,7 +181,6 @@ fn notes(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String
         .consent
         .is_some_and(|consent| consent.phase == Phase::Fallback);
     let notes = [
-        status::abstention(words, proposal),
         outlook.map(|outlook| format!("{outlook}.")),
         is_fallback.then(|| req.t("is-in-fallback")),
         proposal

@@ -4,7 +4,7 @@ use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::Status;
+use folkmoot_rules::{HouseWord, Status};
 use folkmoot_services::oversight::is_linked;
 use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
@@ -14,6 +14,9 @@ use crate::describe::{other_sites, own_votes, status};
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
 
+/// The kind of step in which an oversight group responds.
+const RESPONSE: &str = "house_spoke";
+
 pub(super) fn of(
     req: &RequestContext,
     group: &Group,
@@ -21,17 +24,8 @@ pub(super) fn of(
     unpaid: Option<UnpaidReason>,
 ) -> Timeline {
     let (words, view) = (&req.words, &proposal.view);
-    let when = |at| words.moment(at, req.now());
-    let past = group
-        .timeline(view.proposal)
-        .into_iter()
-        .flat_map(|one| &one.steps);
     let is_election = status::election(proposal).is_some();
-    let label = |kind| match kind {
-        "proposal_executed" if unpaid.is_some() => req.t("payment-booked"),
-        _ => status::step(req, group, proposal, kind),
-    };
-    let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
+    let past = past(req, group, proposal, unpaid).into_iter();
     if req.model.is_called_off(group, proposal) {
         return Timeline(past.collect());
     }
@@ -66,9 +60,45 @@ pub(super) fn of(
         }
         _ if proposal.content.actions.is_empty() => {}
         _ if is_election => later(req.t("later-take-office"), req.t("later-after-count")),
+        _ if status::is_reviewed(proposal) => later(req.t("later-execution"), String::new()),
         _ => later(req.t("later-execution"), req.t("later-automatic")),
     }
     Timeline(steps)
+}
+
+fn past(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    unpaid: Option<UnpaidReason>,
+) -> Vec<(Progress, String, String)> {
+    let timeline = group.timeline(proposal.view.proposal);
+    let steps = timeline.map_or(&[][..], |timeline| &timeline.steps);
+    // Extensions, holds and verdicts are all recorded alike, so only the last of them can be named.
+    let last_response = steps.iter().rposition(|step| step.kind == RESPONSE);
+    let mut past = Vec::new();
+    for (place, step) in steps.iter().enumerate() {
+        let (progress, label) = match step.kind {
+            RESPONSE if Some(place) != last_response => continue,
+            RESPONSE => verdict(req, proposal),
+            "proposal_executed" if unpaid.is_some() => (Progress::Done, req.t("payment-booked")),
+            kind => (Progress::Done, status::step(req, group, proposal, kind)),
+        };
+        past.push((progress, label, req.words.moment(step.at, req.now())));
+    }
+    past
+}
+
+fn verdict(req: &RequestContext, proposal: &Proposal) -> (Progress, String) {
+    let stages = proposal.view.stages.iter().rev();
+    let mut words = stages.filter_map(|stage| stage.review?.word);
+    let (progress, key) = match words.next() {
+        Some(HouseWord::Vetoed) => (Progress::Stopped, "step-vetoed"),
+        Some(HouseWord::No | HouseWord::Silent) => (Progress::Stopped, "step-not-ratified"),
+        Some(HouseWord::Yes { .. }) => (Progress::Done, "step-ratified"),
+        Some(HouseWord::Released { .. }) | None => (Progress::Done, "step-house_spoke"),
+    };
+    (progress, req.t(key))
 }
 
 /// Returns the end of the current stage. Before a vote is over, its remaining periods follow.

@@ -5,6 +5,7 @@ pub(crate) mod client_addr;
 pub(crate) mod client_queue;
 mod commons_profiles;
 pub(crate) mod database;
+pub(crate) mod demo_tasks;
 pub(crate) mod host;
 pub(crate) mod intake;
 pub(crate) mod logo_cache;
@@ -159,6 +160,7 @@ pub(crate) struct Site {
     pub(crate) pairing_news: Notify,
     pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,
     pub(crate) demo_visits: OnceLock<mpsc::Sender<DemoVisit>>,
+    pub(crate) demo_tour: demo_tasks::DemoTour,
     /// Set if wallets are asked to add the chain.
     pub(crate) endpoints: watch::Sender<Option<ChainEndpoints>>,
     pub(crate) host: OnceLock<Arc<dyn Host>>,

@@ -140,6 +140,10 @@ impl Chip {
         }
     }
 
+    pub(crate) const fn tone(&self) -> Tone {
+        self.tone
+    }
+
     pub(crate) fn with_icon(self, icon: Icon) -> Self {
         Self {
             icon: Some(icon),
@@ -219,6 +223,22 @@ pub(crate) enum Progress {
     Done,
     Now,
     Later,
+    /// The step that ended the process early.
+    Stopped,
+    /// A step that can no longer happen.
+    Never,
+}
+
+impl Progress {
+    pub(crate) const fn class(self) -> &'static str {
+        match self {
+            Self::Done => "done",
+            Self::Now => "now",
+            Self::Later => "later",
+            Self::Stopped => "stopped",
+            Self::Never => "never",
+        }
+    }
 }
 
 /// A vertical list of steps, each with its progress, label and detail.

@@ -5,6 +5,7 @@ pub(crate) mod chart;
 mod checkboxes;
 pub(crate) mod components;
 mod control;
+mod dots;
 mod export;
 mod field;
 mod fields;
@@ -40,6 +41,7 @@ pub(crate) use components::{
     Avatar, Bar, Chip, EmptyState, Icon, Link, PersonPicker, Progress, ProposalCard, Timeline,
     Tone, WalletButtons,
 };
+pub(crate) use dots::Dots;
 pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY, Layout};
 pub(crate) use form_screen::FormScreen;
 pub(crate) use key_fields::key_name;

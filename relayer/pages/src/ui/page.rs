@@ -241,8 +241,18 @@ impl<'v> Page<'v> {
     /// Wraps content in a live region that is polled `every` so many seconds, if given. The browser replaces it only when
     /// it has changed, because a screen reader announces each replacement.
     pub(crate) fn live_region(&mut self, every: Option<u32>, content: &impl Template) -> Live {
+        self.live_region_with(every, content, "")
+    }
+
+    /// Like [`Self::live_region`], for a page whose answer to a poll also has `more`, outside the region.
+    pub(crate) fn live_region_with(
+        &mut self,
+        every: Option<u32>,
+        content: &impl Template,
+        more: &str,
+    ) -> Live {
         let (html, mut hasher) = (content.to_string(), DefaultHasher::new());
-        html.hash(&mut hasher);
+        (&html, every, more).hash(&mut hasher);
         let shown = format!("{:x}", hasher.finish());
         if self.req.query_param("shown") == shown {
             self.replacement = Some(Answer::Unchanged);

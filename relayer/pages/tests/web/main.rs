@@ -56,6 +56,7 @@ mod joint;
 mod joint_books;
 mod joint_books_setups;
 mod joint_discussion;
+mod joint_picture;
 mod joint_privacy;
 mod joint_steps;
 mod joint_updates;

@@ -10,6 +10,38 @@ use super::venture::{Planned, Venture, at};
 use super::{Browser, DAY, between};
 
 const NOT_STARTED: &str = "Reviews haven&#39;t started";
+const STOPPED: [(&str, &str); 3] = [
+    ("done", "Hikers decided"),
+    ("stopped", "Swimmers stopped it"),
+    ("never", "Nothing is paid"),
+];
+
+/// Returns the CSS class and the label of each step in the open page's review line.
+fn line(reader: &Browser) -> Vec<(&str, &str)> {
+    let line = between(&reader.html, "class=\"review-line\"", "</ol>");
+    let steps = line.split("<li class=\"").skip(1);
+    steps
+        .map(|step| (between(step, "", "\""), between(step, "<strong>", "<")))
+        .collect()
+}
+
+async fn assert_looks_stopped(member: &mut Browser, decision: &str) {
+    member
+        .open(decision)
+        .await
+        .shows(200, "Vetoed by the oversight group")
+        .shows(200, "veto passed")
+        .shows(200, "results overruled")
+        .lacks("Passed");
+    let timeline = between(&member.html, "id=\"live-timeline\"", "</ol>");
+    assert!(!timeline.contains("responded"), "{timeline}");
+    assert_eq!(line(member), STOPPED);
+    member
+        .open(&format!("{decision}/record"))
+        .await
+        .shows(200, "Agreed, but not carried out")
+        .lacks("Result: Passed");
+}
 
 impl Venture {
     pub(super) async fn plan_oversight(
@@ -238,11 +270,20 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
         .shows(200, "Review ends")
         .shows(200, "February")
         .shows(200, "unless Swimmers votes to stop it");
+    assert_eq!(
+        line(&funders[2]),
+        [
+            ("done", "Hikers decided"),
+            ("now", "Swimmers can stop it"),
+            ("later", "It can be paid")
+        ]
+    );
     site.wait(13 * DAY).await;
     team[0].open("/").await.lacks("Make an approved payment");
     site.wait(DAY).await;
     site.wait(1).await;
     team[0].open(&beds).await.shows(200, "Review ended");
+    assert_eq!(line(&team[0])[2], ("done", "The payment went ahead"));
     team[0]
         .open("/")
         .await
@@ -444,9 +485,12 @@ async fn both_groups_discuss_a_reviewed_payment_and_nothing_else() {
         .send("post", &[("words", "Let us be firm")])
         .await;
     team[0].open(&veto).await.lacks("Let us be firm");
+    team[0].open(&tub).await.lacks("Passed");
+    assert_eq!(line(&team[0])[1], ("now", "Vote on a veto in Swimmers"));
     site.decide(&site.swimmers, &mut overseers, "yes").await;
     site.wait(30 * DAY).await;
-    team[0].open(&tub).await.shows(200, "vetoed");
+    assert_looks_stopped(&mut team[0], &tub).await;
+    assert_eq!(line(overseers[0].open(&veto).await), STOPPED);
     team[0].open("/").await.lacks("Make an approved payment");
 
     let end = [("title", "Enough"), ("group", site.hikers.as_str())];

@@ -234,7 +234,9 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
     team[1].open(&overview).await.lacks(END_LINK);
     let hugo = team[1].open(&tub).await;
     save_page(hugo, "lapsed");
-    hugo.shows(200, "Passed · lapsed").lacks(WAITING);
+    hugo.shows(200, "Nothing is paid")
+        .lacks("Passed")
+        .lacks(WAITING);
     hugo.shows(200, "ended before that group had answered")
         .shows(200, "Lapsed without a review");
     hugo.lacks("not ratified").lacks("skipped");

@@ -116,7 +116,8 @@ async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
     eve.open(&here)
         .await
         .shows(200, "By the lake")
-        .shows(200, "id=\"form-ballot\"");
+        .shows(200, "id=\"form-ballot\"")
+        .lacks("class=\"deciding\"");
     for (seat, name) in (1..=5).zip(NAMES) {
         let choice = if seat == 5 {
             Selection::No
@@ -134,6 +135,10 @@ async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
         .await
         .shows(200, "5 of 5 voted")
         .shows(200, "Secret ballot");
+    let secret = super::joint_picture::card(&hikers[1], "Swimmers");
+    for count in ["class=\"dots\"", "class=\"yes\"", "yes: ", "in favour"] {
+        assert!(!secret.contains(count), "{secret}");
+    }
     for _ in 0..14 {
         if eve
             .open(&here)

@@ -161,7 +161,7 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
     eve.open(&above)
         .await
         .shows(200, "not counted")
-        .shows(200, "Secret ballot · Too few tellers");
+        .shows(200, "Secret ballot</small> <small>Too few tellers");
     eve.open(&club.at(mirror))
         .await
         .shows(200, "Not counted")

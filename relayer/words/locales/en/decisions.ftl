@@ -148,6 +148,76 @@ delivery-superseded = Arrived after the decision had ended, { $at }
 delivery-moot = Arrived when the group had no vote, { $at }
 delivery-sent = Sent { $at }, and not counted yet
 
+## The picture of a joint decision
+
+flow-needs = needs { $needed } of { $all }
+flow-more-groups = { $count } more groups
+flow-more-groups-votes = yes: { $yes }, no: { $no }
+flow-show-others = Show the other { $count } groups
+flow-inside = The groups in { $group }
+flow-in-words = Each group's vote in detail
+flow-direct-voters = { $count ->
+        [one] Includes 1 member who votes directly
+       *[other] Includes { $count } members who vote directly
+    }
+deciding-decides = { $count ->
+        [one] Your vote decides this
+        [2] Your vote decides this for both groups
+       *[other] Your vote decides this for all { $count } groups
+    }
+deciding-can-decide = { $count ->
+        [one] Your vote can decide this
+        [2] Your vote can decide this for both groups
+       *[other] Your vote can decide this for all { $count } groups
+    }
+deciding-passes = With { $choice }, it passes.
+deciding-fails = With { $choice }, it fails.
+
+## The line of a review
+
+review-heading = Review
+review-team-decided = { $group } decided
+review-team-blocked = Blocked in { $group }
+review-can-stop = { $group } can stop it
+review-must-approve = { $group } must approve it
+review-voting = Vote on a veto in { $group }
+review-stopped = { $group } stopped it
+review-not-stopped = { $group } didn't stop it
+review-approved = { $group } approved it
+review-refused = { $group } refused it
+review-not-approved = { $group } didn't approve it in time
+review-missed = { $group } didn't review it
+review-skipped = The review by { $group } was skipped
+review-over = The review by { $group } has ended
+review-ended-on = Review ended { $day }
+review-ahead = { $subject ->
+        [payment] It can be paid
+       *[other] It goes ahead
+    }
+review-continues = { $subject ->
+        [payment] The payment's next step begins
+       *[other] The decision's next step begins
+    }
+review-went-ahead = { $subject ->
+        [payment] The payment went ahead
+       *[other] The decision went ahead
+    }
+review-not-ahead = { $subject ->
+        [payment] Nothing is paid
+       *[other] It doesn't go ahead
+    }
+review-if-veto-fails = Only if the veto fails
+review-if-approved = Only if it is approved by { $at }
+review-propose-again = The group can make a new proposal
+review-do-nothing = If you agree with it, do nothing.
+votes-before-review = The vote in { $group }, before the review
+status-veto-carried = veto passed
+outcome-stopped = Agreed, but not carried out
+step-agreed = Agreed, subject to review
+step-vetoed = Vetoed by the oversight group
+step-ratified = Approved by the oversight group
+step-not-ratified = Not approved by the oversight group
+
 ## Groups on other sites
 
 remote-identity = on { $site }, local ID { $code }

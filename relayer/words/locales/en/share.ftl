@@ -168,7 +168,6 @@ term-vacant-next = { $places ->
 oversight-nothing-open = There is nothing to review right now.
 oversight-past = Past reviews
 oversight-until = Review ends { $time }
-oversight-ended = Review ended
 oversight-answered = Answered
 oversight-unanswered = Not answered yet
 oversight-concerns = { $count ->

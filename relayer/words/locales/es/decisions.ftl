@@ -148,6 +148,76 @@ delivery-superseded = Llegó cuando la decisión ya había terminado: { $at }
 delivery-moot = Llegó cuando el grupo no tenía voto: { $at }
 delivery-sent = Enviado: { $at }. Aún no se ha contado
 
+## The picture of a joint decision
+
+flow-needs = necesita { $needed } de { $all }
+flow-more-groups = { $count } grupos más
+flow-more-groups-votes = sí: { $yes }, no: { $no }
+flow-show-others = Mostrar los otros { $count } grupos
+flow-inside = Los grupos de { $group }
+flow-in-words = El voto de cada grupo en detalle
+flow-direct-voters = { $count ->
+        [one] Incluye a 1 miembro que vota directamente
+       *[other] Incluye a { $count } miembros que votan directamente
+    }
+deciding-decides = { $count ->
+        [one] Tu voto decide
+        [2] Tu voto decide por los dos grupos
+       *[other] Tu voto decide por los { $count } grupos
+    }
+deciding-can-decide = { $count ->
+        [one] Tu voto puede decidir
+        [2] Tu voto puede decidir por los dos grupos
+       *[other] Tu voto puede decidir por los { $count } grupos
+    }
+deciding-passes = Con { $choice }, se aprueba.
+deciding-fails = Con { $choice }, no se aprueba.
+
+## The line of a review
+
+review-heading = Revisión
+review-team-decided = { $group } decidió
+review-team-blocked = Bloqueada en { $group }
+review-can-stop = { $group } puede vetar
+review-must-approve = { $group } debe dar su aprobación
+review-voting = Votación de un veto en { $group }
+review-stopped = { $group } vetó la decisión
+review-not-stopped = { $group } no vetó la decisión
+review-approved = { $group } dio su aprobación
+review-refused = { $group } negó su aprobación
+review-not-approved = { $group } no dio su aprobación a tiempo
+review-missed = { $group } no revisó la decisión
+review-skipped = Se omitió la revisión de { $group }
+review-over = La revisión de { $group } ha terminado
+review-ended-on = Fin de la revisión: { $day }
+review-ahead = { $subject ->
+        [payment] Se puede pagar
+       *[other] Sigue adelante
+    }
+review-continues = { $subject ->
+        [payment] Empieza el siguiente paso del pago
+       *[other] Empieza el siguiente paso de la decisión
+    }
+review-went-ahead = { $subject ->
+        [payment] El pago siguió adelante
+       *[other] La decisión siguió adelante
+    }
+review-not-ahead = { $subject ->
+        [payment] No se paga nada
+       *[other] No sigue adelante
+    }
+review-if-veto-fails = Solo si el veto no prospera
+review-if-approved = Solo si se aprueba a tiempo: { $at }
+review-propose-again = El grupo puede hacer una nueva propuesta
+review-do-nothing = Si estás de acuerdo, no hagas nada.
+votes-before-review = La votación en { $group }, antes de la revisión
+status-veto-carried = veto aprobado
+outcome-stopped = Acordada, pero no aplicada
+step-agreed = Acordada, sujeta a revisión
+step-vetoed = Vetada por el grupo supervisor
+step-ratified = Aprobada por el grupo supervisor
+step-not-ratified = No aprobada por el grupo supervisor
+
 ## Grupos de otros sitios
 
 remote-identity = en { $site }, ID local { $code }

@@ -168,7 +168,6 @@ term-vacant-next = { $places ->
 oversight-nothing-open = Ahora no hay nada que revisar.
 oversight-past = Revisiones anteriores
 oversight-until = Fin de la revisión: { $time }
-oversight-ended = Revisión terminada
 oversight-answered = Respondida
 oversight-unanswered = Sin respuesta
 oversight-concerns = { $count ->

@@ -1,0 +1,265 @@
+//! A review as one line: the team's decision, the oversight group's turn, and what follows.
+
+use askama::Template;
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::{LaterStage, Refer};
+use folkmoot_api::msg::{Origin, StageView};
+use folkmoot_journal::{Group, Notice, Proposal};
+use folkmoot_rules::{HouseWord, ReviewFacts, ReviewMode, Status};
+use folkmoot_words::say;
+
+use crate::describe::status;
+use crate::describe::unpaid::UnpaidReason;
+use crate::request::RequestContext;
+use crate::ui::Progress;
+
+#[derive(Template)]
+#[template(path = "components/review_line.html")]
+pub(crate) struct ReviewLine {
+    label: String,
+    steps: [Step; 3],
+}
+
+impl askama::filters::HtmlSafe for ReviewLine {}
+
+struct Step {
+    progress: Progress,
+    label: String,
+    details: Vec<String>,
+}
+
+/// A decision, and the latest of its reviews that has begun.
+struct Reviewed<'a> {
+    req: &'a RequestContext,
+    team: &'a Group,
+    decision: &'a Proposal,
+    review: &'a Refer,
+    facts: ReviewFacts,
+    /// Whether the decision is in this review, or ended in it.
+    is_current: bool,
+    is_last: bool,
+    /// When the review ends or ended, in Unix seconds.
+    until: Option<u64>,
+    overseer: Option<&'a Group>,
+}
+
+impl ReviewLine {
+    /// Returns `None` until a review of the decision has begun.
+    pub(crate) fn of(
+        req: &RequestContext,
+        team: &Group,
+        decision: &Proposal,
+        unpaid: Option<UnpaidReason>,
+    ) -> Option<Self> {
+        let reviewed = Reviewed::find(req, team, decision)?;
+        Some(Self {
+            label: req.t("review-heading"),
+            steps: [
+                reviewed.decision_step(),
+                reviewed.review_step(),
+                reviewed.result_step(unpaid),
+            ],
+        })
+    }
+}
+
+/// Returns the decision that a veto or a ratification is about, if the visitor may read it.
+pub(crate) fn subject_of<'r>(
+    req: &'r RequestContext,
+    overseer: &Group,
+    vote: &Proposal,
+) -> Option<(&'r Group, &'r Proposal)> {
+    let (team, id) = match &vote.view.origin {
+        Origin::Review {
+            group, proposal, ..
+        } => (group.as_str(), *proposal),
+        _ => vote.content.veto()?,
+    };
+    decision_of(req, overseer.notice(team, id)?)
+}
+
+pub(super) fn decision_of<'r>(
+    req: &'r RequestContext,
+    notice: &Notice,
+) -> Option<(&'r Group, &'r Proposal)> {
+    let group = req.model.group(&notice.view.group)?;
+    let proposal = group.proposal(notice.view.proposal)?;
+    // After a restore, a group on another site can have other content under the same number.
+    let is_same =
+        group.remote().is_none() || proposal.view.content_hash == notice.view.content_hash;
+    is_same.then_some((group, proposal))
+}
+
+impl<'a> Reviewed<'a> {
+    fn find(req: &'a RequestContext, team: &'a Group, decision: &'a Proposal) -> Option<Self> {
+        let stages = &decision.view.stages;
+        let has_begun = |stage: &&StageView| stage.begun.is_some();
+        let begun = Vec::from_iter(stages.iter().filter(has_begun));
+        let mut latest_first = begun.iter().copied().enumerate().rev();
+        latest_first.find_map(|(place, stage)| {
+            let LaterStage::Refer(review) = &stage.stage else {
+                return None;
+            };
+            Some(Self {
+                req,
+                team,
+                decision,
+                review,
+                facts: stage.review.unwrap_or_default(),
+                is_current: place + 1 == begun.len(),
+                is_last: place + 1 == stages.len(),
+                until: stage.until,
+                overseer: req.model.group(&review.house),
+            })
+        })
+    }
+
+    fn is_running(&self) -> bool {
+        self.is_current && matches!(self.decision.view.status, Status::Referred { .. })
+    }
+
+    fn needs_approval(&self) -> bool {
+        self.review.mode != ReviewMode::Optimistic && !self.facts.asleep
+    }
+
+    fn vetoes(&self) -> impl Iterator<Item = &'a Proposal> {
+        let team = self.team.address();
+        let id = self.decision.view.proposal;
+        let overseer = self.overseer.into_iter();
+        overseer.flat_map(move |overseer| overseer.vetoes(team, id))
+    }
+
+    fn decision_step(&self) -> Step {
+        let words = &self.req.words;
+        let key = match self.review.mode {
+            ReviewMode::Escalate => "review-team-blocked",
+            ReviewMode::Optimistic | ReviewMode::Ratify => "review-team-decided",
+        };
+        let first_stage = self.decision.view.stages.first();
+        let decided_at = first_stage.and_then(|stage| stage.begun);
+        let day = decided_at.map(|at| words.day(at, self.req.now()));
+        Step {
+            progress: Progress::Done,
+            label: say!(words, key, group = self.req.group_label(self.team)),
+            details: Vec::from_iter(day),
+        }
+    }
+
+    fn review_step(&self) -> Step {
+        let words = &self.req.words;
+        let status = self.decision.view.status;
+        let mut details = Vec::new();
+        let (progress, key) = match self.facts.word {
+            Some(HouseWord::Vetoed) => {
+                details.extend(self.ground());
+                (Progress::Stopped, "review-stopped")
+            }
+            Some(HouseWord::No) => (Progress::Stopped, "review-refused"),
+            _ if status::has_lapsed_unreviewed(self.decision) => {
+                (Progress::Stopped, "review-missed")
+            }
+            _ if status == Status::Lapsed => (Progress::Stopped, "review-not-approved"),
+            Some(HouseWord::Yes { .. }) => (Progress::Done, "review-approved"),
+            Some(HouseWord::Released { .. }) => (Progress::Done, "review-skipped"),
+            _ if self.is_running() => {
+                details = self.running_details();
+                (Progress::Now, self.running_key())
+            }
+            _ if matches!(status, Status::Rescinded | Status::Withdrawn) => {
+                (Progress::Later, "review-over")
+            }
+            _ => {
+                let day = self.until.filter(|at| *at <= self.req.now());
+                let day = day.map(|at| words.day(at, self.req.now()));
+                details.extend(day.map(|day| say!(words, "review-ended-on", day = day)));
+                (Progress::Done, "review-not-stopped")
+            }
+        };
+        let overseer = self.req.group_link(&self.review.house).text;
+        Step {
+            progress,
+            label: say!(words, key, group = overseer),
+            details,
+        }
+    }
+
+    fn running_key(&self) -> &'static str {
+        if self.vetoes().any(Proposal::is_undecided) {
+            "review-voting"
+        } else if self.needs_approval() {
+            "review-must-approve"
+        } else {
+            "review-can-stop"
+        }
+    }
+
+    fn running_details(&self) -> Vec<String> {
+        let words = &self.req.words;
+        let now = self.req.now();
+        let veto = self.vetoes().find(|veto| veto.is_undecided());
+        let until = veto.map_or(status::deadline(self.decision), Proposal::until);
+        let time_left = until.filter(|at| *at > now);
+        let time_left = time_left.map(|at| words.time_left(at, now));
+        let id = self.decision.view.proposal;
+        let notice = (self.overseer).and_then(|overseer| overseer.notice(self.team.address(), id));
+        let concerns = notice.map(|notice| notice.view.concerns);
+        let concerns = concerns.filter(|count| *count > 0);
+        let concerns = concerns.map(|count| say!(words, "oversight-concerns", count = count));
+        time_left.into_iter().chain(concerns).collect()
+    }
+
+    fn ground(&self) -> Option<String> {
+        let veto = self
+            .vetoes()
+            .find(|veto| veto.view.status == Status::Executed)?;
+        let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
+            return None;
+        };
+        Some(self.req.words.term("ground", ground.as_str()))
+    }
+
+    fn result_step(&self, unpaid: Option<UnpaidReason>) -> Step {
+        let req = self.req;
+        let mut actions = self.decision.content.actions.iter();
+        let subject = match actions.any(|action| matches!(action, Action::Spend { .. })) {
+            true => "payment",
+            false => "decision",
+        };
+        let status = self.decision.view.status;
+        let status_text = match unpaid {
+            Some(reason) => reason.text(req),
+            None => status::cell(req, self.team, self.decision).text,
+        };
+        let (progress, key, detail) = match status {
+            Status::Referred { .. } if self.is_last => (Progress::Later, "ahead", self.deadline()),
+            Status::Referred { .. } => (Progress::Later, "continues", self.deadline()),
+            Status::Delayed { .. } => (Progress::Now, "ahead", self.deadline()),
+            Status::Passed | Status::Executed if unpaid != Some(UnpaidReason::Cancelled) => {
+                (Progress::Done, "went-ahead", status_text)
+            }
+            Status::Vetoed | Status::Lapsed => {
+                (Progress::Never, "not-ahead", req.t("review-propose-again"))
+            }
+            _ => (Progress::Never, "not-ahead", status_text),
+        };
+        Step {
+            progress,
+            label: say!(req.words, format!("review-{key}"), subject = subject),
+            details: vec![detail],
+        }
+    }
+
+    fn deadline(&self) -> String {
+        let req = self.req;
+        match status::deadline(self.decision) {
+            None => req.t("remote-waits-for-answer"),
+            Some(_) if self.is_running() && self.vetoes().any(Proposal::is_undecided) => {
+                req.t("review-if-veto-fails")
+            }
+            Some(at) if self.is_running() && self.needs_approval() => {
+                say!(req.words, "review-if-approved", at = req.instant(at).text)
+            }
+            Some(at) => req.instant(at).text,
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! The tasks that the demo's story has prepared for its visitors.
+
+use std::collections::HashMap;
+use std::sync::{Mutex, OnceLock, PoisonError};
+
+use folkmoot_rules::ProposalId;
+use tokio::sync::{mpsc, oneshot};
+
+use super::Pages;
+
+/// Internal. One visitor's tasks. Each is a proposal, with its group's address.
+#[derive(Debug, Clone)]
+pub struct DemoTasks {
+    /// The visitor's own group's vote on a joint decision.
+    pub joint_vote: Option<(String, ProposalId)>,
+    /// A team's payment, which the visitor can stop.
+    pub payment: (String, ProposalId),
+}
+
+/// Internal. A visitor's wallet, and a channel for reporting that they have a new payment to review.
+pub type DemoRepeat = (String, oneshot::Sender<Result<(), String>>);
+
+#[derive(Default)]
+pub(crate) struct DemoTour {
+    by_wallet: Mutex<HashMap<String, DemoTasks>>,
+    pub(crate) repeats: OnceLock<mpsc::Sender<DemoRepeat>>,
+}
+
+impl DemoTour {
+    pub(crate) fn tasks_of(&self, wallet: &str) -> Option<DemoTasks> {
+        self.repeats.get()?;
+        let all = self.by_wallet.lock();
+        let all = all.unwrap_or_else(PoisonError::into_inner);
+        all.get(wallet).cloned()
+    }
+}
+
+impl Pages {
+    /// Internal. Receives the visitors who want to review another payment. Only the first caller receives them.
+    #[doc(hidden)]
+    pub fn receive_demo_repeats(&self) -> mpsc::Receiver<DemoRepeat> {
+        let (sender, repeats) = mpsc::channel(1);
+        self.0.demo_tour.repeats.get_or_init(|| sender);
+        repeats
+    }
+
+    /// Internal. Returns what [`Pages::set_demo_tasks`] was last given for a wallet.
+    #[doc(hidden)]
+    pub fn demo_tasks(&self, wallet: &str) -> Option<DemoTasks> {
+        self.0.demo_tour.tasks_of(wallet)
+    }
+
+    /// Internal. Shows these tasks to a visitor of the demo.
+    #[doc(hidden)]
+    pub fn set_demo_tasks(&self, wallet: &str, tasks: DemoTasks) {
+        let all = self.0.demo_tour.by_wallet.lock();
+        let mut all = all.unwrap_or_else(PoisonError::into_inner);
+        all.insert(wallet.to_owned(), tasks);
+    }
+}

@@ -1,0 +1,184 @@
+//! The picture of a joint decision, and the sentence that says when a member's vote decides it.
+
+use folkmoot_daemon::config::{Config, Site};
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::{Basis, CharterSpec};
+use folkmoot_group::msg::{SeatSpec, Standing};
+use folkmoot_group::wallet::Holder;
+use folkmoot_rules::{Choice, Ratio, Rule, Seconds};
+
+use super::partners::BARBECUE;
+use super::remote_steps::save_page;
+use super::venture::Venture;
+use super::{Browser, DAY, World, between, charter, member, signer};
+
+const DECIDING: &str = "class=\"deciding\"";
+
+/// Returns the first card of a group.
+pub(super) fn card<'a>(reader: &'a Browser, group: &str) -> &'a str {
+    let name = format!("<strong>{group}</strong>");
+    let cards = reader.html.split("class=\"card partner").skip(1);
+    let mut cards = cards.map(|card| between(card, "", "\n</div>"));
+    let found = cards.find(|card| card.contains(&name));
+    found.unwrap_or_else(|| panic!("no card for {group} in {}", reader.main()))
+}
+
+/// Returns the CSS classes of the dots in a group's card.
+fn dots<'a>(reader: &'a Browser, group: &str) -> Vec<&'a str> {
+    let dots = between(card(reader, group), "class=\"dots\"", "</div>");
+    let dots = dots.split("<span class=\"").skip(1);
+    dots.map(|dot| between(dot, "", "\"")).collect()
+}
+
+#[tokio::test]
+async fn a_member_is_told_when_her_vote_decides_and_then_sees_the_result() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    let joint = site
+        .submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    site.decide(&site.hikers, &mut hikers, "yes").await;
+    swimmers[2].open(&joint).await.lacks(DECIDING);
+    assert_eq!(dots(&swimmers[2], "Hikers"), ["yes", "yes", "waiting"]);
+
+    site.decide(&site.swimmers, &mut swimmers[..1], "yes").await;
+    swimmers[0].open(&joint).await.lacks(DECIDING);
+    assert_eq!(
+        dots(&swimmers[0], "Swimmers"),
+        ["yes you", "waiting", "waiting"]
+    );
+    swimmers[2]
+        .open(&joint)
+        .await
+        .shows(200, "Your vote can decide this for both groups")
+        .shows(200, "With “yes”, it passes.")
+        .lacks("it fails");
+
+    let vote = site.decide(&site.swimmers, &mut swimmers[1..2], "no").await;
+    for page in [&joint, &vote] {
+        swimmers[2]
+            .open(page)
+            .await
+            .shows(200, "Your vote decides this for both groups")
+            .shows(200, "With “yes”, it passes. With “no”, it fails.")
+            .lacks("class=\"bar\"");
+        assert_eq!(dots(&swimmers[2], "Swimmers"), ["yes", "no", "waiting you"]);
+    }
+    let poll = between(&swimmers[2].html, "hx-get=\"", "\"").to_owned();
+    swimmers[2].open(&poll).await.shows(204, "");
+
+    site.decide(&site.swimmers, &mut swimmers[2..], "yes").await;
+    let sol = swimmers[2].open(&poll).await;
+    assert!(card(sol, "Swimmers").contains("vote: yes"));
+    assert!(card(sol, "Summer Committee").contains("Passed"));
+    let banners = between(&sol.html, "id=\"live-banners\" hx-swap-oob", "</div>");
+    assert!(banners.contains("Passed in Summer Committee"), "{banners}");
+}
+
+#[tokio::test]
+async fn a_vote_that_only_settles_her_own_group_is_not_called_deciding() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    let joint = site
+        .submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    site.decide(&site.swimmers, &mut swimmers[..1], "yes").await;
+    swimmers[1].open(&joint).await.shows(200, "form-vote");
+    swimmers[1].lacks(DECIDING);
+}
+
+/// One ballot is a quorum, so that Ann can decide alone by waiting.
+fn lenient(days: u64) -> CharterSpec {
+    let mut rule = Rule::majority();
+    if let Rule::Threshold(rule) = &mut rule {
+        rule.quorum = Ratio::new(1, 100).unwrap();
+    }
+    CharterSpec::simple(rule, Seconds(days * DAY))
+}
+
+/// Creates a joint group of Ann and some groups, each with its lead time in days. Ann has each group vote to join.
+async fn join(world: &World, name: &str, days: u64, groups: &[(&str, &str, u32)]) -> String {
+    let seats = groups.iter().map(|(name, address, lead)| SeatSpec {
+        name: (*name).to_owned(),
+        holder: Holder::Group {
+            address: (*address).to_owned(),
+            lead_time: Seconds::days(*lead),
+        },
+        standing: Standing::Core,
+        weight: None,
+    });
+    let seats = seats.chain([member("Ann")]).collect();
+    let joint = world.create_group(name, charter(days), seats).await;
+    for (_, address, lead) in groups {
+        let join = Action::Join {
+            group: joint.clone(),
+            lead_time: Seconds::days(*lead),
+        };
+        let proposal = world.propose("Ann", address, "Join", vec![join]).await;
+        world.vote("Ann", address, proposal, Choice::Yes).await;
+    }
+    joint
+}
+
+#[tokio::test]
+async fn large_and_weighted_groups_get_a_bar_and_many_or_nested_groups_fold() {
+    let names = ["Crowd", "Owners", "Bakers", "Divers", "Lake", "Network"];
+    let relayers = names.map(|name| format!("{name}'s relayer"));
+    let mut accounts = vec!["founder", "carrier", "Ann"];
+    accounts.extend(relayers.iter().map(String::as_str));
+    let world = World::with(&accounts).await;
+
+    let many = (1..=30).map(|number| signer(&format!("Member {number}")));
+    let many = many.chain([member("Ann")]).collect();
+    let crowd = world.create_group("Crowd", lenient(3), many).await;
+    let mut weighted = lenient(3);
+    weighted.weighting.basis = Basis::Fixed;
+    let shares = [(member("Ann"), 5), (signer("Gus"), 2)].map(|(seat, weight)| SeatSpec {
+        weight: Some(weight),
+        ..seat
+    });
+    let owners = world.create_group("Owners", weighted, shares.into()).await;
+    let bakers = vec![member("Ann")];
+    let bakers = world.create_group("Bakers", lenient(3), bakers).await;
+    let divers = vec![member("Ann"), signer("Eve")];
+    let divers = world.create_group("Divers", lenient(3), divers).await;
+    let lake = join(&world, "Lake", 7, &[("Divers", &divers, 3)]).await;
+    let partners = [
+        ("Crowd", crowd.as_str(), 3),
+        ("Owners", &owners, 3),
+        ("Bakers", &bakers, 3),
+        ("Lake", &lake, 7),
+    ];
+    let network = join(&world, "Network", 11, &partners).await;
+    world.advance(3 * DAY).await;
+
+    let addresses = [&crowd, &owners, &bakers, &divers, &lake, &network].map(String::as_str);
+    let groups = Vec::from_iter(names.into_iter().zip(addresses));
+    let config = Config {
+        pages: Some(Site::default()),
+        ..world.config("relay.db")
+    };
+    let relay = world.relay_from(&config, &groups).await;
+    relay.settle().await.unwrap();
+    world.advance(1).await;
+    let id = world.propose("Ann", &network, "A fair", Vec::new()).await;
+    relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
+
+    let mut eve = Browser::of(&relay, "Eve").await;
+    eve.open(&format!("/groups/{network}/proposals/{id}"))
+        .await
+        .shows(200, "Show the other 2 groups")
+        .shows(200, " open><summary>The groups in Lake");
+    save_page(&eve, "many-groups");
+    for group in ["Crowd", "Owners"] {
+        let card = card(&eve, group);
+        assert!(card.contains("class=\"bar\""), "{card}");
+        assert!(!card.contains("class=\"dots\""), "{card}");
+    }
+    assert_eq!(dots(&eve, "Divers"), ["waiting", "waiting you"]);
+    assert_eq!(dots(&eve, "2 more groups"), ["waiting", "waiting"]);
+    assert!(card(&eve, "Network").contains("Includes 1 member who votes directly"));
+    let in_words = between(&eve.html, "id=\"flow-in-words\"", "</details>");
+    for name in names {
+        assert!(in_words.contains(name), "{name} is missing in {in_words}");
+    }
+}

@@ -1,7 +1,7 @@
-// From the demo's address to a first vote, in a browser that has no passkey.
+// From the demo's address through the visitor's two tasks, in a browser that has no passkey.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { audit, auditSent, weigh } from './lib/audit.mjs';
+import { audit, auditSent, check, weigh } from './lib/audit.mjs';
 import { browser, Person, VOTE, watched } from './lib/person.mjs';
 import { PHONE, onScreen, visibleCodes } from './lib/screen.mjs';
 import { demo } from './lib/site.mjs';
@@ -56,6 +56,12 @@ for (const [who, title, options] of [
     });
     t.diagnostic(`${steps} steps`);
     assert.ok(steps <= 4, `${steps} steps`);
+    if (options.javaScriptEnabled !== false) {
+      const result = person.page.locator('.joint-result .pill', { hasText: 'Passed' });
+      await result.waitFor();
+      await onScreen(result);
+      await check(person.page, 'joint-decision', 'en');
+    }
     await person.open('/groups');
     const network = await person.page.getByRole('main').getByRole('link', { name: 'Valley Co-op Network' }).first().getAttribute('href');
     const isPaid = async () => {
@@ -68,6 +74,25 @@ for (const [who, title, options] of [
     }
   });
 }
+
+test('a visitor stops one payment, and lets another go ahead, without waiting', async () => {
+  const person = await visitor(PHONE);
+  const { page } = person;
+  await person.press('Try the demo', 'Review the payment');
+  await audit(person, { 'demo-home': '/', review: person.path });
+  await person.press('Propose to stop it');
+  await person.fill({ ground: 'breach_of_agreement' });
+  await person.press('Submit proposal', 'View proposal');
+  await person.clicks(page.locator('label:has([value=yes])'));
+  await person.clicks(page.getByRole('button', { name: VOTE }));
+  await person.sees('Garden Funders stopped it');
+  await onScreen(page.locator('.review-line .never'));
+
+  await person.press('Try the other ending');
+  await person.sees('Garden Funders can stop it');
+  await person.press('Skip to the deadline');
+  await person.sees('The payment went ahead');
+});
 
 test('the landing page and each step of creating a group are accessible', async () => {
   const person = await visitor();

@@ -25,6 +25,9 @@ pub mod joint_venture;
 mod narration;
 mod people;
 pub mod playground;
+/// Internal.
+#[doc(hidden)]
+pub mod scene;
 mod story;
 mod time_scale;
 pub mod two_houses;

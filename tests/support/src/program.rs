@@ -111,6 +111,12 @@ impl Daemon {
         Some((daemon, started))
     }
 
+    /// Starts a process that prints text, which goes to a file.
+    pub fn start_with_log(mut command: Command, log: &Path) -> Self {
+        let log = std::fs::File::create(log).unwrap();
+        Self(command.stdout(log).spawn().unwrap())
+    }
+
     fn read_until(&mut self, is_ready: impl FnMut(&Value) -> bool) -> Option<Value> {
         let lines = BufReader::new(self.0.stdout.as_mut().unwrap()).lines();
         let parse =

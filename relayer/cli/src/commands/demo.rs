@@ -1,21 +1,21 @@
-//! `folkmoot demo`: plays and narrates an example story, by default the joint venture from founding to payment.
+//! `folkmoot demo`: plays and narrates an example story, and then lets visitors take part in the web app.
 
 mod external_chain;
+mod story_choice;
 
 use std::cell::RefCell;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_stories::election::{self, OpenElection};
-use folkmoot_stories::food_coop::FoodCoop;
+use folkmoot_stories::scene::{Chapter, Scene};
 use folkmoot_stories::two_sites::{self, TwoSites};
 use folkmoot_stories::variations::{Variation, all};
 use folkmoot_stories::{
-    ChainConfig, HostError, Reporter, Rpc, Step, Story, StoryError, StoryResult, joint_venture,
-    playground,
+    ChainConfig, HostError, Reporter, Rpc, Step, Story, StoryError, StoryResult, playground,
 };
 use serde::Serialize;
 
+use self::story_choice::StoryChoice;
 use crate::output::{Report, bold, good};
 use crate::runtime::stop_signal;
 use crate::{CliError, Output};
@@ -31,9 +31,11 @@ pub const WIDTH: usize = 92;
 /// Play an example story step by step, then try the web app yourself
 #[derive(clap::Args, Debug)]
 #[command(
-    after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
+    after_help = "Without options, it skips to where you take part: a joint decision of three co-ops, and a payment that you can stop.\n\nExample:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
 )]
 pub struct Args {
+    #[command(flatten)]
+    choice: StoryChoice,
     /// The story to play: two clubs' barbecue on one site or on two, oversight by stakeholders, groups without leaders, shared resources, or a secret election
     #[arg(long, value_name = "NAME", default_value = "joint-venture", value_parser = story_parser())]
     pub story: &'static Story,
@@ -57,6 +59,13 @@ pub struct Args {
     admin_listen: Option<std::net::SocketAddr>,
     #[command(flatten, next_help_heading = "On another chain")]
     place: external_chain::ChainChoiceArgs,
+}
+
+impl Args {
+    /// Whether the user only wants to try the web app. The terminal then tells only the story that continues there.
+    fn is_first_look(&self) -> bool {
+        self.choice.is_default && !self.once && !self.variations && self.place.is_built_in()
+    }
 }
 
 /// Parses a story's name, and lists all the names in the help.
@@ -111,9 +120,13 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     if output.is_json() {
         output.object(&open)?;
     }
-    let narrator = Narrator::of(output, args.story);
-    let result = args.story.play(&host, &narrator).await;
-    narrator.end(result)?;
+    if args.is_first_look() && !output.is_json() {
+        output.line("Setting up the demo's groups. This takes a moment.")?;
+    } else {
+        let narrator = Narrator::of(output, args.story);
+        let result = args.story.play(&host, &narrator).await;
+        narrator.end(result)?;
+    }
     if args.variations {
         variations(chain_config.as_ref(), output).await?;
     }
@@ -173,40 +186,37 @@ async fn serve(
     let pages = pages.map_err(|error| CliError::other("the demo can't start", error))?;
     // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
     let requests = is_built_in.then(|| pages.open_playground(host.node_url()));
-    // The other stories leave their clock and their open proposals for visitors to explore.
-    let food_coop = match requests.is_some() && story.name == joint_venture::STORY.name {
-        true => Some(FoodCoop::create(host, pages.clone(), SystemClock.now()).await),
-        false => None,
+    let scene = match is_built_in {
+        true => Scene::after(story, host, &pages, SystemClock.now()).await,
+        false => Ok(Scene::default()),
     };
-    let food_coop = food_coop.transpose();
-    let food_coop = food_coop.map_err(|error| CliError::other("the demo can't start", error))?;
-    let open_election = match is_built_in && story.name == election::STORY.name {
-        true => Some(OpenElection::create(host, &pages).await),
-        false => None,
-    };
-    let open_election = open_election.transpose();
-    let open_election =
-        open_election.map_err(|error| CliError::other("the demo can't start", error))?;
-    match output.is_json() {
-        true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
-        false => output.line(&format!(
-            "\n{} {}\n{}",
-            bold("Explore the results and try voting:"),
-            pages.url(),
-            open.words()
-        ))?,
-    }
-    let visits = async {
-        if let Some(food_coop) = food_coop {
-            food_coop.serve().await;
-        } else if let Some(open_election) = open_election {
-            open_election.serve().await;
+    let scene = scene.map_err(|error| CliError::other("the demo can't start", error))?;
+    if output.is_json() {
+        output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?;
+    } else {
+        let chapters = scene.introduction();
+        for chapter in &chapters {
+            print_chapter(chapter, output)?;
         }
-    };
+        let invitation = match chapters.is_empty() {
+            true => "Explore the results and try voting:",
+            false => "Open this address, and choose \"Try the demo\":",
+        };
+        let url = pages.url();
+        output.line(&format!("\n{} {url}\n{}", bold(invitation), open.words()))?;
+    }
     if let Some(requests) = requests {
-        tokio::join!(playground::serve(host, requests), visits);
+        tokio::join!(playground::serve(host, requests), scene.serve());
     }
     std::future::pending().await
+}
+
+fn print_chapter(chapter: &Chapter, output: &mut Output) -> Result<(), CliError> {
+    output.line(&format!("\n{}", bold(chapter.heading)))?;
+    for line in chapter.paragraphs.iter().flat_map(|text| wrap(text, 0)) {
+        output.line(&line)?;
+    }
+    output.line(&good(chapter.task))
 }
 
 /// Connects to the given chain, or else starts an embedded one.
@@ -377,7 +387,7 @@ pub struct StepReport<'s> {
 impl Report for StepReport<'_> {
     fn words(&self) -> String {
         let Self { step, lasting } = self;
-        let mut lines = wrap(&step.told).into_iter();
+        let mut lines = wrap(&step.told, MARGIN).into_iter();
         let first = lines.next().unwrap_or_default();
         let first = if *lasting { good(&first) } else { first };
         let mut words = format!("{:MARGIN$}{first}", time(step));
@@ -395,12 +405,12 @@ fn time(step: &Step) -> String {
     format!("Day {}, {time_of_day}", step.day)
 }
 
-/// Wraps text to fit to the right of the margin.
-fn wrap(text: &str) -> Vec<String> {
+/// Wraps text to fit to the right of a margin.
+fn wrap(text: &str, margin: usize) -> Vec<String> {
     let mut lines: Vec<String> = vec![];
     for word in text.split_whitespace() {
         match lines.last_mut() {
-            Some(line) if line.chars().count() + word.chars().count() < WIDTH - MARGIN => {
+            Some(line) if line.chars().count() + word.chars().count() < WIDTH - margin => {
                 line.push(' ');
                 line.push_str(word);
             }

@@ -1,6 +1,6 @@
 //! The web app that `folkmoot demo` opens, as visitors without a passkey use it.
 
-use harness::browser::Visitor;
+use harness::browser::{Visitor, between};
 use harness::wait;
 use tempfile::TempDir;
 
@@ -111,6 +111,67 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
     vote(&mut sofia, COOLER, "yes");
     vote(&mut sofia, "Start a weekly veg box", "yes");
     await_status(&mut sofia, NETWORK, "Start a weekly veg box", "executed");
+}
+
+#[test]
+fn a_visitor_stops_one_payment_and_lets_the_next_go_ahead() {
+    let demo = Demo::start("two-houses");
+    let mut maya = demo.enter();
+    let beds = maya.link("Review the payment");
+    assert_has(&maya.open(&beds).html, &["Garden Funders can stop it"]);
+    let form = maya.link("Propose to stop it").replace("&#38;", "&");
+    let (_, notice) = form.split_once("notice=").unwrap();
+    let veto = [
+        ("notice", notice.split('&').next().unwrap()),
+        ("title", "No beds"),
+        ("ground", "breach_of_agreement"),
+    ];
+    maya.send(&form, "review", &veto);
+    maya.waits_for(&beds, "Cast the deciding vote");
+    let veto = maya.link("Cast the deciding vote");
+    maya.waits_for(&veto, "yes: 5");
+    assert!(!maya.html.contains("stopped it"));
+    maya.send(&veto, "vote1", &[("choice", "yes")]);
+    maya.waits_for(&beds, "Garden Funders stopped it");
+
+    maya.send("/demo", "repeat", &[]);
+    assert_has(&maya.html, &["Buy a ride-on mower", "can stop it"]);
+    maya.send("/demo", "skip", &[]);
+    assert_has(&maya.html, &["The payment went ahead"]);
+    assert_has(&maya.open(&beds).html, &["Nothing is paid"]);
+
+    let mut stranger = Visitor::at(&demo.url);
+    for form in ["skip", "repeat"] {
+        assert_eq!(stranger.send("/demo", form, &[]).status, 404);
+    }
+}
+
+#[test]
+fn the_terminal_introduces_the_two_tasks_that_the_browser_offers() {
+    let folder = TempDir::new().unwrap();
+    let log = folder.path().join("log");
+    let mut command = program(folder.path());
+    command.env("TMPDIR", folder.path()).arg("demo");
+    let _process = Daemon::start_with_log(command, &log);
+    let told = wait::until_ok(|| {
+        let told = std::fs::read_to_string(&log).unwrap();
+        match told.contains("Ctrl-C") {
+            true => Ok(Vec::from_iter(told.split_whitespace()).join(" ")),
+            false => Err(told),
+        }
+    });
+    assert!(!told.contains("barbecue"), "{told}");
+    assert_has(&told, &[VAN, "Build raised beds", "12 yes and 11 no"]);
+
+    let mut maya = Visitor::at(between(&told, "\"Try the demo\": ", " "));
+    maya.send("/demo", "demo", &[]);
+    assert_has(&maya.html, &["your 2 tasks", VAN, "Build raised beds"]);
+    let van = maya.link("Cast the deciding vote");
+    // Either task can come first.
+    maya.send("/demo", "skip", &[]);
+    assert_has(&maya.html, &["The payment went ahead"]);
+    let last_vote = ["yes: 12, no: 11", "Your vote decides this for all 3 groups"];
+    assert_has(&maya.open(&van).html, &last_vote);
 }
 
 #[test]

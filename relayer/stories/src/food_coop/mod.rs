@@ -2,10 +2,12 @@
 //! it is for members only, and keeps books.
 //!
 //! Each visitor takes over one of the co-op's members, and gets a joint decision of their own: the farm has voted yes,
-//! the bakery has voted no, and Riverside is one vote short.
+//! the bakery has voted no, and Riverside is one vote short. The visitor also funds a team, and can stop its payment.
 
 pub(crate) mod coop;
 mod founding;
+pub(crate) mod garden;
+pub(crate) mod narration;
 pub(crate) mod script;
 pub(crate) mod site;
 
@@ -13,24 +15,25 @@ use folkmoot_pages::{DemoVisits, Pages};
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_services::books::{self, PaymentRequest};
 use futures::future::try_join3;
-use secrecy::ExposeSecret;
 
 use self::coop::described;
 use self::founding::Valley;
+use self::garden::Garden;
 use self::script::{
-    BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, FITTERS, GUESTS, HISTORY, JOINT, MEMBERS, Motion,
+    BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, FITTERS, GUESTS, HISTORY, JOINT, Motion,
     OwnMotion, Payee, RIVERSIDE_VOTES, TREASURER,
 };
 use self::site::{Site, cents};
 use crate::client::proposal::Proposal;
 use crate::error::{Context, StoryResult, broken};
-use crate::host::{Account, Host, advance_to};
+use crate::host::{Host, advance_to};
 
 /// The time between two of Riverside's proposals. Voting takes a week.
 const INTERVAL: Seconds = Seconds::days(8);
-/// How long the payment and the first joint decision have been open when the first visitor arrives.
+/// How long the payment and the first joint decision have been open when the first visitor arrives. The joint decision
+/// must outlast the review of the garden's payment.
 const PAYMENT_AGE: Seconds = Seconds::days(3);
-const JOINT_AGE: Seconds = Seconds::days(1);
+const JOINT_AGE: Seconds = Seconds::hours(6);
 const BETWEEN_COMMENTS: Seconds = Seconds::minutes(37);
 const TAKINGS: &str = "Shop takings";
 
@@ -40,6 +43,7 @@ pub struct FoodCoop<'h> {
     site: Site,
     visits: DemoVisits,
     valley: Valley<'h>,
+    garden: Garden<'h>,
     visitors: usize,
     /// Riverside's latest proposal to replace the cooler, and its vote on the latest joint decision.
     payment: Option<Proposal<'h>>,
@@ -59,6 +63,7 @@ impl<'h> FoodCoop<'h> {
         let site = Site(pages);
         let mut coop = Self {
             valley: Valley::create(host, &site).await?,
+            garden: Garden::found(host, &site).await?,
             host,
             visits: site.0.receive_demo_visits(),
             site,
@@ -83,7 +88,7 @@ impl<'h> FoodCoop<'h> {
         advance_to(host, start + span - JOINT_AGE.0).await?;
         let mirror = coop.propose_jointly().await?;
         advance_to(host, start + span).await?;
-        coop.settle().await?;
+        coop.garden.ensure_payment().await?;
         for (proposal, own) in opened {
             proposal.expect_outcome(own.outcome).await?;
             coop.discuss(&proposal, own.motion.discussion).await?;
@@ -96,10 +101,16 @@ impl<'h> FoodCoop<'h> {
 
     /// Welcomes visitors one at a time until the web app shuts down.
     pub async fn serve(mut self) {
-        while let Some(visit) = self.visits.recv().await {
-            let key = self.welcome().await.map_err(|error| error.to_string());
-            // The visitor may have stopped waiting for the response.
-            drop(visit.send(key));
+        loop {
+            tokio::select! {
+                visit = self.visits.recv() => {
+                    let Some(visit) = visit else { return };
+                    let key = self.welcome().await.map_err(|error| error.to_string());
+                    // The visitor may have stopped waiting for the response.
+                    drop(visit.send(key));
+                }
+                job = self.garden.next_job() => self.garden.run(job).await,
+            }
         }
     }
 
@@ -113,15 +124,18 @@ impl<'h> FoodCoop<'h> {
             self.discuss(&payment, COOLER.motion.discussion).await?;
             self.payment = Some(payment);
         }
-        if !is_open(self.mirror.take().as_ref()).await? {
-            let mirror = self.propose_jointly().await?;
-            self.discuss(&mirror, self.next_joint().discussion).await?;
-        }
-        let place = MEMBERS.len() - GUESTS + self.visitors % GUESTS;
-        let guest = self.valley.riverside.member(place)?;
-        let key = Account::secret(&guest.name, &self.host.setting().edition);
+        let mirror = match self.mirror.take() {
+            Some(mirror) if is_open(Some(&mirror)).await? => mirror,
+            _ => {
+                let mirror = self.propose_jointly().await?;
+                self.discuss(&mirror, self.next_joint().discussion).await?;
+                mirror
+            }
+        };
+        let joint_vote = (mirror.group.address, mirror.id);
+        let visitor = self.visitors;
         self.visitors += 1;
-        Ok(key.context("creating a key")?.expose_secret().to_owned())
+        self.garden.welcome(visitor, Some(joint_vote)).await
     }
 
     fn next_joint(&self) -> &'static Motion {

@@ -247,3 +247,45 @@ pub(super) const JOINT: [Motion; GUESTS] = [
         discussion: &[(LUIS, "It would halve what we pay for waste collection.")],
     },
 ];
+
+pub(super) const TEAM: &str = "Garden Team";
+pub(super) const FUNDERS: &str = "Garden Funders";
+/// Shorter than a co-op's vote on a joint decision, so that skipping one review leaves that vote open.
+pub(super) const REVIEW_DAYS: u32 = 2;
+#[rustfmt::skip]
+pub(super) const GARDENERS: [&str; 5] = ["Gia Romano", "Hal Berg", "Imani Cole", "Jun Park", "Lena Fox"];
+pub(super) const GARDENER_VOTES: Votes = "yy-yy";
+/// The guests are funders too.
+#[rustfmt::skip]
+pub(super) const OTHER_FUNDERS: [&str; 5] = ["Val Tanaka", "Omar Said", "Petra Lang", "Rui Costa", "Tess Arden"];
+/// A veto needs 6 of the 11 funders.
+pub(super) const FUNDER_VOTES: Votes = "yyyyy";
+
+pub(super) struct Purchase {
+    pub(super) title: &'static str,
+    pub(super) text: &'static str,
+    pub(super) supplier: &'static str,
+    pub(super) euros: u64,
+}
+
+/// The team's payments, which visitors review in turn.
+pub(super) const PURCHASES: [Purchase; 3] = [
+    Purchase {
+        title: "Build raised beds",
+        text: "Twelve beds, so that members who use wheelchairs can garden too. A second quote was €3,100.",
+        supplier: "Timber Yard",
+        euros: 2_500,
+    },
+    Purchase {
+        title: "Buy a ride-on mower",
+        text: "The paths take a whole Saturday with the hand mower. Nobody has asked yet where we would keep it.",
+        supplier: "Valley Machinery",
+        euros: 3_400,
+    },
+    Purchase {
+        title: "Put up a polytunnel",
+        text: "It would give us salad leaves from March to November, and room to raise our own seedlings.",
+        supplier: "Greenway Supplies",
+        euros: 1_200,
+    },
+];

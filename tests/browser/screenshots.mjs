@@ -91,10 +91,16 @@ async function visitDemo() {
   await page.goto('/');
   await page.getByRole('button', { name: 'Try the demo' }).click();
   await page.getByRole('heading', { name: 'Hello,' }).waitFor();
+  // The guide describes a real site, which has no demo tasks.
+  await page.locator('.tour').evaluate((tour) => tour.remove());
   await save(page, 'home');
   await follow(page, 'Buy a shared electric van');
-  await saveDownTo(page, 'joint-decision', 'main .tree');
+  await saveDownTo(page, 'joint-decision', 'main .joint-result');
   await save(page, 'vote-on-a-phone', PHONE);
+  await page.goto('/');
+  await follow(page, 'Review the payment');
+  await page.locator('.tour').evaluate((tour) => tour.remove());
+  await saveDownTo(page, 'review', 'main .rest > section');
   await follow(page.getByRole('banner'), /Food Co-op/);
   await follow(page, /^About$/);
   await follow(page, 'Read the rules');
@@ -178,39 +184,6 @@ async function runCooperative(host, members) {
   await keepBooks(members);
   await appointTellers(host, members.slice(0, 3));
   await holdMeeting(host, members);
-}
-
-/**
- * @param {Host} host
- * @param {Visitor[]} people
- */
-async function reviewPayment(host, [gia, hal, val]) {
-  const [team, funders, payment] = ['Garden Team', 'Garden Funders', 'Raised beds'];
-  await Promise.all([foundWithMoney(team, [gia, hal], founderLink(host, team)), found(funders, [val], founderLink(host, funders))]);
-  await gia.follows(team, /^About$/, 'Set up oversight');
-  await gia.types({ 'Name of the other group': funders, 'Email their link': val.email });
-  await gia.follows('Send invitation');
-  await val.opens(linkIn(await mail.mailTo(val.email, /to review its payments/), '/partner/'));
-  await val.follows(`Ask ${funders} to vote`);
-  await val.signs();
-  await vote(`Oversee ${team}`, 'yes', [val]);
-  await gia.takesUp('vote on accepting oversight');
-  await gia.follows(`Ask ${team} to vote`);
-  await gia.signs();
-  // An association changes its rules after a week's notice, by a vote that lasts two weeks.
-  await host.pass(8);
-  await vote(`Accept oversight by ${funders}`, 'yes', [gia, hal]);
-  await host.pass(14);
-  await gia.follows(/^Home/);
-  await gia.waitsFor('Reviews have started');
-
-  await gia.follows(team, /^Money$/, 'Request a payment', 'Pay a supplier');
-  await gia.types({ 'What is it for?': payment, Amount: '900', "Supplier's name": 'Timber Yard' });
-  await gia.follows('Review and sign');
-  await gia.signs();
-  await vote(payment, 'yes', [gia, hal]);
-  await val.takesUp('Review a decision');
-  await saveDownTo(val.page, 'review', 'main .split');
 }
 
 /**
@@ -387,7 +360,6 @@ const scenes = {
   federation: () => onNewSite(['Tess Arden', 'Dana Rye', 'Milo Stone', 'Finn Dale'], runFederation),
   circle: () => onNewSite(['Ann Reed', 'Ben Cho', 'Cleo Park', 'Dan Moss', 'Eva Stone'], runCircle),
   cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),
-  oversight: () => onNewSite(['Gia Romano', 'Hal Berg', 'Val Tanaka'], reviewPayment),
   sharing: () => onNewSite(['Ada Quinn', 'Joe Marsh'], bookVan),
   venture: () => onNewSite(['Hana Novak', 'Ivo Lund', 'Sofia Marsh', 'Kim Tanaka'], payInShares),
   // It has the same founder as the cooperative, whose mail it must not precede.

@@ -3,6 +3,7 @@
 mod ballots;
 mod bylaws;
 mod electorate;
+pub(crate) mod former_partners;
 mod governance;
 mod seats;
 pub(crate) mod stale;
@@ -334,7 +335,7 @@ impl Reader<'_> {
             _ => self.contract.asks(id).await?,
         };
         let receipt = self.receipt(&view).await?;
-        Ok(Proposal {
+        let mut proposal = Proposal {
             view,
             content,
             versions,
@@ -343,7 +344,10 @@ impl Reader<'_> {
             objections,
             asks,
             receipt,
-        })
+        };
+        let former = former_partners::add_asks(self.contract, &state.seats, &mut proposal, known);
+        Box::pin(former).await?;
+        Ok(proposal)
     }
 
     /// Returns the proposal as of when its electorate was fixed: that of its first version, or of the election before a run-off.

@@ -1,5 +1,6 @@
 //! The journal following a chain: what it records, and how it handles failures of the chain or node.
 
+mod former_partners;
 mod large_groups;
 mod snapshots;
 

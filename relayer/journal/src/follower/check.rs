@@ -8,6 +8,8 @@ use crate::error::JournalError;
 use crate::event::{Event, names};
 use crate::model::Group;
 use crate::model::history::{History, MOVEMENTS, Movement};
+use crate::model::state::State;
+use crate::reader::former_partners;
 use crate::reader::stale::Stale;
 use crate::store::rows::{Stamp, rows};
 use crate::store::verify;
@@ -45,12 +47,12 @@ impl Follower {
             if model.unread.contains_key(group) {
                 continue;
             }
-            let first = self.compare(group).await?;
+            let first = self.compare(group, state).await?;
             if !first.is_empty() {
                 // The chain keeps moving, so only a difference that persists is real.
                 self.catch_up(groups).await?;
                 found.extend(
-                    self.compare(group)
+                    self.compare(group, state)
                         .await?
                         .into_iter()
                         .filter(|one| first.contains(one)),
@@ -75,9 +77,9 @@ impl Follower {
         })
     }
 
-    async fn compare(&self, group: &str) -> Result<Vec<Difference>, JournalError> {
+    async fn compare(&self, group: &str, stored: &State) -> Result<Vec<Difference>, JournalError> {
         let kept = self.store.rows(group).await?;
-        let state = self
+        let mut state = self
             .reader(group)
             .state(
                 None,
@@ -87,6 +89,7 @@ impl Follower {
                 },
             )
             .await?;
+        former_partners::copy_asks(stored, &mut state);
         Ok(differences(
             group,
             &kept,

@@ -33,6 +33,7 @@ mod relay {
     mod oversight;
     mod peers;
     mod polling;
+    mod proposal_lists;
     mod query_load;
     mod rate_limits;
     mod receipts;

@@ -17,6 +17,7 @@ mod openapi;
 mod orders;
 mod probes;
 mod problem;
+mod proposals;
 mod receipts;
 mod routes;
 mod state;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::http::{Method, StatusCode, header};
-use axum::middleware::{from_fn_with_state, map_response};
+use axum::middleware::{from_fn, from_fn_with_state, map_response};
 use axum::routing::any;
 use folkmoot_pages::Pages;
 use folkmoot_protocol::links::MAX_ENVELOPE_BYTES;
@@ -22,6 +22,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::openapi::document;
+use super::proposals::{allow_any_origin, list_without_site};
 use super::{
     AppState, MAX_BODY, arrivals, ballots, closed_chain, former_address, links, metrics,
     middleware, orders, probes, problem, receipts,
@@ -83,6 +84,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         limited(hosting.routes.layer(admit).layer(limit), MAX_CHAIN_BODY)
     });
     let links = limited(links::routes(state.links.clone()), MAX_ENVELOPE_BYTES);
+    let without_site = pages.is_none().then(|| state.intake.clone());
     let api = Router::from(member_api())
         .route_layer(from_fn_with_state(
             pages.clone(),
@@ -98,10 +100,12 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         .merge(links)
         .layer(TraceLayer::new_for_http().on_failure(log_failure));
     let private = folkmoot_pages::site_api_routes(pages.clone(), |routes| {
-        guarded(routes.method_not_allowed_fallback(problem::no_such_method))
+        let routes = routes.method_not_allowed_fallback(problem::no_such_method);
+        let listing = from_fn_with_state(without_site, list_without_site);
+        guarded(routes.route_layer(listing)).route_layer(from_fn(allow_any_origin))
     });
     let redirect = from_fn_with_state(pages.clone(), former_address::redirect);
-    // Private data and the web app get no CORS headers, and their URLs aren't logged.
+    // Private data and the web app get no other CORS headers, and their URLs aren't logged.
     let for_programs = api.merge(private).layer(redirect);
     let all = for_programs.fallback_service(match pages {
         Some(pages) => pages.routes(guarded),

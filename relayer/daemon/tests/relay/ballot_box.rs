@@ -54,6 +54,12 @@ async fn a_secret_election_among_40_candidates_seats_its_winner() {
         assert!(coop.inbox(seat).await.is_empty());
     }
     coop.assert_consistent().await;
+    let path = format!("/api/v1/groups/{}/proposals", coop.group);
+    coop.relay.settle().await.unwrap();
+    let (_, listed) = coop.world.get(&coop.relay, &path).await;
+    let closes_at = coop.proposal(id).await.closes_at();
+    assert_eq!(listed["items"][0]["voted"], 10);
+    assert_eq!(listed["items"][0]["closes_at"], closes_at);
 
     coop.advance(7 * DAY).await;
     assert!(coop.inbox(11).await.is_empty());

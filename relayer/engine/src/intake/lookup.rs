@@ -140,7 +140,8 @@ pub(super) async fn amendments(
     Ok(motion.map(|motion| motion.amendments).unwrap_or_default())
 }
 
-async fn view(
+/// Returns `None` if the group has no such proposal.
+pub(super) async fn view(
     intake: &Intake,
     group: &str,
     proposal: ProposalId,

@@ -9,6 +9,7 @@ mod ballots;
 mod batch;
 mod formalities;
 mod json;
+mod listing;
 mod lookup;
 mod member_transactions;
 mod orders;
@@ -33,6 +34,9 @@ pub use self::ballots::{Ballots, BatchWriterTask, parse_ballots};
 use self::ballots::{BatchWriter, ReadAhead};
 pub use self::batch::Batch;
 pub use self::json::parse_json;
+/// Internal.
+#[doc(hidden)]
+pub use self::listing::ListedProposal;
 pub use self::orders::{Orders, parse_orders};
 pub use self::proof::SignedReceipt;
 use self::query_cache::QueryCache;

@@ -41,6 +41,13 @@ fn every_preset_is_listed_shown_and_explained() {
 }
 
 #[test]
+fn the_unlisted_preset_for_federations_with_dues_is_described() {
+    let folder = TempDir::new().unwrap();
+    let shown = run(&folder, "charter show --preset federation-with-dues").text();
+    assert!(shown.contains("fund a federation with dues"), "{shown}");
+}
+
+#[test]
 fn a_preset_is_changed_by_options() {
     let folder = TempDir::new().unwrap();
     let line = "charter show --preset worker-cooperative --budget-above 300ustake --budget-rule two-thirds \

@@ -137,6 +137,7 @@ cli-preset-sociocratic-circle = For a team that works by consent. A proposal pas
 cli-preset-cell = For a core team of fewer than ten that works by consent. Contributors can propose but not vote. An oversight group can review its budgets and rules.
 cli-preset-stakeholder-group = For the people that a team serves, as its oversight group. A majority can veto or ratify the team's decision. Its own decisions pass unless two members block.
 cli-preset-federation = For independent groups that decide a few things together, with one vote each. Membership and rules need two thirds. Representatives decide small payments, if the rules set a limit for them.
+cli-preset-federation-with-dues = For cooperatives that fund a federation with dues, with one vote each. Membership and rules need two thirds. Create it in the web app, which also sets up its officers and books.
 cli-preset-plain = One rule for every decision: { $rule }.
 
 ## Problems that a contract reports during `folkmoot execute`

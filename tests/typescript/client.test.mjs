@@ -1,6 +1,7 @@
 // The interface in `schema/folkmoot-group.json` is what ts-codegen reads: out of it comes a client that TypeScript takes
 // at its strictest, with a method for each message and query.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -36,8 +37,7 @@ before(async () => {
 });
 after(() => rm(folder, { recursive: true, force: true }));
 
-test("the generated client compiles in strict TypeScript", () => {
-  const files = ["Group.types.ts", "Group.client.ts", "Group.message-composer.ts"];
+function compilerErrors(files) {
   const program = ts.createProgram(
     files.map((file) => join(folder, "out", file)),
     {
@@ -50,10 +50,30 @@ test("the generated client compiles in strict TypeScript", () => {
       types: [],
     },
   );
-  const found = ts.getPreEmitDiagnostics(program).map(({ file, messageText }) => {
+  return ts.getPreEmitDiagnostics(program).map(({ file, messageText }) => {
     return `${file?.fileName ?? ""}: ${ts.flattenDiagnosticMessageText(messageText, "\n")}`;
   });
-  assert.deepEqual(found, []);
+}
+
+test("the generated client compiles in strict TypeScript", () => {
+  assert.deepEqual(compilerErrors(["Group.types.ts", "Group.client.ts", "Group.message-composer.ts"]), []);
+});
+
+test("the generated types accept every preset", async () => {
+  // Port 0 keeps the command from asking a running chain for groups' names.
+  const env = { FOLKMOOT_HOME: folder, FOLKMOOT_NODE: "http://127.0.0.1:0" };
+  const charter = (...args) => JSON.parse(execFileSync(process.env.FOLKMOOT, ["charter", ...args, "--json"], { env }));
+  const listed = charter("presets").presets.map(({ name }) => [name]);
+  assert.ok(listed.length >= 12);
+  const reviewed = ["cell", "--house", "wasm15at0hqrdjt20mlcndm3we2yvy6527ya5kxmc3y@7d"];
+  const files = [];
+  for (const options of [...listed, ["federation-with-dues"], reviewed]) {
+    const json = JSON.stringify(charter("show", "--preset", ...options).charter);
+    const name = `${files.length}-${options[0]}.ts`;
+    await writeFile(join(folder, "out", name), `import type { CharterSpec } from "./Group.types";\nexport const charter: CharterSpec = ${json};\n`);
+    files.push(name);
+  }
+  assert.deepEqual(compilerErrors(files), []);
 });
 
 test("every message and every query has a method", async () => {

@@ -15,6 +15,8 @@ use protox::prost::Message as _;
 use schemars::schema_for;
 use serde_json::{Value, json, to_value};
 
+use crate::idl;
+
 /// Writes or checks every generated file.
 pub fn run(root: &Path, check: bool) -> Result<()> {
     let mut drifted = Vec::new();
@@ -66,7 +68,8 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
         Ok(())
     };
     let instantiate = to_value(schema_for!(InstantiateMsg))?;
-    let execute = to_value(schema_for!(GroupMsg))?;
+    let mut execute = to_value(schema_for!(GroupMsg))?;
+    idl::describe_offer_seat(&mut execute);
     let query = to_value(query_schema())?;
     let migrate = to_value(schema_for!(MigrateMsg))?;
     let mut answers: BTreeMap<&str, Value> = BTreeMap::new();
@@ -74,12 +77,13 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
         answers.insert(query, to_value(answer)?);
     }
     // The format that cosmwasm-schema writes and ts-codegen reads.
-    let idl = json!({
+    let mut interface = json!({
         "contract_name": "folkmoot-group", "contract_version": group_version(root)?, "idl_version": "1.0.0",
         "instantiate": instantiate, "execute": execute, "query": query, "migrate": migrate, "sudo": null,
         "responses": answers,
     });
-    put("folkmoot-group.json", &idl)?;
+    idl::remove_enum_defaults(&mut interface);
+    put("folkmoot-group.json", &interface)?;
     put("group/instantiate.json", &instantiate)?;
     put("group/execute.json", &execute)?;
     put("group/query.json", &query)?;

@@ -7,6 +7,7 @@ mod chaos;
 mod copies;
 mod gas;
 mod generate;
+mod idl;
 mod key;
 mod model;
 mod mutants;

@@ -10,4 +10,5 @@ mod preflight;
 pub mod reader;
 pub mod secrecy;
 pub mod session;
+pub mod test_account;
 pub mod transaction;

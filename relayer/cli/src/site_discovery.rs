@@ -19,7 +19,7 @@ use crate::{CliError, runtime};
 /// The default node while the site is stopped. Nothing can listen there, so no command falls back
 /// on whichever chain has the usual port.
 pub const NO_NODE: &str = "http://127.0.0.1:0";
-/// These commands are about a development chain, also when the home folder holds a site.
+/// These commands, and any with `--localnet`, are about a development chain, also when the home folder holds a site.
 const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
 
 /// The site that a command line is about, if any.
@@ -59,7 +59,9 @@ impl Discovery {
     fn of_matches(matches: &ArgMatches) -> Self {
         let levels = || std::iter::successors(Some(matches), |level| Some(level.subcommand()?.1));
         let command = matches.subcommand_name().unwrap_or_default();
-        if NOT_FOR_SITES.contains(&command) {
+        let has_flag =
+            |level: &ArgMatches| matches!(level.try_get_one::<bool>("localnet"), Ok(Some(true)));
+        if NOT_FOR_SITES.contains(&command) || levels().any(has_flag) {
             return Self::default();
         }
         let named = levels().filter_map(|level| level.try_get_raw("home").ok()??.next());

@@ -9,8 +9,11 @@ mod deployment;
 mod federation;
 mod file;
 mod group;
+mod localnet;
 mod manifest;
 mod ordering;
+mod oversight;
+mod relayer;
 mod reports;
 mod seat;
 mod simulation;
@@ -22,6 +25,7 @@ use clap::Args;
 
 use self::deployment::Deployment;
 use self::federation::{Federation, in_group};
+use self::relayer::Relayer;
 use self::reports::Step;
 use crate::args::SignArgs;
 use crate::chain::code::{CodeArgs, find};
@@ -41,6 +45,9 @@ pub struct DeployArgs {
     /// The file that records what has been deployed [default: FILE with the extension .manifest.json]
     #[arg(long, value_name = "FILE")]
     manifest: Option<PathBuf>,
+    /// Deploy to a running `folkmoot localnet`, and sign with its first test account unless you name a key
+    #[arg(long)]
+    localnet: bool,
     #[command(flatten)]
     code: CodeArgs,
     #[command(flatten)]
@@ -55,7 +62,8 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     for group in &mut federation.groups {
         site_discovery::adapt_charter(&mut group.charter, &args.sign);
     }
-    let session = Session::open(&args.sign).await?;
+    let session = open_session(&args).await?;
+    let relayer = open_relayer(&mut federation, base, &session, &args.sign).await?;
     for group in &federation.groups {
         let checked = check_charter(&session.client, &group.charter).await;
         checked.map_err(|error| in_group(&group.name, &error))?;
@@ -67,17 +75,25 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     let path = args.manifest.clone();
     let path = path.unwrap_or_else(|| args.file.with_extension("manifest.json"));
     let mut deployment = Deployment::of(&session, &federation, path, &code)?;
-    deployment.check().await?;
+    deployment.check(relayer.as_ref()).await?;
     if !output.is_json() {
         output.line(&format!(
             "The plan (steps that are already done will be skipped):\n{}\n",
-            deployment.plan(&code)?.join("\n")
+            deployment.plan(&code, relayer.as_ref())?.join("\n")
         ))?;
+    }
+    if let Some(relayer) = relayer.as_ref().filter(|_| args.localnet) {
+        let forgotten = relayer.forget_earlier_chain(&session).await;
+        forgotten.map_err(|error| in_relayer(&error))?;
     }
     let code = deployment.store(code, output).await?;
     for group in &federation.groups {
         let founded = deployment.found(group, &code, output).await;
         founded.map_err(|error| in_group(&group.name, &error))?;
+    }
+    if let Some(relayer) = &relayer {
+        let served = deployment.serve(relayer, &args.sign, output).await;
+        served.map_err(|error| in_relayer(&error))?;
     }
     let complete = deployment.decide(output).await?;
     output.print(&Step::Done {
@@ -85,4 +101,45 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         complete,
         dry_run: session.dry_run,
     })
+}
+
+async fn open_session(args: &DeployArgs) -> Result<Session, CliError> {
+    if args.localnet {
+        return localnet::session(&args.sign).await;
+    }
+    let signer = &args.sign.signer;
+    if !signer.is_mnemonic() && signer.key.is_none() && signer.keys.list()?.is_empty() {
+        return Err(CliError::refused(format!(
+            "there is no key in {}: make one with `folkmoot keys new NAME`, or name another folder with --keystore. \
+             On `folkmoot localnet`, add --localnet to sign with a test account",
+            signer.keys.folder()?.display()
+        )));
+    }
+    Session::open(&args.sign).await
+}
+
+/// Opens the relayer that the file asks for, if any, and names its account in every group's rules.
+async fn open_relayer(
+    federation: &mut Federation,
+    base: &Path,
+    session: &Session,
+    sign: &SignArgs,
+) -> Result<Option<Relayer>, CliError> {
+    let Some(entry) = &federation.relayer else {
+        return Ok(None);
+    };
+    let opened = Relayer::open(entry, base, session, &sign.chain.prefix).await;
+    let relayer = opened.map_err(|error| in_relayer(&error))?;
+    if let Some(account) = &relayer.account {
+        for group in &mut federation.groups {
+            if !group.charter.group_accounts.contains(account) {
+                group.charter.group_accounts.push(account.clone());
+            }
+        }
+    }
+    Ok(Some(relayer))
+}
+
+fn in_relayer(error: &CliError) -> CliError {
+    CliError::refused(format!("relayer: {}", error.chain()))
 }

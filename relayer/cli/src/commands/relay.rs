@@ -4,7 +4,7 @@ pub(crate) mod check;
 mod config;
 mod duties;
 mod explain;
-mod init;
+pub(crate) mod init;
 mod move_to_postgres;
 pub(crate) mod plan;
 mod replay;

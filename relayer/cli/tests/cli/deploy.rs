@@ -1,5 +1,8 @@
 //! `folkmoot deploy`: creating a federation from one file, and resuming after an interruption.
 
+mod oversight;
+mod relayer;
+
 use std::fmt::Write;
 
 use serde_json::Value;
@@ -354,4 +357,21 @@ fn choices_can_be_in_any_case() {
     let group = deployed["groups"][0]["address"].as_str().unwrap();
     let listed = net.json(0, &["seat", "list", group]);
     assert_eq!(listed["seats"][1]["standing"], "observer");
+}
+
+#[test]
+fn joining_and_naming_a_representative_stay_separate_proposals() {
+    let net = Net::start();
+    let text = net.text(0, &["example", "first-vote.toml"]);
+    let text = text.replace("FOUNDER", &net.address(0));
+    write_file(&net, &text.replace("RELAYER", &net.address(1)));
+    deploy(&net, &[]);
+    assert_eq!(
+        manifest(&net)["decisions"],
+        serde_json::json!([
+            { "group": "North Club", "title": "Join Joint Committee", "proposal": 1, "done": true },
+            { "group": "North Club", "title": "Founder speaks for us", "proposal": 2, "done": true },
+            { "group": "South Club", "title": "Join Joint Committee", "proposal": 1, "done": true },
+        ])
+    );
 }

@@ -1,15 +1,15 @@
 //! Builds a charter from a table in a federation file, whose keys are the options of `folkmoot group create`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use clap::Parser;
 use clap::error::{ContextKind, ErrorKind};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
-use folkmoot_presets::Preset;
 
 use super::file::OptionValue;
+use super::oversight::{Oversight, parse_house};
 use super::seat::{Seat, SeatHolder};
 use crate::CliError;
 use crate::commands::group::PresetArgs;
@@ -21,25 +21,42 @@ struct CharterOptions {
     preset: PresetArgs,
 }
 
-/// Builds the charter for a group with these seats, and returns it with the preset that it started from.
+/// The rules with which a group is founded.
+pub struct FirstRules {
+    pub charter: CharterSpec,
+    pub oversight: Option<Oversight>,
+    pub preset_has_bylaws: bool,
+}
+
+/// Builds the rules for a group with these seats. `names` are the names of the federation's groups.
 pub fn build_charter(
     table: &BTreeMap<String, OptionValue>,
     seats: &[Seat],
-) -> Result<(CharterSpec, Preset), CliError> {
+    names: &BTreeSet<String>,
+) -> Result<FirstRules, CliError> {
     let mut options = Vec::new();
+    let mut house = None;
     for (key, value) in table {
         let option = option_of(key);
         match value {
+            OptionValue::Text(text) if key == "house" => house = Some(parse_house(text, names)?),
             OptionValue::Switch(true) => options.push(option),
             OptionValue::Switch(false) => {}
             OptionValue::Number(number) => options.push(format!("{option}={number}")),
             OptionValue::Text(text) => options.push(format!("{option}={text}")),
         }
     }
-    let parsed = CharterOptions::try_parse_from(options)
+    let mut parsed = CharterOptions::try_parse_from(options)
         .map_err(|error| CliError::refused(format!("charter: {}", explain(&error, table))))?;
     let seats = Vec::from_iter(seats.iter().map(spec));
-    Ok((parsed.preset.charter(&seats)?, parsed.preset.preset()))
+    parsed.preset.house.clone_from(&house);
+    let mut charter = parsed.preset.charter(&seats)?;
+    let oversight = house.map(|house| Oversight::take_from(&mut charter, house));
+    Ok(FirstRules {
+        charter,
+        oversight,
+        preset_has_bylaws: parsed.preset.preset().has_bylaws(),
+    })
 }
 
 fn option_of(key: &str) -> String {

@@ -1,4 +1,5 @@
-//! The steps of a deployment that need a vote: accepting a seat in a joint group, and appointing representatives.
+//! The steps of a deployment that need a vote: accepting a seat in a joint group, appointing representatives, and
+//! agreeing on oversight.
 //!
 //! If the deployer has a seat, it opens the proposal and votes yes. If that decides the proposal, it also executes it.
 
@@ -14,6 +15,7 @@ use folkmoot_chain::execute;
 use folkmoot_rules::{Choice, Outcome, Status};
 
 use super::federation::Federation;
+use super::group::Group;
 use super::reports::DecisionState;
 use crate::ballot_box::progress;
 use crate::chain::events::attribute;
@@ -63,7 +65,39 @@ pub async fn pending_decisions(
             let title = format!("{} {verb} for us", names.join(", "));
             decisions.push(decision(title, appointments));
         }
+        decisions.extend(oversight(session, addresses, group, address).await?);
     }
+    Ok(decisions)
+}
+
+/// Returns the decisions that a group and its oversight group still have to make.
+async fn oversight(
+    session: &Session,
+    addresses: &BTreeMap<String, String>,
+    group: &Group,
+    address: &str,
+) -> Result<Vec<Decision>, CliError> {
+    let Some(oversight) = &group.oversight else {
+        return Ok(Vec::new());
+    };
+    let overseer_address = oversight.address(addresses);
+    let reviewed = Reader::new(&session.client, address);
+    let overseer = Reader::new(&session.client, overseer_address);
+    let overseer_name = overseer.group().await?.name;
+    let appointment = Decision {
+        group: group.name.clone(),
+        address: address.to_owned(),
+        title: fit_title(format!("Ask {overseer_name} to review our decisions")),
+        actions: oversight.appointment(&reviewed, overseer_address).await?,
+    };
+    let acceptance = Decision {
+        group: overseer_name,
+        address: overseer_address.to_owned(),
+        title: fit_title(format!("Review the decisions of {}", group.name)),
+        actions: oversight.acceptance(&overseer, address).await?,
+    };
+    let mut decisions = vec![appointment, acceptance];
+    decisions.retain(|decision| !decision.actions.is_empty());
     Ok(decisions)
 }
 
@@ -138,7 +172,12 @@ impl Decision {
         if is_executable(&view) {
             return self.execute_proposal(session, &reader, id).await;
         }
+        let have_all_voted = view.tally.seats.present() >= u128::from(view.electorate.seats);
         let how = match view.status {
+            Status::Open if have_all_voted => format!(
+                "Its members have voted on proposal {id}, and the vote runs until {}.",
+                display::instant(view.deadline)
+            ),
             Status::Open => format!(
                 "Its members need to vote on proposal {id}: folkmoot vote {} {id} yes",
                 self.address

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use cosmwasm_std::Uint256;
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_chain::CodeInfo;
 use folkmoot_founding::Founding;
@@ -15,7 +16,9 @@ use super::decisions::{Decision, pending_decisions};
 use super::federation::{Federation, in_group};
 use super::group::Group;
 use super::manifest::{CodeRecord, DecisionRecord, GroupRecord, Manifest};
+use super::relayer::Relayer;
 use super::reports::{DecisionState, FoundingState, Step};
+use crate::args::SignArgs;
 use crate::chain::code::{Code, ensure_stored, is_native};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -99,7 +102,7 @@ impl<'a> Deployment<'a> {
     }
 
     /// Describes a full deployment, for the user to read before anything is signed.
-    pub fn plan(&self, code: &Code) -> Result<Vec<String>, CliError> {
+    pub fn plan(&self, code: &Code, relayer: Option<&Relayer>) -> Result<Vec<String>, CliError> {
         let (words, deployer) = (display::locale(), &self.session.address);
         let mut lines = Vec::new();
         for group in &self.federation.groups {
@@ -110,20 +113,7 @@ impl<'a> Deployment<'a> {
             } else if group.needs_bylaws_hint {
                 own.push(BYLAWS_HINT.to_owned());
             }
-            let above = self
-                .federation
-                .groups
-                .iter()
-                .filter(|above| above.member_groups().any(|(name, _)| name == group.name));
-            let joins = above.map(|above| format!("join {}", words.quoted(&above.name)));
-            let decisions: Vec<String> = joins
-                .chain(
-                    group
-                        .representatives
-                        .iter()
-                        .map(|name| format!("make {} a representative", words.quoted(name))),
-                )
-                .collect();
+            let decisions = self.planned_decisions(group);
             if !decisions.is_empty() {
                 own.push(format!(
                     "It will decide whether to {}.",
@@ -140,7 +130,38 @@ impl<'a> Deployment<'a> {
             }
             lines.push(own.join("\n  "));
         }
+        if let Some(relayer) = relayer {
+            let folder = relayer.folder.display();
+            lines.push(format!("Set up a relayer for these groups in {folder}."));
+            if !relayer.deposit.is_empty() {
+                let coins = display::coins(&relayer.deposit);
+                lines.push(format!("  {deployer} gives it {coins} for its fees."));
+            }
+        }
         Ok(lines)
+    }
+
+    /// Completes the sentence "It will decide whether to …".
+    fn planned_decisions(&self, group: &Group) -> Vec<String> {
+        let words = display::locale();
+        let mut decisions = Vec::new();
+        for other in &self.federation.groups {
+            if other.member_groups().any(|(name, _)| name == group.name) {
+                decisions.push(format!("join {}", words.quoted(&other.name)));
+            }
+            let oversight = other.oversight.as_ref();
+            if oversight.is_some_and(|oversight| oversight.overseer == group.name) {
+                decisions.push(format!("oversee {}", words.quoted(&other.name)));
+            }
+        }
+        for name in &group.representatives {
+            decisions.push(format!("make {} a representative", words.quoted(name)));
+        }
+        if let Some(oversight) = &group.oversight {
+            let overseer = words.quoted(&oversight.overseer);
+            decisions.push(format!("let {overseer} review its decisions"));
+        }
+        decisions
     }
 
     fn address(&self, group: &Group) -> Result<&String, CliError> {
@@ -149,20 +170,29 @@ impl<'a> Deployment<'a> {
     }
 
     /// Checks that existing groups match the file, and that the deployer can pay the remaining deposits.
-    pub async fn check(&self) -> Result<(), CliError> {
+    pub async fn check(&self, relayer: Option<&Relayer>) -> Result<(), CliError> {
         let client = &self.session.client;
-        let mut deposits: BTreeMap<&str, Uint256> = BTreeMap::new();
+        let mut unpaid: Vec<&Coin> = Vec::new();
+        if let Some(relayer) = relayer {
+            unpaid.extend(&relayer.deposit);
+        }
         for group in &self.federation.groups {
+            let checked = self.check_existing_overseer(group).await;
+            checked.map_err(|error| in_group(&group.name, &error))?;
             let address = self.address(group)?;
             let there = client.contract_info(address).await?.is_some();
             let founded = match there {
                 true => self.check_founded(group, address).await?,
                 false => false,
             };
-            for coin in group.deposit.iter().filter(|_| !founded) {
-                let sum = deposits.entry(&coin.denom).or_default();
-                *sum = sum.saturating_add(coin.amount);
+            if !founded {
+                unpaid.extend(&group.deposit);
             }
+        }
+        let mut deposits: BTreeMap<&str, Uint256> = BTreeMap::new();
+        for coin in unpaid {
+            let sum = deposits.entry(&coin.denom).or_default();
+            *sum = sum.saturating_add(coin.amount);
         }
         for (denom, sum) in deposits {
             let deployer = &self.session.address;
@@ -176,10 +206,28 @@ impl<'a> Deployment<'a> {
         Ok(())
     }
 
+    /// Checks an oversight group that the file names by its address.
+    async fn check_existing_overseer(&self, group: &Group) -> Result<(), CliError> {
+        match &group.oversight {
+            Some(oversight) if !self.addresses.contains_key(&oversight.overseer) => {
+                let reader = Reader::new(&self.session.client, &oversight.overseer);
+                oversight.check_overseer(&reader.charter().await?.charter)
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// Returns whether the group's founding is complete. Fails if it was founded with other rules than the file has.
     async fn check_founded(&self, group: &Group, address: &str) -> Result<bool, CliError> {
         let reader = Reader::new(&self.session.client, address);
         let first = reader.charter_version(Some(1)).await?.charter;
+        if self.federation.relayer.is_some() && differ_only_in_accounts(&first, &group.charter) {
+            return Err(CliError::refused(format!(
+                "group {}: it was created at {address} with other relayers' accounts in its rules. Restore the \
+                 relayer's folder from that time. To start again, use a new chain or a different salt",
+                group.name
+            )));
+        }
         if first != group.charter {
             return Err(CliError::refused(format!(
                 "group {}: it was created at {address} with different rules from those in the file. To change \
@@ -293,6 +341,26 @@ impl<'a> Deployment<'a> {
         Ok(transactions)
     }
 
+    /// Funds the relayer, and lists the groups in its configuration.
+    pub async fn serve(
+        &self,
+        relayer: &Relayer,
+        sign: &SignArgs,
+        output: &mut Output,
+    ) -> Result<(), CliError> {
+        let (Some(account), false) = (&relayer.account, self.session.dry_run) else {
+            return Ok(());
+        };
+        let groups = self.addresses.values().cloned().collect();
+        let step = Step::Relayer {
+            home: relayer.folder.display().to_string(),
+            account: account.clone(),
+            funded: relayer.fund(self.session).await?,
+            needs_restart: relayer.configure(self.session, sign, groups).await?,
+        };
+        self.bar.suspend(|| output.print(&step))
+    }
+
     /// Advances every pending decision, and returns whether all of them are done.
     pub async fn decide(&mut self, output: &mut Output) -> Result<bool, CliError> {
         if self.session.dry_run {
@@ -302,6 +370,7 @@ impl<'a> Deployment<'a> {
         // Assume that earlier decisions are done. The loop below resets those that are still pending.
         for line in &mut self.manifest.decisions {
             line.done = true;
+            line.actions.clear();
         }
         let mut complete = true;
         for decision in open {
@@ -347,7 +416,17 @@ fn line(
         title: decision.title.clone(),
         proposal,
         done: *state == DecisionState::Done,
+        actions: match proposal {
+            Some(_) => Vec::new(),
+            None => decision.actions.clone(),
+        },
     }
+}
+
+fn differ_only_in_accounts(one: &CharterSpec, other: &CharterSpec) -> bool {
+    let mut aligned = one.clone();
+    aligned.group_accounts.clone_from(&other.group_accounts);
+    one != other && aligned == *other
 }
 
 /// Creates a progress bar, which appears on stderr if that is a terminal.

@@ -7,8 +7,8 @@ use std::path::Path;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::{MAX_NAME, MAX_REPRESENTATIVES};
 
-use super::charter::build_charter;
-use super::file::{FederationFile, GroupEntry};
+use super::charter::{FirstRules, build_charter};
+use super::file::{FederationFile, GroupEntry, RelayerEntry};
 use super::group::Group;
 use super::ordering::{check_lead_times, sort_members_first};
 use super::seat::{Seat, seat};
@@ -22,6 +22,7 @@ pub struct Federation {
     pub salt: String,
     /// Sorted so that each group comes after its member groups.
     pub groups: Vec<Group>,
+    pub relayer: Option<RelayerEntry>,
 }
 
 impl Federation {
@@ -41,9 +42,29 @@ impl Federation {
         }
         let groups = sort_members_first(groups)?;
         check_lead_times(&groups)?;
-        let salt = file.salt;
-        Ok(Self { salt, groups })
+        for group in &groups {
+            check_overseer(group, &groups).map_err(|error| in_group(&group.name, &error))?;
+        }
+        Ok(Self {
+            salt: file.salt,
+            groups,
+            relayer: file.relayer,
+        })
     }
+}
+
+/// Checks a group's oversight group, if that is in the file.
+fn check_overseer(group: &Group, groups: &[Group]) -> Result<(), CliError> {
+    let Some(oversight) = &group.oversight else {
+        return Ok(());
+    };
+    if oversight.overseer == group.name {
+        return Err(CliError::refused("it can't be its own oversight group"));
+    }
+    let overseer = groups.iter().find(|one| one.name == oversight.overseer);
+    overseer.map_or(Ok(()), |overseer| {
+        oversight.check_overseer(&overseer.charter)
+    })
 }
 
 /// Collects the groups' names, and rejects invalid and duplicate ones.
@@ -93,18 +114,20 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
             "it needs at least one member: add a [[groups.seats]] table",
         ));
     }
-    let (mut charter, preset_has_bylaws) = match &entry.charter_file {
+    let rules = match &entry.charter_file {
         Some(_) if !entry.charter.is_empty() => {
             return Err(CliError::refused(
                 "it has both `charter` and `charter_file`: remove one",
             ));
         }
-        Some(path) => (read_charter(&base.join(path))?, false),
-        None => {
-            let (charter, preset) = build_charter(&entry.charter, &seats)?;
-            (charter, preset.has_bylaws())
-        }
+        Some(path) => FirstRules {
+            charter: read_charter(&base.join(path))?,
+            oversight: None,
+            preset_has_bylaws: false,
+        },
+        None => build_charter(&entry.charter, &seats, names)?,
     };
+    let mut charter = rules.charter;
     for account in &entry.group_accounts {
         charter.group_accounts.push(parse::address(account)?);
     }
@@ -122,8 +145,9 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
     Ok(Group {
         name: entry.name,
         charter,
+        oversight: rules.oversight,
         has_bylaws: entry.bylaws == Some(true),
-        needs_bylaws_hint: preset_has_bylaws && entry.bylaws.is_none(),
+        needs_bylaws_hint: rules.preset_has_bylaws && entry.bylaws.is_none(),
         seats,
         representatives: entry.representatives,
         deposit: entry.deposit.as_deref().map_or(Ok(vec![]), parse::coins)?,

@@ -17,6 +17,17 @@ pub struct FederationFile {
     pub salt: String,
     #[serde(default)]
     pub groups: Vec<GroupEntry>,
+    pub relayer: Option<RelayerEntry>,
+}
+
+/// A relayer that serves every group in the file.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RelayerEntry {
+    /// The folder for its key, configuration and database.
+    pub home: PathBuf,
+    /// The amount that the deployer sends to a new relayer for its fees.
+    pub deposit: Option<String>,
 }
 
 #[derive(Debug, Clone, Deserialize)]

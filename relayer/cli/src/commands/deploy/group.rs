@@ -8,13 +8,16 @@ use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::Seconds;
 
+use super::oversight::Oversight;
 use super::seat::{Seat, SeatHolder};
 use crate::CliError;
 
 #[derive(Debug, Clone)]
 pub struct Group {
     pub name: String,
+    /// The rules at the founding, which lack the reviews of `oversight`.
     pub charter: CharterSpec,
+    pub oversight: Option<Oversight>,
     pub has_bylaws: bool,
     /// Whether its preset has bylaws that the file neither asks for nor declines.
     pub needs_bylaws_hint: bool,

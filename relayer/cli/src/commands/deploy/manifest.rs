@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
 
+use folkmoot_api::action::Action;
 use folkmoot_chain::Checksum;
 use folkmoot_input::document::{self, Format};
 use folkmoot_rules::ProposalId;
@@ -46,6 +47,9 @@ pub struct DecisionRecord {
     /// The proposal, once it has been opened.
     pub proposal: Option<ProposalId>,
     pub done: bool,
+    /// What a member has to propose, if nobody has yet.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub actions: Vec<Action>,
 }
 
 impl Manifest {

@@ -28,6 +28,17 @@ pub enum Step {
         /// The transactions that this run sent for the group.
         transactions: Vec<Transaction>,
     },
+    /// The relayer was set up.
+    Relayer {
+        /// Its home folder.
+        home: String,
+        /// The account that signs for the groups.
+        account: String,
+        /// Whether that account has received coins for its fees.
+        funded: bool,
+        /// Whether groups were added to an existing configuration, which a running relayer doesn't read again.
+        needs_restart: bool,
+    },
     /// A group has made a decision, or still has to.
     Decision {
         group: String,
@@ -105,6 +116,12 @@ impl Report for Step {
                     }
                 }
             }
+            Self::Relayer {
+                home,
+                account,
+                funded,
+                needs_restart,
+            } => relayer_words(home, account, *funded, *needs_restart),
             Self::Decision {
                 group,
                 title,
@@ -137,4 +154,17 @@ impl Report for Step {
             }
         }
     }
+}
+
+fn relayer_words(home: &str, account: &str, is_funded: bool, needs_restart: bool) -> String {
+    let start = if needs_restart { "Restart" } else { "Start" };
+    let home = display::shell_word(home);
+    let mut text =
+        format!("The relayer signs as {account}. {start} it with: folkmoot relay --home {home}");
+    if !is_funded {
+        let advice =
+            "The relayer can't pay fees yet: send coins to its account, or set its `deposit`.";
+        text.push_str(&format!("\n{}", warn(advice)));
+    }
+    text
 }

@@ -1,7 +1,10 @@
-//! Warns of a federation file that still has the example's accounts, whose keys are public.
+//! Warns of a federation file that still has an example's accounts, whose keys are public.
 
-use folkmoot_chain::{Client, Node};
+use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_chain::{Client, LocalSigner, Node, Signer};
 use folkmoot_localnet::{Config, dev_accounts};
+use k256::ecdsa::SigningKey;
+use sha2::{Digest, Sha256};
 
 use super::federation::Federation;
 use super::group::Group;
@@ -28,7 +31,7 @@ pub async fn warn(federation: &Federation, client: &Client, prefix: &str) -> Res
         return Ok(());
     }
     for group in &federation.groups {
-        let users = users_of(group, &addresses);
+        let users = users_of(group, &addresses, prefix);
         if !users.is_empty() {
             print_stderr(&display::line(&format!(
                 "warning: group {} uses test accounts, whose keys anybody can use. Replace the wallets of: {}",
@@ -40,13 +43,16 @@ pub async fn warn(federation: &Federation, client: &Client, prefix: &str) -> Res
     Ok(())
 }
 
-/// Names the members and the group accounts that have one of these addresses.
-fn users_of(group: &Group, addresses: &[&str]) -> Vec<String> {
+/// Names the members and the group accounts that have one of these addresses, or the example's key for their name.
+fn users_of(group: &Group, addresses: &[&str], prefix: &str) -> Vec<String> {
     let mut users = Vec::new();
     for seat in &group.seats {
-        if let SeatHolder::Known(holder) = &seat.holder
-            && holder.keys().iter().any(|key| addresses.contains(key))
-        {
+        let SeatHolder::Known(holder) = &seat.holder else {
+            continue;
+        };
+        let is_public =
+            |key: &&str| addresses.contains(key) || is_example_wallet(&seat.name, key, prefix);
+        if holder.keys().iter().any(is_public) {
             users.push(seat.name.clone());
         }
     }
@@ -56,4 +62,17 @@ fn users_of(group: &Group, addresses: &[&str]) -> Vec<String> {
         }
     }
     users
+}
+
+/// Whether a wallet has the key that `docs/examples/local-chain` derives from a member's name.
+fn is_example_wallet(name: &str, wallet: &str, prefix: &str) -> bool {
+    let secret = Sha256::digest(format!("folkmoot example {name}"));
+    let Ok(key) = SigningKey::from_bytes(&secret) else {
+        return false;
+    };
+    if wallet.starts_with("0x") {
+        return wallet.eq_ignore_ascii_case(&EthereumSigner::from_key(key).address());
+    }
+    let address = LocalSigner::from_key(key).address(prefix);
+    address.is_ok_and(|address| address == wallet)
 }

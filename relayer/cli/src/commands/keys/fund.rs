@@ -4,14 +4,13 @@ use clap::Args;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
 use folkmoot_chain::keystore::KeyKind;
-use folkmoot_chain::{Client, LocalSigner, Node, send};
-use folkmoot_localnet::dev_accounts;
-use secrecy::SecretString;
+use folkmoot_chain::{Client, send};
 use serde::Serialize;
 
 use crate::args::SignArgs;
 use crate::chain::code::is_native;
 use crate::chain::session::Session;
+use crate::chain::test_account;
 use crate::chain::transaction::Transaction;
 use crate::keystore::address_of;
 use crate::output::{Report, bold};
@@ -46,14 +45,13 @@ pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&sign.chain.node).await?;
     let is_unnamed = sign.signer.key.as_ref().is_none_or(|payer| payer.is(&name));
     let tester = match is_unnamed && client.codes().await?.iter().any(is_native) {
-        true => test_account(client, &sign).await?,
+        true => test_account::session(client, &sign).await?,
         false => None,
     };
-    let mut session = match tester {
+    let session = match tester {
         Some(session) => session,
         None => Session::open(&sign).await?,
     };
-    session.dry_run = sign.dry_run;
     let coins = ProtoCoin {
         denom: amount.denom.clone(),
         amount: amount.amount.to_string(),
@@ -83,23 +81,6 @@ fn address_of_key(name: &str, sign: &SignArgs) -> Result<String, CliError> {
         )));
     }
     address_of(&key, &sign.chain.prefix)
-}
-
-/// Opens a session for the embedded chain's first test account. Returns `None` on a site, which has no test accounts.
-async fn test_account(client: Client, sign: &SignArgs) -> Result<Option<Session>, CliError> {
-    let seed = folkmoot_localnet::Config::default().seed;
-    let accounts = dev_accounts(seed, 1, &sign.chain.prefix)
-        .map_err(|error| CliError::other("the chain has no test account", error))?;
-    let Some(first) = accounts.first() else {
-        return Err(CliError::refused("the chain has no test account"));
-    };
-    if client.account(&first.address).await?.is_none() {
-        return Ok(None);
-    }
-    let words = SecretString::from(first.mnemonic.as_str());
-    let signer = LocalSigner::from_mnemonic_at(&words, &first.path)?;
-    let price = sign.signer.gas_price(&client).await?;
-    Session::of(client, signer, &sign.chain.prefix, price).map(Some)
 }
 
 impl Report for Funded {

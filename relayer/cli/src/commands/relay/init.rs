@@ -57,20 +57,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         )));
     }
     let client = Client::connect(&args.chain.node).await?;
-    let mut known = Known::default();
-    known
-        .values
-        .push(("nodes", serde_json::json!([args.chain.node]).to_string()));
-    known.text("chain_id", client.chain_id());
-    let prefix = prefix(&client).await?.unwrap_or(args.chain.prefix.clone());
-    known.text("prefix", &prefix);
-    if let Some((price, denom)) = price(&client).await? {
-        known.text("gas_price", &price);
-        known.text("denom", &denom);
-    } else if site_of_node(&args.chain.node).is_some() && client.status().await?.is_embedded {
-        // Only a site is known to be free. A real node's missing minimum says nothing about the validators' prices.
-        known.text("gas_price", "0");
-    }
+    let (mut known, prefix) = chain_settings(&client, &args.chain).await?;
     if let Some(keystore) = &args.keys.keystore {
         let keystore = std::path::absolute(keystore).map_err(CliError::file(keystore))?;
         known.text("keystore", &keystore.display().to_string());
@@ -114,6 +101,28 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         carrier,
         missing,
     })
+}
+
+/// Returns the settings that describe the chain, and its address prefix.
+pub async fn chain_settings(
+    client: &Client,
+    chain: &ChainArgs,
+) -> Result<(Known, String), CliError> {
+    let mut known = Known::default();
+    known
+        .values
+        .push(("nodes", serde_json::json!([chain.node]).to_string()));
+    known.text("chain_id", client.chain_id());
+    let prefix = prefix(client).await?.unwrap_or(chain.prefix.clone());
+    known.text("prefix", &prefix);
+    if let Some((price, denom)) = price(client).await? {
+        known.text("gas_price", &price);
+        known.text("denom", &denom);
+    } else if site_of_node(&chain.node).is_some() && client.status().await?.is_embedded {
+        // Only a site is known to be free. A real node's missing minimum says nothing about the validators' prices.
+        known.text("gas_price", "0");
+    }
+    Ok((known, prefix))
 }
 
 /// Queries the chain's address prefix. Returns `None` if the node doesn't provide it.
@@ -204,7 +213,7 @@ fn carrier(keys: &BTreeMap<String, KeyName>, groups: &[UncheckedGroup]) -> Optio
 }
 
 /// Creates the file so that only its owner can read it, because a node's URL may contain an API key.
-fn write(path: &Path, text: &str) -> Result<(), CliError> {
+pub fn write(path: &Path, text: &str) -> Result<(), CliError> {
     let folder = private_files::parent(path);
     private_files::create_folder(folder).map_err(CliError::file(folder))?;
     private_files::create(path, text.as_bytes()).map_err(CliError::file(path))

@@ -82,7 +82,7 @@ fn a_new_development_chain_does_not_get_the_relayers_earlier_votes() {
 
     let net = Net::start_with(net.stop(), &[]);
     let running = Lock::take(&database, "process 7").unwrap();
-    let error = net.error(0, &["deploy", "federation.toml", "--localnet"]);
+    let error = net.error(0, &["deploy", "federation.toml", "--localnet", "--json"]);
     assert_has(&error, &["still running for an earlier chain", "process 7"]);
     drop(running);
     deploy(&net, &["--localnet"]);

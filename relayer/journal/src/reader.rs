@@ -279,13 +279,7 @@ impl Reader<'_> {
 
     async fn proposal(&self, id: ProposalId, state: &State, stale: &Stale) -> Read<Proposal> {
         let mut view = self.contract.proposal(id).await?;
-        if view
-            .consent
-            .is_none_or(|course| course.phase != Phase::Fallback)
-        {
-            // The fallback tally changes with time alone, even if that round never starts.
-            view.rounds.fallback = Tally::default();
-        }
+        clear_unused_fallback(&mut view);
         let before = state.proposals.get(&id);
         let (content, versions) = match before.filter(|before| before.view.version == view.version)
         {
@@ -404,4 +398,14 @@ fn accounts_may_differ(before: Option<&State>, stale: &Stale) -> bool {
 fn has_same_voters(known: &Proposal, view: &ProposalView) -> bool {
     known.view.electorate == view.electorate
         && !(view.electorate_kind.is_office() && known.awaits_first_ballot())
+}
+
+/// The fallback tally changes with time alone, even if that round never starts.
+fn clear_unused_fallback(view: &mut ProposalView) {
+    if view
+        .consent
+        .is_none_or(|course| course.phase != Phase::Fallback)
+    {
+        view.rounds.fallback = Tally::default();
+    }
 }

@@ -177,17 +177,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut change = None;
     if row.amount > 0 && row.state != RowState::Matched && row.obligation.is_none() {
         let mut form = Form::new(req, "row-payer");
-        form.preset(
-            "payer",
-            row.payer
-                .or(row.suggested_payer)
-                .map(|number| {
-                    MemberList::of(req.services(), group)
-                        .account(number)
-                        .to_string()
-                })
-                .unwrap_or_default(),
-        );
+        if let Some(number) = row.payer.or(row.suggested_payer) {
+            form.preset(
+                "payer",
+                MemberList::of(cx, group).account(number).to_string(),
+            );
+        }
         let payer = form.optional(|form| form.listed_member("payer", group, |_| true));
         change = form.submitted(Some(RowChange::Payer(payer)));
         forms.push(("statement-row-payer", form));

@@ -82,10 +82,8 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             .map(|request| request.submission.edit_button(req, "change")),
         links: match state {
             State::Received => {
-                vec![req.nav_link(
-                    "look-again",
-                    paths::with(req.uri.path(), &[("paper", token)]),
-                )]
+                let again = paths::with(req.uri.path(), &[("paper", token)]);
+                vec![req.nav_link("look-again", again)]
             }
             _ if token == USED_RECOVERY_CODE => {
                 vec![req.nav_link("wizard-continue", after_recovery_code(req, group))]

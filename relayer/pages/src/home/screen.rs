@@ -52,7 +52,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let Some(wallet) = &req.wallet else {
         return landing::show(req);
     };
-    let (words, seats, items) = (&req.words, req.seats(), req.model.inbox(wallet.key()));
+    let seats = req.seats();
+    let items = req.model.inbox(wallet.key());
     if seats.is_empty() && recovery::lost::is_under_way(req) {
         return Ok(Answer::redirect(recovery::lost::PATH));
     }
@@ -85,10 +86,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             Kind::News | Kind::Reminder | Kind::Cancellation => {}
         }
     }
-    let summary = match inbox.len() {
-        0 => String::new(),
-        count => say!(words, "home-summary", count = count),
-    };
+    let summary = summary(req, inbox.len());
     page.waiting = Some(inbox.len());
     let (inbox, pager) = page.paginate("needs", inbox);
     let (decided, mark_seen) = decided(&mut page);
@@ -118,6 +116,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         groups: own_groups(req),
     });
     page.finish()
+}
+
+fn summary(req: &RequestContext, waiting: usize) -> String {
+    match waiting {
+        0 => String::new(),
+        count => say!(req.words, "home-summary", count = count),
+    }
 }
 
 fn greeting(req: &RequestContext) -> String {

@@ -2,14 +2,14 @@
 
 mod actions;
 mod direct;
+mod links;
 mod menu;
 mod title;
 
 use folkmoot_api::action::{Action, Bill};
-use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Standing, Text as Written, TextView};
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::describe::{deciders, partners, titles};
@@ -26,64 +26,6 @@ use crate::ventures::silent_partners;
 use crate::{committees, discussion, elections, oversight, paths, signing};
 
 pub(crate) use menu::show as menu;
-
-/// The forms whose messages the contract refuses from a frozen seat.
-const REFUSED_WHEN_FROZEN: [&str; 10] = [
-    "add-wallet",
-    "delegate",
-    "drop-wallet",
-    "leave",
-    "pass-turn",
-    "pay-out",
-    "pledge",
-    "resign",
-    "spend-allowance",
-    "take-stake",
-];
-
-impl RequestContext {
-    /// Whether a recovery freezes the visitor's seat.
-    pub(crate) fn is_frozen_in(&self, group: &Group) -> bool {
-        self.seat_in(group)
-            .is_some_and(|own| group.is_frozen(own.seat, self.now()))
-    }
-
-    /// False if all of a group's money is in its books, where it can't be sent to an address or staked in another group.
-    pub(crate) fn uses_coins(&self, group: &Group) -> bool {
-        let mut sums = group.state.treasury.sums.iter();
-        let has_coins =
-            self.books_denom(group).is_none() || sums.any(|sum| !is_booked(&sum.balance));
-        has_coins && !folkmoot_services::remote::spans_sites(&self.chain, group)
-    }
-
-    /// Returns a link to a proposal form, with some fields prefilled.
-    pub(crate) fn propose_link(&self, group: &Group, kind: &str, fields: &[(&str, &str)]) -> Text {
-        Text::link(
-            self.words.term("propose", kind),
-            paths::propose(group.address(), kind, fields),
-        )
-    }
-
-    /// Returns a link to the form for a direct action. Its text is empty if the visitor's seat is frozen and can't take
-    /// the action.
-    pub(crate) fn action_link(&self, group: &Group, kind: &str, fields: &[(&str, &str)]) -> Text {
-        if REFUSED_WHEN_FROZEN.contains(&kind) && self.is_frozen_in(group) {
-            return Text::default();
-        }
-        Text::link(
-            self.words.term("act", kind),
-            paths::with(
-                &paths::below(group.address(), &format!("do/{kind}")),
-                fields,
-            ),
-        )
-    }
-
-    /// Returns the proposal that is being amended, if the query names one.
-    pub(crate) fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
-        group.proposal(self.query_param("amends").parse().ok()?)
-    }
-}
 
 /// Shows and handles the form for one kind of proposal.
 pub(crate) async fn propose(req: &RequestContext) -> Reply {
@@ -423,17 +365,10 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
             let next = paths::below(group.address(), page_after(&message));
             page.attempt(height.map(|_| Answer::redirect(next)));
         }
-        (Some((message, wallet)), _) => page.attempt(
-            signing::order(
-                req,
-                group,
-                &wallet,
-                message,
-                format!("act-{kind}"),
-                form.summary(),
-            )
-            .await,
-        ),
+        (Some((message, wallet)), _) => {
+            let name = format!("act-{kind}");
+            page.attempt(signing::order(req, group, &wallet, message, name, form.summary()).await);
+        }
         (None, _) => {}
     }
     if kind == "leave" {

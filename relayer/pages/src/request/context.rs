@@ -31,6 +31,8 @@ pub(crate) const CSRF: &str = "csrf";
 
 /// The only form field that may contain a file.
 pub(crate) const FILE: &str = "file";
+/// The form field with the reference to a file that was uploaded earlier.
+pub(crate) const KEPT_FILE: &str = "kept-file";
 
 pub(crate) struct RequestContext {
     pub(crate) site: Arc<Site>,
@@ -78,12 +80,7 @@ impl RequestContext {
             .headers
             .get(header::ACCEPT_LANGUAGE)
             .and_then(|tags| tags.to_str().ok());
-        // A nested router sees only the end of the path.
-        let uri = head
-            .extensions
-            .get::<axum::extract::OriginalUri>()
-            .map_or(&head.uri, |whole| &whole.0)
-            .clone();
+        let uri = whole_uri(head).clone();
         let chain = site.model_for(uri.path());
         let query: Values =
             serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
@@ -423,4 +420,11 @@ fn without_groups(chain: &Model) -> Arc<Model> {
     let mut model = chain.clone();
     model.groups.clear();
     Arc::new(model)
+}
+
+/// A nested router sees only the end of the path.
+fn whole_uri(head: &Parts) -> &Uri {
+    head.extensions
+        .get::<axum::extract::OriginalUri>()
+        .map_or(&head.uri, |whole| &whole.0)
 }

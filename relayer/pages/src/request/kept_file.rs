@@ -4,13 +4,10 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 
 use super::answer::{Answer, Reply};
-use super::context::{FILE, RequestContext};
+use super::context::{FILE, KEPT_FILE, RequestContext};
 use super::unsent::Unsent;
 use super::values::{Values, value};
 use crate::site::token::random_token;
-
-/// The form field with the reference.
-pub(crate) const KEPT_FILE: &str = "kept-file";
 
 impl RequestContext {
     /// Gives a new upload its reference, or loads the file that the form refers to.

@@ -4,8 +4,7 @@
 //! a redirect, and opening that address repeats the POST. That is done only for steps that save nothing.
 
 use super::answer::{Answer, Reply};
-use super::context::{FILE, RequestContext};
-use super::kept_file::KEPT_FILE;
+use super::context::{FILE, KEPT_FILE, RequestContext};
 use super::unsent::{Unsent, is_secret};
 use crate::paths;
 

@@ -3,8 +3,7 @@
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
 
-use super::context::{FILE, RequestContext};
-use super::kept_file::KEPT_FILE;
+use super::context::{FILE, KEPT_FILE, RequestContext};
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::paths;

@@ -5,6 +5,7 @@ use folkmoot_database::Schema;
 use folkmoot_database::internal::migrations;
 use sqlx::any::{AnyTypeInfo, AnyValueRef};
 use sqlx::error::BoxDynError;
+use sqlx::migrate::Migrator;
 use sqlx::{Any, Decode, Type};
 
 /// Returns the web app's tables and migrations.
@@ -47,42 +48,46 @@ pub fn schema() -> Schema {
                 "0032_partner_balances.sql"
             ]
         ),
-        postgres: migrations!(
-            "migrations/postgres",
-            [
-                "0001_pages.sql",
-                "0002_inbox_and_logos.sql",
-                "0003_register_and_books.sql",
-                "0004_comment_search.sql",
-                "0005_founder_links.sql",
-                "0006_venture_plans.sql",
-                "0007_joint_discussion.sql",
-                "0008_invitation_lists.sql",
-                "0009_api_tokens.sql",
-                "0010_unsigned_texts.sql",
-                "0011_hosting.sql",
-                "0012_venture_pairings.sql",
-                "0013_link_evidence.sql",
-                "0014_shared_items.sql",
-                "0015_treasurer.sql",
-                "0016_endorsements.sql",
-                "0017_unread_items.sql",
-                "0018_bank_transfers.sql",
-                "0019_mail_details.sql",
-                "0020_file_store.sql",
-                "0021_moved_keys.sql",
-                "0022_added_devices.sql",
-                "0023_account_lines.sql",
-                "0024_member_list.sql",
-                "0025_partner_balances.sql"
-            ]
-        ),
+        postgres: postgres_migrations(),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is
         // stored. Deleted text is overwritten, but stays in the log until `Database::scrub`.
         pragmas: "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON",
         lock_table: "restores",
     }
     .with_migrations_table("pages_migrations")
+}
+
+fn postgres_migrations() -> Migrator {
+    migrations!(
+        "migrations/postgres",
+        [
+            "0001_pages.sql",
+            "0002_inbox_and_logos.sql",
+            "0003_register_and_books.sql",
+            "0004_comment_search.sql",
+            "0005_founder_links.sql",
+            "0006_venture_plans.sql",
+            "0007_joint_discussion.sql",
+            "0008_invitation_lists.sql",
+            "0009_api_tokens.sql",
+            "0010_unsigned_texts.sql",
+            "0011_hosting.sql",
+            "0012_venture_pairings.sql",
+            "0013_link_evidence.sql",
+            "0014_shared_items.sql",
+            "0015_treasurer.sql",
+            "0016_endorsements.sql",
+            "0017_unread_items.sql",
+            "0018_bank_transfers.sql",
+            "0019_mail_details.sql",
+            "0020_file_store.sql",
+            "0021_moved_keys.sql",
+            "0022_added_devices.sql",
+            "0023_account_lines.sql",
+            "0024_member_list.sql",
+            "0025_partner_balances.sql"
+        ]
+    )
 }
 
 /// The most rows in one `INSERT`. Both databases limit the number of parameters.

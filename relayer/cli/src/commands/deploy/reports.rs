@@ -127,15 +127,7 @@ impl Report for Step {
                 title,
                 state,
                 ..
-            } => {
-                let (group, title) = (bold(&display::line(group)), display::line(title));
-                match state {
-                    DecisionState::Done => format!("{group} has decided: {title}."),
-                    DecisionState::Waits(how) => {
-                        warn(&format!("{group} has to decide: {title}. {how}"))
-                    }
-                }
-            }
+            } => decision_words(group, title, state),
             Self::Done {
                 manifest, dry_run, ..
             } if *dry_run => {
@@ -167,4 +159,13 @@ fn relayer_words(home: &str, account: &str, is_funded: bool, needs_restart: bool
         text.push_str(&format!("\n{}", warn(advice)));
     }
     text
+}
+
+fn decision_words(group: &str, title: &str, state: &DecisionState) -> String {
+    let group = bold(&display::line(group));
+    let title = display::line(title);
+    match state {
+        DecisionState::Done => format!("{group} has decided: {title}."),
+        DecisionState::Waits(how) => warn(&format!("{group} has to decide: {title}. {how}")),
+    }
 }

@@ -69,14 +69,7 @@ impl<'a> AccountCard<'a> {
         let unconfirmed = view
             .unconfirmed
             .map(|units| req.price(units, &view.currency));
-        let list = MemberList::of(req.services(), group);
-        let is_invited = list
-            .get(view.account)
-            .is_some_and(|entry| !entry.has_been_member());
-        let next = match is_invited && view.own_rate.is_none() {
-            true => "dues-next-invited",
-            false => "dues-next",
-        };
+        let next = next_dues_message(req, group, view);
         let details = [
             view.rate
                 .as_ref()
@@ -135,4 +128,16 @@ pub(crate) fn describe_rate(req: &RequestContext, rate: &DuesRate, currency: &st
         amount = amount,
         every = every
     )
+}
+
+/// Somebody who is only invited owes the usual dues once she has joined.
+fn next_dues_message(req: &RequestContext, group: &Group, view: &MemberAccount) -> &'static str {
+    let list = MemberList::of(req.services(), group);
+    let is_invited = list
+        .get(view.account)
+        .is_some_and(|entry| !entry.has_been_member());
+    match is_invited && view.own_rate.is_none() {
+        true => "dues-next-invited",
+        false => "dues-next",
+    }
 }

@@ -7,10 +7,10 @@ use folkmoot_rules::{ProposalId, Seconds};
 
 use super::agenda::{AgendaEntry, Subject, check_count, checked_topic};
 use super::meeting::Meeting;
-use super::record::{Entry, MeetingRecord, Office, RoomMinutes};
+use super::record::{Entry, MeetingRecord, Office};
 use super::roll::Roll;
 use super::room::counting::decide;
-use super::room::types::Decision;
+use super::room::types::{Decision, RoomMinutes};
 use super::routes::{NewAgendaItem, NewMinutes};
 use super::signers::{attendee_names, checked_name};
 use crate::base::context::Context;

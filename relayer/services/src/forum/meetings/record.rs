@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 
 use super::agenda::{AgendaEntry, Item, StoredSubject, Subject, topic_key};
 use super::meeting::Meeting;
-use super::room::types::{Decision, Proxy, Question, RoomItem, RoomResult};
+use super::room::types::{Decision, Proxy, Question, RoomItem, RoomMinutes, RoomResult};
 use super::sheet::Sheet;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -62,14 +62,6 @@ pub(super) enum Entry {
         proposer: SeatId,
     },
     Sheet(Box<Sheet>),
-}
-
-/// What the minutes of a meeting in the room keep besides their text.
-#[derive(Serialize, Deserialize)]
-pub(super) struct RoomMinutes {
-    pub decisions: Vec<Decision>,
-    /// The [digest](MeetingRecord::digest) of the record from which they were written.
-    pub digest: String,
 }
 
 pub(super) struct StoredQuestion {

@@ -257,3 +257,11 @@ pub struct Proxy {
     pub member: SeatId,
     pub holder: SeatId,
 }
+
+/// The data that the minutes of a meeting in the room keep besides their text.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct RoomMinutes {
+    pub decisions: Vec<Decision>,
+    /// The digest of the record from which they were written.
+    pub digest: String,
+}

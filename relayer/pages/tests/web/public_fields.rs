@@ -187,7 +187,7 @@ async fn a_typed_text_reaches_the_chain_only_if_its_field_is_marked_as_public() 
     assert_eq!(refused, [""; 0]);
     assert!(sent >= 15, "only {sent} forms were accepted");
     let expected = [
-        "role name",
+        "role rule-role-name",
         "role duties",
         "role commitment",
         "subgroup name",

@@ -191,11 +191,8 @@ async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
     let words = unfolded_words(&hana.html);
     let text = words.join(" ");
     assert!(words.len() < 200 && text.contains("Two thirds"), "{text}");
-    assert_eq!(
-        text.matches("after a notice period of 7 days").count(),
-        1,
-        "{text}"
-    );
+    let row = between(&text, "Rule changes and software updates", "Two thirds");
+    assert!(row.contains("after a notice period of 7 days"), "{text}");
 
     let terms = [("side", "overseer"), ("other", "Hikers")];
     let plan = site

@@ -3,7 +3,7 @@
 people-heading = { $members }, of whom { $count ->
     [one] { $count } uses
    *[other] { $count } use
-} the site
+    } the site
 people-name-lost = Name lost
 people-no-email = none
 people-by-email = Gets notices by email
@@ -26,7 +26,7 @@ list-kind-about-invited = They become members only if they sign in.
 list-continues = { $count ->
     [one] One person is on the list already, and keeps their account.
    *[other] { $count } people are on the list already, and keep their accounts.
-}
+    }
 review-without-seat = Already a member, but hasn't signed in. An invitation keeps their account.
 review-figures = New people keep their dates, and their amounts go to the treasurer as a draft once the list is approved. An officer can also draft corrections to the amounts of members.
 review-draft-email = Change the email address of { $name } to { $details }.
@@ -48,7 +48,7 @@ need-send-link = A member has asked for a link to sign in
 leave-ends-invitations = { $count ->
     [one] One of your invitations is unused, and stops
    *[other] { $count } of your invitations are unused, and stop
-} working when you leave. Members stay on the list, and somebody else can invite them again.
+    } working when you leave. Members stay on the list, and somebody else can invite them again.
 
 ## One person's page
 

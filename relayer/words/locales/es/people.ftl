@@ -3,7 +3,7 @@
 people-heading = { $members }; { $count ->
     [one] { $count } usa
    *[other] { $count } usan
-} el sitio
+    } el sitio
 people-name-lost = Nombre perdido
 people-no-email = ninguna
 people-by-email = Recibe los avisos por correo electrónico
@@ -26,7 +26,7 @@ list-kind-about-invited = Solo serán miembros si inician sesión.
 list-continues = { $count ->
     [one] Una persona ya está en la lista y conserva su cuenta.
    *[other] { $count } personas ya están en la lista y conservan sus cuentas.
-}
+    }
 review-without-seat = Ya es miembro, pero no ha iniciado sesión. Si recibe una invitación, conserva su cuenta.
 review-figures = Las personas nuevas conservan sus fechas, y tesorería recibirá sus importes como borrador cuando se apruebe la lista. Quien tenga un cargo también puede preparar correcciones de los importes de los miembros.
 review-draft-email = Cambiar la dirección de correo de { $name } a { $details }.
@@ -48,7 +48,7 @@ need-send-link = Un miembro ha pedido un enlace para iniciar sesión
 leave-ends-invitations = { $count ->
     [one] Una de tus invitaciones está sin usar y dejará
    *[other] { $count } de tus invitaciones están sin usar y dejarán
-} de funcionar cuando te vayas. Los miembros siguen en la lista, y otra persona puede volver a invitarlos.
+    } de funcionar cuando te vayas. Los miembros siguen en la lista, y otra persona puede volver a invitarlos.
 
 ## One person's page
 

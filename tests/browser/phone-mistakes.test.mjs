@@ -40,7 +40,9 @@ step('a code that is too early or wrong, and a mistyped link, are explained', as
   await newPhone.opens(link.toLowerCase());
   await newPhone.follows('Create a passkey');
   await approve('7KQ2-M9XD-04TB');
-  await onScreen(oldPhone.page.getByText("This isn't the code"));
+  await oldPhone.sees("This isn't the code");
+  // The error is just above its field. It wraps, so its own box has gaps that would count as covered.
+  await onScreen(oldPhone.page.getByLabel(CODE));
 });
 
 step('both phones say when the link has expired, and the second attempt reuses the passkey', async () => {

@@ -1,4 +1,4 @@
-//! What is still owed, and how much the venture can spend.
+//! The open balances, and the money that the venture can spend.
 
 use crate::facts::total;
 use crate::replay::Fair;

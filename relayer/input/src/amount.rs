@@ -16,7 +16,7 @@ const SYMBOLS: [(char, &[&str]); 4] = [
     ),
 ];
 
-/// What people call the currencies that have a symbol.
+/// The everyday names of the currencies that have a symbol.
 const NAMES: [(&str, &str); 4] = [
     ("€", "euro euros"),
     ("£", "pound pounds libra libras"),

@@ -12,7 +12,7 @@ use crate::host::Host;
 use crate::story::Story;
 use crate::{joint_venture, two_houses};
 
-/// What waits for visitors. By default, each gets a small group from the playground.
+/// The groups that visitors join. By default, each gets a small group from the playground.
 #[derive(Default)]
 pub struct Scene<'h>(Option<Groups<'h>>);
 

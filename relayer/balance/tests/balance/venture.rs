@@ -41,7 +41,7 @@ pub struct Venture {
     pub changes: Vec<(u64, Change)>,
     /// Past and present.
     pub holders: Vec<String>,
-    /// What each current partner was paid directly from a leaver's unpaid shares.
+    /// The amount that each current partner was paid directly from a leaver's unpaid shares.
     pub paid_directly: Amounts,
     pub contract: Contract,
     pub items: Vec<Item>,

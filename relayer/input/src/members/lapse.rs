@@ -61,7 +61,7 @@ fn last_day(cell: &str) -> Option<Date> {
     }
 }
 
-/// What a heading suggests about the end of a membership.
+/// A heading's hint about the end of a membership.
 pub struct Column<'a> {
     index: usize,
     heading: &'a str,

@@ -1,4 +1,4 @@
-//! What the columns of a list can mean, and how each was read.
+//! The possible meanings of a list's columns, and how each column was read.
 
 use jiff::civil::Date;
 

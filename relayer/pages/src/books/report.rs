@@ -43,7 +43,7 @@ struct Bank {
     tone: &'static str,
 }
 
-/// What the group has, is owed and owes.
+/// The group's assets and debts.
 struct Position {
     heading: String,
     tables: Vec<Breakdown>,

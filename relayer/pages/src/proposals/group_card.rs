@@ -19,7 +19,7 @@ pub(super) struct GroupCard {
     dots: Option<Dots>,
     /// Replaces the dots in a large, weighted or secret vote.
     bar: Option<Bar>,
-    /// What the dots or the bar show, in words.
+    /// The text equivalent of the dots or the bar.
     figures: Vec<String>,
     pub(super) notes: Vec<String>,
     pub(super) chip: Option<Chip>,

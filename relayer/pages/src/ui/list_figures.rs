@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use super::list_questions::{ListQuestions, Question};
 use crate::request::RequestContext;
 
-/// What a row says about a person. Amounts are in the currency's smallest unit, and `None` means an empty cell.
+/// A person's figures from one row. Amounts are in the currency's smallest unit, and `None` means an empty cell.
 #[derive(Clone, Default)]
 pub(crate) struct Figures {
     /// Such as `2019-05-01`.

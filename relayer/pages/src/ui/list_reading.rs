@@ -18,7 +18,7 @@ const MAX_STATUSES: usize = 60;
 /// The most characters of a cell that are shown as a sample.
 const MAX_SAMPLE: usize = 40;
 
-/// What a list is for, which decides the meanings that its columns can have.
+/// A list's purpose, which decides the meanings that its columns can have.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Purpose {
     Founding,
@@ -67,7 +67,7 @@ pub(super) struct AnsweredList<'t> {
     pub(super) figures: BTreeMap<usize, Figures>,
     /// The line of each row whose dates or amounts can't be read, and the reason.
     pub(super) faults: BTreeMap<usize, String>,
-    /// What the answers have changed.
+    /// The changes that the answers have made.
     pub(super) notices: Vec<String>,
     pub(super) questions: ListQuestions,
     /// By their lines, including the people who have been left out.

@@ -1,4 +1,4 @@
-//! What the site keeps of a form until it is saved. `tests/browser/unsaved.test.mjs` tests what the browser keeps.
+//! The site keeps a form's input until it is saved. `tests/browser/unsaved.test.mjs` tests the browser's copy.
 
 use super::coop::Coop;
 use super::{Browser, between};

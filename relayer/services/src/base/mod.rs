@@ -1,4 +1,4 @@
-//! What every operation needs: its context, permissions, the register, files, names and the type of a notice.
+//! The basis of every operation: its context, permissions, the register, files, names and the type of a notice.
 
 pub mod addresses;
 pub(crate) mod admin;

@@ -1,4 +1,4 @@
-//! What this site knows about the links between groups: their plans, their status and the checks of partners' votes.
+//! Stored facts about the links between groups: their plans, their status and the checks of partners' votes.
 
 pub(crate) mod acts;
 pub(crate) mod addresses;

@@ -1,4 +1,4 @@
-//! What a club's members are told about their officers, and in place of them.
+//! Notices about a club's officers, and the notices that members get in place of an officer.
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::books::bank_account;

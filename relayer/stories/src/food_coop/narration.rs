@@ -1,4 +1,4 @@
-//! What the terminal says about the groups that a visitor then joins in the browser.
+//! The terminal's story of the groups that a visitor then joins in the browser.
 
 use super::script::{
     BAKERY, BAKERY_VOTES, FARM, FARM_VOTES, FUNDERS, GUESTS, JOINT, NETWORK, PURCHASES,
@@ -11,9 +11,9 @@ use crate::narration::step::euros;
 pub struct Chapter {
     /// The chapter's title.
     pub heading: &'static str,
-    /// What has happened so far.
+    /// The events so far.
     pub paragraphs: Vec<String>,
-    /// What is left for the visitor to do.
+    /// The visitor's remaining tasks.
     pub task: &'static str,
 }
 

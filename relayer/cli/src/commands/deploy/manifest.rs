@@ -47,7 +47,7 @@ pub struct DecisionRecord {
     /// The proposal, once it has been opened.
     pub proposal: Option<ProposalId>,
     pub done: bool,
-    /// What a member has to propose, if nobody has yet.
+    /// The proposal that a member has to make, if nobody has yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub actions: Vec<Action>,
 }

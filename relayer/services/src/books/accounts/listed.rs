@@ -1,4 +1,4 @@
-//! What the list of members needs from the accounts. It checks no permission.
+//! Reads the accounts for the list of members. It checks no permission.
 
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;

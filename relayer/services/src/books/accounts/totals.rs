@@ -1,4 +1,4 @@
-//! What the reports read from the members' accounts. It checks no permission.
+//! Reads the members' accounts for the reports. It checks no permission.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

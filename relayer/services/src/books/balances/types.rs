@@ -87,13 +87,13 @@ pub(crate) struct Standing {
     pub(super) booked_refunds: i64,
     pub(super) adjustment: i64,
     pub(super) borne: i64,
-    /// What has yet to be transferred to it. Negative if it owes money.
+    /// The amount that has yet to be transferred to it. Negative if it owes money.
     pub(super) owed: i64,
     /// Whether a claim has replaced the unpaid part of the contract's refunds.
     pub(super) is_netted: bool,
-    /// What its own books must enter without a transfer, because it holds or held the money.
+    /// The amount that its own books must enter without a transfer, because it holds or held the money.
     pub(super) own_gain: i64,
-    /// What it has received for old claims, which counts once it leaves.
+    /// The amount that it has received for old claims, which counts once it leaves.
     pub(super) deferred: i64,
     /// A debt that only the upgrade created, and that doesn't count yet.
     pub(super) unconfirmed: i64,

@@ -49,9 +49,9 @@ pub struct PartnerBalance {
     pub heading: String,
     /// They add up to `part` plus `owed`.
     pub lines: Vec<BalanceLine>,
-    /// What it would get back on leaving. That isn't payable yet.
+    /// The amount that it would get back on leaving. That isn't payable yet.
     pub part: i64,
-    /// What has yet to be transferred to it. Negative if it owes money.
+    /// The amount that has yet to be transferred to it. Negative if it owes money.
     pub owed: i64,
     /// A debt that only an upgrade created. It counts once both treasurers have confirmed it.
     pub unconfirmed: i64,

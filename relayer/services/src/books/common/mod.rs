@@ -1,4 +1,4 @@
-//! What all parts of the books share: access, amounts, names, input checks and settings.
+//! Code that all parts of the books share: access, amounts, names, input checks and settings.
 
 pub(super) mod access;
 pub(super) mod amounts;

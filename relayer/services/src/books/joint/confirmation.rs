@@ -85,7 +85,7 @@ struct Evidence {
     paid: HashMap<String, Uint256>,
     /// The keys of the payments that ended without a transfer.
     ended: Vec<String>,
-    /// What the holder has received for partners' balances, which no entry shows.
+    /// The money that the holder has received for partners' balances, which no entry shows.
     returned: i64,
 }
 

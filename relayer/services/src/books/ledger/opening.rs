@@ -51,7 +51,7 @@ pub struct Opening {
     pub money: OpeningMoney,
     /// The members' shares and arrears. They return here if a second member discards them.
     pub accounts: Vec<AccountAmount>,
-    /// What each member pays for a period of the usual dues, if the founder's list says.
+    /// The amount that each member pays for a period of the usual dues, if the founder's list says.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub own_dues: Vec<AccountAmount>,
 }

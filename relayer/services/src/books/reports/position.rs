@@ -1,4 +1,4 @@
-//! What a group has, is owed and owes at the end of a year.
+//! A group's assets and debts at the end of a year.
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Movement};

@@ -13,7 +13,7 @@ use crate::books::obligations::types::Role;
 use crate::books::payments::group_payment::GroupPayment;
 
 pub(super) struct SideOnDay {
-    /// What had yet to be transferred.
+    /// The amount that had yet to be transferred.
     pub(super) owed: i64,
     /// How much more the side's group had in the bank account than in its books.
     pub(super) unbooked: i64,

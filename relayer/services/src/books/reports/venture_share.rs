@@ -1,4 +1,4 @@
-//! What a group's parts in joint ventures were worth on a day.
+//! The value of a group's shares in joint ventures on a day.
 
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;

@@ -120,7 +120,7 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
     })
 }
 
-/// What a row shares with its copy in the books, besides the day and the amount.
+/// The details that a row shares with its copy in the books, besides the day and the amount.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Likeness {
     TextAndPayer,

@@ -1,4 +1,4 @@
-//! What the books tell members: their status, tasks, news and the effects of a proposal.
+//! The members' views of the books: their status, tasks, news and the effects of a proposal.
 
 pub(super) mod announcements;
 pub(super) mod previews;

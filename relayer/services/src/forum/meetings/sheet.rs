@@ -1,4 +1,4 @@
-//! What is entered while a meeting runs. It is one post that changes in place, so frequent saves don't count against a
+//! The record that is kept while a meeting runs. It is one post that changes in place, so frequent saves don't count against a
 //! member's daily limit of posts.
 
 use std::collections::{BTreeMap, BTreeSet};

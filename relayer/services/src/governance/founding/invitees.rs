@@ -91,7 +91,7 @@ fn shuffle(people: Vec<Person>, secret: &str) -> (Vec<Person>, Vec<u32>) {
     (rows.into_iter().map(|(_, person)| person).collect(), places)
 }
 
-/// What a list says besides names and addresses. Each slice is empty, or has an item for each person.
+/// A list's details besides names and addresses. Each slice is empty, or has an item for each person.
 #[derive(Clone, Copy, Default)]
 pub struct ListTerms<'a> {
     pub kind: ListKind,

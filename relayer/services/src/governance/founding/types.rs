@@ -64,7 +64,7 @@ pub struct PersonDetails {
     /// Negative if the person has paid in advance. It is a draft for the treasurer.
     #[serde(default)]
     pub owed: i64,
-    /// What the person pays for each period of the usual dues. It is a draft for the treasurer.
+    /// The amount that the person pays for each period of the usual dues. It is a draft for the treasurer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dues: Option<u64>,
 }

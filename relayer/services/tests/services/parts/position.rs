@@ -1,4 +1,4 @@
-//! What each club has according to its year's report. Transfers, entries and corrections must not change that.
+//! Each club's net assets, according to its year's report. Transfers, entries and corrections must not change that.
 
 use folkmoot_services::books::{self, Position};
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! What a JSON schema says about one value, without looking into the value's fields.
+//! A JSON schema's constraints on one value, without looking into the value's fields.
 
 use std::collections::{BTreeMap, BTreeSet};
 

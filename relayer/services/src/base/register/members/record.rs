@@ -6,7 +6,7 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What the people on a list are until they sign in.
+/// The standing of the people on a list until they sign in.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ListKind {
@@ -28,7 +28,7 @@ impl ListKind {
     }
 }
 
-/// What a later list says about a new person. The amounts are in the currency's smallest unit, and become a draft for the
+/// A new person's details from a later list. The amounts are in the currency's smallest unit, and become a draft for the
 /// treasurer.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListedFigures {

@@ -13,7 +13,7 @@ use super::types::{Decision, Matter, Method, Outcome, Question, RoomItem, RoomRe
 use crate::forum::meetings::meeting::Meeting;
 use crate::forum::meetings::roll::{Roll, rule_for};
 
-/// What the chair declared takes precedence over the counts.
+/// The chair's declaration takes precedence over the counts.
 pub fn decide(group: &Group, meeting: &Meeting, roll: &Roll, item: &RoomItem) -> Decision {
     let result = &item.result;
     let decided = amended(&item.question, result);

@@ -174,12 +174,12 @@ impl Outcome {
     }
 }
 
-/// What the secretary has entered about one question. It may be incomplete.
+/// The secretary's record of one question. It may be incomplete.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct RoomResult {
     pub method: Method,
-    /// What the chair declared. Default: it follows from the method and the counts.
+    /// The outcome that the chair declared. Default: it follows from the method and the counts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<Outcome>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -228,7 +228,7 @@ pub struct RoomItem {
     pub is_adjourned: bool,
 }
 
-/// What the room decided on one question. The minutes keep a copy, so later changes of the rules don't affect it.
+/// The room's decision on one question. The minutes keep a copy, so later changes of the rules don't affect it.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "RoomDecision")]
 pub struct Decision {

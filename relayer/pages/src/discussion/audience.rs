@@ -1,7 +1,9 @@
 //! The tabs with which a member switches between the discussions of one joint or reviewed decision.
 
+use std::borrow::Cow;
+
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_services::discussion::{anchors, participant_in, read_thread, sharing_groups};
+use folkmoot_services::discussion::{Post, anchors, participant_in, read_thread, sharing_groups};
 use folkmoot_services::groups::wording::is_partners_vote;
 use folkmoot_services::membership::{has_closed, has_partners};
 use folkmoot_services::oversight::reviewers;
@@ -52,11 +54,12 @@ pub(super) async fn opening<'a>(
 }
 
 /// Returns a link for each level at which the visitor can discuss a decision, widest first, and whether it is the
-/// current page's. Returns nothing if there is only one level.
+/// current page's. Returns nothing if there is only one level. `shown` has the posts of the current page.
 pub(super) async fn tabs(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
+    shown: &[Post],
 ) -> Result<Vec<(Link, bool)>, Refusal> {
     let levels = levels(req, group, proposal);
     let mut tabs = Vec::new();
@@ -66,7 +69,11 @@ pub(super) async fn tabs(
     for (level, vote) in levels {
         let id = vote.view.proposal;
         let thread = anchors::thread_of(id);
-        let posts = read_thread(req.services(), level, &thread).await?;
+        let is_shown = level.address() == group.address() && id == proposal.view.proposal;
+        let posts = match is_shown {
+            true => Cow::Borrowed(shown),
+            false => Cow::Owned(read_thread(req.services(), level, &thread).await?),
+        };
         let is_reviewed = !sharing_groups(&req.chain, level, &thread).is_empty();
         let count = posts.iter().filter(|post| !post.text.is_empty()).count();
         let label = match vote.mirrors().is_none() && (has_partners(level) || has_closed(level)) {

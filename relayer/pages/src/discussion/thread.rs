@@ -116,10 +116,10 @@ impl<'a> Discussion<'a> {
         if let Ok(member) = participant_in(req.services(), group, &name, Operation::ReadDiscussion)
         {
             let own = Author::of(&member);
-            let built = Thread::handle(page, group, &own, &name, Kind::Remark, proposer);
+            let (posts, began_in) = threads::discussion_of(req.services(), group, proposal).await?;
+            let built = Thread::handle(page, group, &own, &name, &posts, Kind::Remark, proposer);
             thread = Some(built.await?);
-            tabs = audience::tabs(req, group, proposal).await?;
-            let began_in = threads::origin_of(req.services(), group, proposal).await?;
+            tabs = audience::tabs(req, group, proposal, &posts).await?;
             origin = began_in.map(|thread| {
                 req.nav_link(
                     "earlier-discussion",
@@ -150,7 +150,9 @@ impl<'a> Discussion<'a> {
             Kind::Round => Kind::Share,
             _ => Kind::Remark,
         };
-        let thread = Thread::handle(page, group, own, &post.id.to_string(), kind, None).await?;
+        let name = post.id.to_string();
+        let posts = read_thread(page.req.services(), group, &name).await?;
+        let thread = Thread::handle(page, group, own, &name, &posts, kind, None).await?;
         Ok(Self {
             req: page.req,
             own_page: page.req.uri.path().to_owned(),
@@ -172,19 +174,19 @@ impl<'a> Thread<'a> {
         group: &Group,
         own: &Author,
         name: &str,
+        posts: &[Post],
         kind: Kind,
         proposer: Option<SeatId>,
     ) -> Result<Self, Refusal> {
         let req = page.req;
         let is_round = kind == Kind::Share;
         handle_delete(page).await?;
-        let posts = read_thread(req.services(), group, name).await?;
         let mut form = Form::new(req, "post");
         let text = form.lines("words", MAX_COMMENT);
         if let Some(text) = form.submitted(text) {
             let is_parent = |post: &&Post| !is_round && post.id.to_string() == form.raw("reply-to");
             let reply_to = posts.iter().find(is_parent).map(|parent| parent.id);
-            let is_on_first_page = thread_pages::has_room(&posts, &text);
+            let is_on_first_page = thread_pages::has_room(posts, &text);
             let comment = NewComment { text, reply_to };
             let added = add_to_thread(req.services(), group, name, kind, comment).await;
             let path = req.uri.path();
@@ -194,7 +196,7 @@ impl<'a> Thread<'a> {
             }));
         }
         page.check(&form);
-        let (rows, pager) = thread_pages::paginate(page, &posts);
+        let (rows, pager) = thread_pages::paginate(page, posts);
         let comments = nest(req, group, proposer, &rows).await?;
         let speakers: HashSet<_> = posts.iter().map(Post::author).collect();
         Ok(Self {

@@ -98,6 +98,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
         ballot_row(req, group, proposal, &former, &ballot)
     });
     let (shown, pager) = turnout.list(page);
+    let no_ballot = req.t(no_ballot_key(proposal));
     let voter = |seat: SeatId| {
         let ballot = group.ballot(proposal, seat);
         let ballot = ballot.as_ref();
@@ -117,7 +118,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
         Voter {
             avatar: Avatar::person(&name.text),
             name: Link::from(name),
-            vote: Chip::new(vote.unwrap_or_else(|| req.t(no_ballot_key(proposal))), tone),
+            vote: Chip::new(vote.unwrap_or_else(|| no_ballot.clone()), tone),
             reason: Text::quote(ballot.map_or("", |ballot| &ballot.reason)),
         }
     };

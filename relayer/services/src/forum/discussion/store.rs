@@ -17,6 +17,10 @@ const MAX_POSTS_PER_DAY: i64 = 100;
 /// An identical post within this time counts as the same form, sent again.
 pub const REPEAT_SECONDS: i64 = 600;
 
+/// Omits the details of drafts, which are large.
+const SELECT_POSTS: &str = "SELECT id, grp, thread, seat, wallet, at, text, CASE kind WHEN 'draft' THEN '' ELSE details END AS details, \
+    kind, seat_since, opening, home, joint_since FROM posts";
+
 #[derive(Default)]
 pub struct PollAnswer {
     pub author: Author,
@@ -244,8 +248,8 @@ impl Posts<'_> {
     /// Returns a thread's posts, oldest first. Omits the details of drafts, and posts whose seat or proposal was lost
     /// in a rollback.
     pub async fn thread(self, group: &Group, thread: &str) -> Result<Vec<Post>, Error> {
-        let posts = "SELECT id, grp, thread, seat, wallet, at, text, CASE kind WHEN 'draft' THEN '' ELSE details END AS details, kind, seat_since, opening, home, joint_since FROM posts WHERE grp = $1 AND thread = $2 ORDER BY id";
-        let posts = sqlx::query_as::<_, Post>(posts)
+        let sql = format!("{SELECT_POSTS} WHERE grp = $1 AND thread = $2 ORDER BY id");
+        let posts = sqlx::query_as::<_, Post>(AssertSqlSafe(sql))
             .bind(group.address())
             .bind(thread);
         let key = format!("thread/{}/{thread}", group.address());
@@ -253,6 +257,28 @@ impl Posts<'_> {
         let mut posts = self.0.cached(key, read).await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
+    }
+
+    /// Like [`Self::thread`], for two threads in one statement.
+    pub(crate) async fn two_threads(
+        self,
+        group: &Group,
+        [first, second]: [&str; 2],
+    ) -> Result<(Vec<Post>, Vec<Post>), Error> {
+        // With `thread IN (…)`, SQLite may choose an index that reads all of the group's posts.
+        let sql = format!(
+            "{SELECT_POSTS} WHERE grp = $1 AND thread = $2 \
+             UNION ALL {SELECT_POSTS} WHERE grp = $1 AND thread = $3 ORDER BY id"
+        );
+        let query = sqlx::query_as::<_, Post>(AssertSqlSafe(sql))
+            .bind(group.address())
+            .bind(first)
+            .bind(second);
+        let key = format!("threads/{}/{first}/{second}", group.address());
+        let read = Box::pin(query.fetch_all(self.0.readers()));
+        let mut posts = self.0.cached(key, read).await?;
+        posts.retain(|post| post.belongs_to(group));
+        Ok(posts.into_iter().partition(|post| post.thread == first))
     }
 
     /// Returns at most `limit` of a group's comments since a Unix time, newest first.

@@ -13,10 +13,14 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Author, Post};
-use crate::forum::discussion::{Posts, SHARED_MEETINGS, participant, read_post, read_thread};
+use crate::forum::discussion::{
+    Posts, SHARED_MEETINGS, attendee, is_readable, participant, read_post,
+};
 
 /// The thread that holds a group's meetings.
 pub(super) const MEETINGS: &str = "meetings";
+/// The meetings that oversight groups may attend, and the others.
+const THREADS: [&str; 2] = [SHARED_MEETINGS, MEETINGS];
 /// How long a meeting lasts unless its organiser says otherwise.
 pub const USUAL_MINUTES: u32 = 120;
 
@@ -317,17 +321,19 @@ impl Meeting {
 
 /// Returns a group's meetings in chronological order. An oversight group's member gets those that they are invited to.
 pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error> {
-    let mut posts = read_thread(cx, group, SHARED_MEETINGS).await?;
+    attendee(cx, group, Operation::ReadDiscussion)?;
+    let (mut posts, own) = Posts(cx.db).two_threads(group, THREADS).await?;
     if participant(cx, group, Operation::ReadDiscussion).is_ok() {
-        posts.extend(read_thread(cx, group, MEETINGS).await?);
+        posts.extend(own);
     }
+    posts.retain(|post| is_readable(cx, group, post));
     Ok(in_order(group, posts))
 }
 
 /// Like [`list`], without checking who is asking.
 pub async fn all(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error> {
-    let mut posts = Posts(cx.db).thread(group, SHARED_MEETINGS).await?;
-    posts.extend(Posts(cx.db).thread(group, MEETINGS).await?);
+    let (mut posts, own) = Posts(cx.db).two_threads(group, THREADS).await?;
+    posts.extend(own);
     Ok(in_order(group, posts))
 }
 

@@ -8,7 +8,7 @@ pub mod routes;
 mod thread;
 mod views;
 
-pub use proposing::{note_proposal, origin_of, proposals_from};
+pub use proposing::{discussion_of, note_proposal, origin_of, proposals_from};
 pub(super) use thread::THREADS;
 pub use thread::{Activity, MAX_TEXT, Thread, by_activity, list, read, start, started_since};
 pub use views::{add_comment, comments, page, show};

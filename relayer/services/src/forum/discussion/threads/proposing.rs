@@ -12,9 +12,13 @@ use serde_json::json;
 use super::thread::{Thread, read};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::permissions::Operation;
+use crate::base::posts::anchors;
 use crate::base::posts::post::{Kind, Post};
 use crate::base::proposal_content::was_prepared;
-use crate::forum::discussion::access::{new_post, read_thread};
+use crate::forum::discussion::access::{
+    is_readable, may_read_thread, new_post, participant_in, read_thread,
+};
 use crate::forum::discussion::store::Posts;
 
 /// The thread that holds the notes. Each replies to its thread's opening post, so the link survives an import.
@@ -88,21 +92,47 @@ pub async fn origin_of(
     group: &Group,
     proposal: &Proposal,
 ) -> Result<Option<Thread>, Error> {
+    let notes = Posts(cx.db).thread(group, PROPOSED).await?;
+    origin_among(cx, group, proposal, &notes).await
+}
+
+/// Internal. Returns the posts under a proposal, oldest first, and its [`origin_of`]. Most proposals need one statement.
+#[doc(hidden)]
+pub async fn discussion_of(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+) -> Result<(Vec<Post>, Option<Thread>), Error> {
+    let thread = anchors::thread_of(proposal.view.proposal);
+    participant_in(cx, group, &thread, Operation::ReadDiscussion)?;
+    let threads = [thread.as_str(), PROPOSED];
+    let (mut posts, notes) = Posts(cx.db).two_threads(group, threads).await?;
+    posts.retain(|post| is_readable(cx, group, post));
+    let origin = origin_among(cx, group, proposal, &notes).await?;
+    Ok((posts, origin))
+}
+
+async fn origin_among(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+    notes: &[Post],
+) -> Result<Option<Thread>, Error> {
+    // An oversight group reads a proposal's own discussion, but not the team's threads.
+    if !may_read_thread(cx, group, PROPOSED) {
+        return Ok(None);
+    }
     let is_its_note = |note: &&Post| {
         was_prepared(proposal, &note.text, None)
+            && is_readable(cx, group, note)
             && proposal_of(group, note)
                 .is_some_and(|found| found.view.proposal == proposal.view.proposal)
     };
-    let found = async {
-        let notes = read_thread(cx, group, PROPOSED).await?;
-        match notes.iter().rfind(is_its_note).and_then(Post::reply_to) {
-            Some(id) => read(cx, group, id).await.map(Some),
-            None => Ok(None),
-        }
+    let Some(id) = notes.iter().rfind(is_its_note).and_then(Post::reply_to) else {
+        return Ok(None);
     };
-    match found.await {
-        // An oversight group reads a proposal's own discussion, but not the team's threads.
+    match read(cx, group, id).await {
         Err(error) if matches!(error.status, 403 | 404) => Ok(None),
-        other => other,
+        found => found.map(Some),
     }
 }

@@ -103,8 +103,8 @@ step('each group mails its vote, and the choir its dues', async () => {
 step('a vote is confirmed although the site crashes before its answer arrives', async () => {
   await openMail('River Rowers: vote on .*Paint the boat');
   let hasCrashed = false;
-  await rosa.page.route('**/sign/*', async (route) => {
-    if (hasCrashed || route.request().method() !== 'POST') return route.continue();
+  await rosa.page.route('**/proposals/*', async (route) => {
+    if (hasCrashed || !route.request().postData()?.includes('signature=')) return route.continue();
     hasCrashed = true;
     await route.fetch();
     await host.kill();

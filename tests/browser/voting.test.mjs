@@ -28,6 +28,8 @@ test('a vote from a link takes two taps and one prompt, all on the first screen'
   await pat.open(path);
   await pat.page.evaluate(() => document.fonts.ready);
   const [steps, prompts, visited] = [pat.steps, pat.wallet.prompts, new Set()];
+  const fetched = [];
+  pat.page.on('request', (request) => request.resourceType() === 'fetch' && fetched.push(`${request.method()} ${new URL(request.url()).pathname}`));
   pat.page.on('framenavigated', (frame) => visited.add(new URL(frame.url()).pathname));
   await onScreen(pat.page.getByText('Pay €320'));
   for (const name of ['no', 'abstain']) await onScreen(pat.page.locator(`label:has([value=${name}])`));
@@ -39,6 +41,7 @@ test('a vote from a link takes two taps and one prompt, all on the first screen'
   const cost = { taps: pat.steps - steps, prompts: pat.wallet.prompts - prompts, pages: [...visited] };
   t.diagnostic(`${cost.taps} taps and ${cost.prompts} prompt`);
   assert.deepEqual(cost, { taps: 2, prompts: 1, pages: [path] });
+  assert.deepEqual(fetched.filter((request) => !request.startsWith('GET /receipts/')), [`POST ${path}`, `POST ${path}`]);
   await audit(pat, { voted: pat.path });
 });
 
@@ -72,6 +75,43 @@ test('a vote on a proposal that has just closed is explained, and asks for no pa
   await pat.press(VOTE);
   await pat.sees('Voting has closed', 'It was painted last year');
   assert.equal(pat.wallet.prompts, prompts);
+});
+
+const isSecondPost = (route) => route.request().postData()?.includes('signature=');
+
+test('a proposal that closes during the prompt is explained, and the reason stays in the form', async () => {
+  const path = await proposePayment('Buy a new till', supplier.address);
+  await pat.open(path);
+  await pat.fill({ choice: 'no', reason: 'The old one works' });
+  await pat.page.route(site + path, async (route) => {
+    if (isSecondPost(route)) {
+      await joe.press('Withdraw my proposal');
+      await joe.sends();
+    }
+    await route.continue();
+  });
+  await pat.push(VOTE);
+  await pat.sees('Voting has closed');
+  await pat.page.unrouteAll({ behavior: 'wait' });
+  assert.equal(await pat.page.locator('[name=reason]').inputValue(), 'The old one works');
+});
+
+test('a vote whose answer is lost is sent again, with one prompt', async () => {
+  const path = await proposePayment('Fix the awning', supplier.address);
+  await pat.open(path);
+  let posts = 0;
+  await pat.page.route(site + path, async (route) => {
+    if (!isSecondPost(route)) return route.continue();
+    posts += 1;
+    if (posts > 1) return route.continue();
+    await route.fetch();
+    await route.abort();
+  });
+  const { prompts } = pat.wallet;
+  await pat.votes('yes');
+  await pat.page.unrouteAll({ behavior: 'wait' });
+  await pat.sees('You voted yes.', '1 of 3 voted');
+  assert.deepEqual({ posts, prompts: pat.wallet.prompts - prompts }, { posts: 2, prompts: 1 });
 });
 
 for (const [payee, title, to] of [['a member', 'Repay Joe for the shelves', joe.wallet.address], ['an outside account', 'Buy a bread slicer', supplier.address]]) {

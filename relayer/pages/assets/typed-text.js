@@ -115,6 +115,9 @@ export function keptTicks(form, start) {
   return names.map((name) => name.split('=')[1]);
 }
 
+/** Keeps what was typed into the forms that were sent, although the next page reports no error. */
+export const keepDrafts = () => sessionStorage.removeItem('sent');
+
 /** Notes the file that the site has accepted with the last form, or that it has none. */
 function noteFile() {
   const field = /** @type {HTMLInputElement | null} */ (document.querySelector('[name=kept-file]'));

@@ -1,8 +1,8 @@
 // Casts an open vote without leaving the proposal.
-import { onSubmit, signInPlace } from './in-place.js';
+import { onSubmit, voteInPlace } from './in-place.js';
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('form-vote'));
-onSubmit(form, () => signInPlace(form));
+onSubmit(form, () => voteInPlace(form));
 
 // Changing a vote signs again, so an outside payee's address is shown again.
 const change = form.closest('details');

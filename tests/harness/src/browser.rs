@@ -1,9 +1,10 @@
 //! A browser without JavaScript, for tests of the web app.
 //!
 //! A `Browser` keeps cookies, follows redirects and holds the last page. Its calls chain: `open` a path, `send` a form,
-//! and check the status and text with `shows`.
+//! and check the status and text with `shows`. `vote` and `prepare` act as the vote form's script does.
 
 mod blocking;
+mod voting;
 mod wallets;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +31,15 @@ pub struct Browser {
     pub status: u16,
     pub headers: reqwest::header::HeaderMap,
     pub html: String,
+    prepared_vote: Option<PreparedVote>,
+}
+
+/// A vote form whose first post was answered with the text to sign.
+struct PreparedVote {
+    form: String,
+    fields: Vec<(String, String)>,
+    /// What the second post must return to the site.
+    prepared: Value,
 }
 
 impl Browser {
@@ -58,6 +68,7 @@ impl Browser {
             status: 0,
             headers: reqwest::header::HeaderMap::new(),
             html: String::new(),
+            prepared_vote: None,
         }
     }
 
@@ -197,6 +208,7 @@ impl Browser {
 
     /// Sends a request with the cookies, and follows its redirects.
     pub async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
+        self.prepared_vote = None;
         let prefix = if self.origin.starts_with("https") {
             "__Host-"
         } else {
@@ -252,6 +264,9 @@ impl Browser {
     }
 
     pub async fn sign(&mut self) -> &mut Self {
+        if self.prepared_vote.is_some() {
+            return self.finish_vote().await;
+        }
         let signature = self.signature_of(self.name);
         self.send("sign", &[("signature", &signature)]).await
     }

@@ -1,8 +1,8 @@
 //! Turns a handler's result into an HTTP response, with its cookies and security headers.
 
-use axum::Extension;
 use axum::http::{HeaderName, StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
+use axum::{Extension, Json};
 use flate2::Compression;
 use folkmoot_http::{ApiError, PROBLEM_JSON};
 use folkmoot_words::say;
@@ -71,21 +71,7 @@ impl RequestContext {
                 (status, self.body("text/html; charset=utf-8", html.into())).into_response()
             }
             Ok(Answer::Problem(status, detail)) => ApiError::Page(status, detail).into_response(),
-            Ok(Answer::File(name, bytes)) => {
-                let kind = if name.ends_with(".csv") {
-                    "text/csv; charset=utf-8"
-                } else {
-                    "application/json"
-                };
-                (
-                    [(
-                        header::CONTENT_DISPOSITION,
-                        format!("attachment; filename=\"{name}\""),
-                    )],
-                    self.body(kind, bytes),
-                )
-                    .into_response()
-            }
+            Ok(Answer::File(name, bytes)) => self.export(&name, bytes),
             Ok(Answer::Archive(archive)) => archive_stream::send(self, *archive),
             Ok(Answer::Download(name, bytes)) => download(&name, bytes),
             Ok(Answer::Redirect(path, more)) => {
@@ -95,6 +81,7 @@ impl RequestContext {
             Ok(Answer::NextVotingStep(path)) => {
                 (Extension(NothingDeleted), Redirect::to(&path)).into_response()
             }
+            Ok(Answer::VotingData(data)) => (Extension(NothingDeleted), Json(data)).into_response(),
             Ok(Answer::Document(kind, text)) => self.body(kind, text.into()).into_response(),
             Ok(Answer::Unchanged) => StatusCode::NO_CONTENT.into_response(),
             Err(refusal) => refusal.status.into_response(),
@@ -131,6 +118,16 @@ impl RequestContext {
             )
         });
         headers.collect()
+    }
+
+    fn export(&self, name: &str, bytes: Vec<u8>) -> Response {
+        let kind = match name.ends_with(".csv") {
+            true => "text/csv; charset=utf-8",
+            false => "application/json",
+        };
+        let disposition = format!("attachment; filename=\"{name}\"");
+        let headers = [(header::CONTENT_DISPOSITION, disposition)];
+        (headers, self.body(kind, bytes)).into_response()
     }
 
     fn body(&self, kind: &'static str, bytes: Vec<u8>) -> Response {

@@ -441,7 +441,7 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
     let responding = async move {
         let reply = page(&req).await;
         // A ballot is noticed when it reaches the chain.
-        if is_action && !matches!(reply, Ok(Answer::NextVotingStep(_))) {
+        if is_action && !reply.as_ref().is_ok_and(Answer::is_voting_step) {
             req.site
                 .mailer
                 .edited_groups

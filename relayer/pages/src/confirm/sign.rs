@@ -235,19 +235,9 @@ impl SigningRequest {
 
     /// Submits the signed message to the relayer, and returns the ID of its receipt.
     async fn submit(&self, req: &RequestContext) -> Result<String, Refusal> {
-        let texts = self.kind.texts(req).await?;
-        texts.keep(&req.site.db).await?;
         let signatures = self.signatures.clone();
-        let submitted = self.kind.submit(req, &self.group, signatures).await;
-        // The relayer doesn't hold an order that it has refused, and the order can be retried only until it expires.
-        let is_refused =
-            (submitted.as_ref()).is_err_and(|refusal| refusal.status.is_client_error());
-        if is_refused && let SigningKind::Order { order, .. } = &self.kind {
-            texts.expire_at(&req.site.db, order.expires).await?;
-        }
-        let receipt = submitted?;
-        // If this fails, the texts are published once the chain refers to them.
-        drop(texts.publish(&req.site.db).await);
-        Ok(receipt)
+        self.kind
+            .submit_and_publish(req, &self.group, signatures)
+            .await
     }
 }

@@ -26,6 +26,7 @@ use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::books::cancellation_notices;
 use folkmoot_services::proposal_content;
 use folkmoot_words::say;
 
@@ -42,10 +43,11 @@ use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, own_votes, status};
 use crate::discussion::Discussion;
 use crate::elections::{Candidates, Secrecy, warn_of_other_box};
+use crate::error::Refusal;
 use crate::meetings::motions::MotionPanel;
-use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Facts, Link, Live, Page, Table, Text};
+use crate::{paths, signing};
 
 #[derive(Template)]
 #[template(path = "screens/proposal.html")]
@@ -119,9 +121,32 @@ struct Permission {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
-    let (title, view) = (req.proposal_title(group, proposal), &proposal.view);
-    let mut page = Page::new(req, title.clone());
+    if signing::has_signed_ballot(req) {
+        return Box::pin(signing::submit_signed_ballot(req, group, proposal)).await;
+    }
+    let mut page = Page::new(req, req.proposal_title(group, proposal));
     page.shows_section = false;
+    let vote = match is_poll(req) {
+        true => None,
+        false => VotePanel::handle(&mut page, group, proposal).await,
+    };
+    if page.is_replaced() {
+        return page.finish();
+    }
+    build(page, group, proposal, vote).await
+}
+
+fn is_poll(req: &RequestContext) -> bool {
+    !req.query_param("shown").is_empty()
+}
+
+async fn build<'a>(
+    mut page: Page<'a>,
+    group: &'a Group,
+    proposal: &'a Proposal,
+    vote: Option<VotePanel<'a>>,
+) -> Reply {
+    let req = page.req;
     let unpaid = Unpaid::check(req, group, proposal).await?;
     let joint_unpaid = Unpaid::check_joint(req, group, proposal).await?;
     let results = Results::of(req, group, proposal, unpaid, joint_unpaid);
@@ -129,20 +154,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut state = State::of(req, group, proposal, unpaid, joint_unpaid).await?;
     let every = polling::interval(req, group, proposal);
     let results = page.live_region_with(every, &results, &state.news());
-    if !req.query_param("shown").is_empty() {
+    if is_poll(req) {
         page.screen(&Update::new(req, group, proposal, results, state));
         return page.finish();
     }
-    for notice in
-        folkmoot_services::books::cancellation_notices(req.services(), group, proposal).await?
-    {
-        page.warning(notice);
-    }
-    let vote = VotePanel::handle(&mut page, group, proposal).await;
     if let Some(deadline) = vote.as_ref().and_then(VotePanel::deadline) {
         state.chips = state::chips(req, group, proposal, Some(deadline), unpaid);
     }
-    add_warnings(&mut page, group, proposal).await;
+    add_warnings(&mut page, group, proposal).await?;
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     crate::books::decisions::warn_of_dues(&mut page, group, proposal).await?;
@@ -155,9 +174,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let screen = Screen {
         req,
         group: cards::group_link(req, group),
-        title,
+        title: page.title.clone(),
         code_check: code_check::CodeCheck::of(req, proposal),
-        number: view.proposal.to_string(),
+        number: proposal.view.proposal.to_string(),
         state,
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
@@ -187,7 +206,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-async fn add_warnings(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+async fn add_warnings(
+    page: &mut Page<'_>,
+    group: &Group,
+    proposal: &Proposal,
+) -> Result<(), Refusal> {
+    for notice in cancellation_notices(page.req.services(), group, proposal).await? {
+        page.warning(notice);
+    }
     outages::on_proposal(page, group, proposal).await;
     crate::describe::other_sites::add_notices(page, group);
     crate::rules::low_shares::warn_on_proposal(page, group, proposal);
@@ -195,6 +221,7 @@ async fn add_warnings(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
         warn_of_other_box(page, group, proposal).await;
         crate::rules::updates::warn_of_other_code(page, group, proposal).await;
     }
+    Ok(())
 }
 
 fn byline(req: &RequestContext, group: &Group, Proposal { view, .. }: &Proposal) -> String {

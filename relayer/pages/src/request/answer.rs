@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use folkmoot_services::archive::ArchiveDownload;
 use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::error::Refusal;
 
@@ -30,6 +30,8 @@ pub(crate) enum Answer {
     Redirect(String, Vec<(&'static str, String)>),
     /// The path of a vote's next step. Unlike other forms, a vote deletes no personal data.
     NextVotingStep(String),
+    /// Like [`Self::NextVotingStep`], as JSON for the vote form's script.
+    VotingData(Value),
     /// The content that the browser shows is still current.
     Unchanged,
 }
@@ -41,6 +43,10 @@ pub(crate) struct NothingDeleted;
 impl Answer {
     pub(crate) fn json(body: impl Serialize) -> Self {
         Self::Document("application/json", json!(body).to_string())
+    }
+
+    pub(crate) const fn is_voting_step(&self) -> bool {
+        matches!(self, Self::NextVotingStep(_) | Self::VotingData(_))
     }
 
     pub(crate) fn redirect(path: impl Into<String>) -> Self {

@@ -23,20 +23,22 @@ impl RequestContext {
             req.words.group = req.segment("group").to_owned();
         }
         let site = &req.site;
+        let mut sum_of_versions = None;
         if api_tokens::is_token(req.bearer()) {
             req.grant =
                 api_tokens::authenticate(&site.db, &req.chain, req.bearer(), req.clock()).await?;
             let wallet = req.grant.as_ref().map(|grant| grant.wallet.clone());
             req.session = wallet.map(Session::Wallet);
         } else {
-            req.session = site
+            let found = site
                 .tokens
                 .session(req.bearer(), &req.chain, req.clock())
                 .await?;
+            (req.session, sum_of_versions) = found.unzip();
         }
         let key = req.session.as_ref().and_then(Session::wallet);
         req.wallet = key.and_then(|key| folkmoot_wallets::wallet_of(key).ok());
-        req.load_registers().await?;
+        req.load_registers(sum_of_versions).await?;
         req.remember_credential(req.bearer());
         Ok(req)
     }

@@ -160,7 +160,7 @@ impl RequestContext {
     ) -> Result<Self, Refusal> {
         let mut req = Self::about_wallet(site, wallet, like);
         req.session = Some(Session::Wallet(wallet.to_owned()));
-        req.load_registers().await?;
+        req.load_registers(None).await?;
         // Nobody can act on a suspended group's news, and its texts may be the abuse.
         let restrictions = &site.registers.restrictions;
         if restrictions.has_suspensions() {
@@ -179,8 +179,9 @@ impl RequestContext {
         if matches!(found, Ok(None)) && !self.cookie("session").is_empty() && self.is_stranger() {
             self.wallet = None;
         }
-        self.session = found.unwrap_or_default();
-        if self.load_registers().await.is_err() {
+        let (session, sum_of_versions) = found.unwrap_or_default().unzip();
+        self.session = session;
+        if self.load_registers(sum_of_versions).await.is_err() {
             self.session = None;
         }
         self.remember_credential(self.cookie("session"));
@@ -203,14 +204,24 @@ impl RequestContext {
                 .all(|group| group.recoveries_for(key).is_empty())
     }
 
-    pub(super) async fn load_registers(&mut self) -> Result<(), Refusal> {
+    /// `sum_of_versions` saves a query if it was read with the session.
+    pub(super) async fn load_registers(
+        &mut self,
+        sum_of_versions: Option<i64>,
+    ) -> Result<(), Refusal> {
         let (registers, db) = (&self.site.registers, &self.site.db);
         folkmoot_services::register::inherit_privacy(registers, db, &self.chain).await?;
         let Some(wallet) = self.signed_in() else {
             registers.refresh_if_old(db, self.clock());
             return Ok(());
         };
-        self.readable = registers.readable_by(db, &self.chain, wallet).await?;
+        match sum_of_versions {
+            Some(sum) => registers.refresh_to(db, sum).await?,
+            None => registers.refresh(db).await?,
+        }
+        self.readable = registers
+            .readable_after_refresh(db, &self.chain, wallet)
+            .await?;
         if let Some(grant) = &self.grant {
             grant.narrow_registers(&self.chain, &mut self.readable);
         }

@@ -13,7 +13,7 @@ use crate::site::token::{Expiring, id_of};
 const PARAMETER: &str = "unsent";
 
 /// The fields that neither the site nor the browser keeps, by the ends of their names.
-pub(crate) const SECRET_FIELDS: &str = "password mail-server code signature choice poll-answer blank marks booth-output bank-details -bank partner-link";
+pub(crate) const SECRET_FIELDS: &str = "password mail-server code signature choice prepared-ballot poll-answer blank marks booth-output bank-details -bank partner-link";
 
 pub(crate) fn is_secret(field: &str) -> bool {
     field.starts_with("candidate-") && field != "candidate-statement"

@@ -1,8 +1,11 @@
 //! The buttons that `assets/wallets.js` adds to a page.
 
+use folkmoot_api::wallet::Wallet;
 use folkmoot_words::say;
 use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
+use super::passkeys;
 use super::session::{PASSKEY_ID, passkey_id};
 use crate::request::RequestContext;
 use crate::ui::WalletButtons;
@@ -39,6 +42,31 @@ const SENTENCES: [&str; 28] = [
     "failed",
 ];
 
+/// The messages that a passkey's prompt for a signature can end in.
+const PROMPT_FAILURES: [&str; 3] = ["refused", "address", "failed"];
+
+fn sentence(req: &RequestContext, key: &str) -> Value {
+    say!(req.words, format!("wallet-{key}"), name = "%").into()
+}
+
+/// False until the host has given the site its address, to which a passkey is bound.
+pub(super) fn allows_passkeys(req: &RequestContext) -> bool {
+    let host = req.site.host.get();
+    host.is_none_or(|host| host.public_url().is_some())
+}
+
+/// Returns the settings with which `assets/passkey.js` has one of `wallets` sign a text.
+pub(super) fn passkey_setup(req: &RequestContext, wallets: &[Wallet], text: &str) -> Value {
+    let sentences = PROMPT_FAILURES.map(|key| (key, sentence(req, key)));
+    json!({
+        "task": "sign",
+        "wallets": wallets,
+        "challenge": Sha256::digest(text).to_vec(),
+        "expectedPasskey": passkeys::expected(req, wallets),
+        "say": Value::from_iter(sentences),
+    })
+}
+
 /// Returns buttons that fill in a form by calling a wallet. Sentences in `setup.say` replace the usual ones.
 pub(crate) fn wallet_buttons(
     req: &RequestContext,
@@ -48,7 +76,7 @@ pub(crate) fn wallet_buttons(
 ) -> WalletButtons {
     for key in SENTENCES {
         if setup["say"][key].is_null() {
-            setup["say"][key] = say!(req.words, format!("wallet-{key}"), name = "%").into();
+            setup["say"][key] = sentence(req, key);
         }
     }
     for (key, value) in [
@@ -70,7 +98,7 @@ pub(crate) fn wallet_buttons(
             setup["existingPasskey"] = id.into();
         }
     }
-    let has_no_address = (req.site.host.get()).is_some_and(|host| host.public_url().is_none());
+    let has_no_address = !allows_passkeys(req);
     if has_no_address {
         setup["noPasskeys"] = true.into();
     }

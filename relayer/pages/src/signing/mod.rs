@@ -2,6 +2,7 @@
 
 pub(crate) mod advice;
 pub(crate) mod author;
+mod ballot;
 pub(crate) mod bank_details;
 mod browser_key;
 pub(crate) mod buttons;
@@ -22,9 +23,10 @@ pub(crate) mod transaction;
 mod wallet;
 
 pub(crate) use advice::{BackupButton, has_synced_passkey, warn_if_unsynced};
+pub(crate) use ballot::{ballot, has_signed_ballot, submit_signed_ballot};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
-pub(crate) use prepare::{ballot, minutes, order};
+pub(crate) use prepare::{minutes, order};
 pub(crate) use proposing::{MAX_TEXT, amend, propose, warn_unless_proposer};
 pub(crate) use require::{
     ask_for_wallet, ask_if_groups_are_hidden, ask_member_to_sign_in, keep_form_and_ask_for_wallet,

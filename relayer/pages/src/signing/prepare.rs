@@ -1,16 +1,14 @@
-//! Creates signing requests for ballots, orders, minutes and sign-ins.
+//! Stores signing requests, and creates those for orders, minutes and sign-ins.
 
 use folkmoot_api::msg::GroupMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
-use folkmoot_protocol::intake::{BallotRequest, Message};
-use folkmoot_rules::{Choice, ProposalId, Seconds};
+use folkmoot_protocol::intake::Message;
+use folkmoot_rules::Seconds;
 use folkmoot_services::deciding::choices::{self, Choices};
 use folkmoot_services::meetings::{Meeting, ToSign, hold_for_meeting, room};
 use folkmoot_services::preflight::{self, Checked, Mode, Relayer};
 use folkmoot_services::register::unsigned::Prepared;
-use folkmoot_services::remote::require_content;
-use folkmoot_services::seal::seal_reason;
 use folkmoot_wallets::SignInService;
 
 use super::request::{SigningKind, SigningRequest};
@@ -23,54 +21,6 @@ use crate::ui::waiting_notice;
 
 /// How long a sign-in message is valid.
 pub(crate) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
-
-/// Prepares a ballot, and redirects to the page for signing it.
-pub(crate) async fn ballot(
-    req: &RequestContext,
-    group: &Group,
-    proposal: ProposalId,
-    choice: Choice,
-    reason: &str,
-) -> Reply {
-    let wallet = req
-        .wallet
-        .as_ref()
-        .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
-    if let Some(proposal) = group.proposal(proposal) {
-        require_content(req.services(), group, proposal)?;
-    }
-    let mut reason = reason.to_owned();
-    seal_reason(req.services(), group, &mut reason).await?;
-    let request = BallotRequest {
-        choice,
-        wallet: wallet.key().to_owned(),
-        reason,
-        expires: None,
-    };
-    let service = req.site.intake.service();
-    let form = service
-        .ballot_form(group.address(), proposal, &request)
-        .await;
-    if form.is_err() {
-        let texts = Prepared::of(req.services(), &request.reason).await?;
-        texts.expire_at(&req.site.db, req.now()).await?;
-    }
-    let form = form?;
-    let kind = SigningKind::Ballot {
-        proposal,
-        ballot: form.unsigned(request),
-        content_hash: form.content_hash,
-    };
-    store_and_redirect(
-        req,
-        kind,
-        Some(group),
-        wallet,
-        form.message,
-        form.signatures,
-    )
-    .await
-}
 
 impl RequestContext {
     pub(crate) fn relayer(&self) -> Relayer<'_> {
@@ -221,7 +171,15 @@ pub(super) fn text_message(text: String) -> Message {
     }
 }
 
-async fn store_and_redirect(
+/// Returns the wallets that may sign for the seat of `wallet`.
+pub(super) fn signers(group: &Group, wallet: &Wallet) -> Vec<Wallet> {
+    match group.state.seats.of(wallet.key()).map(|seat| &seat.holder) {
+        Some(Holder::Keys { wallets, .. }) => wallets.clone(),
+        _ => vec![wallet.clone()],
+    }
+}
+
+pub(super) async fn store_and_redirect(
     req: &RequestContext,
     kind: SigningKind,
     group: Option<&Group>,
@@ -229,13 +187,7 @@ async fn store_and_redirect(
     message: Message,
     needed: usize,
 ) -> Reply {
-    let wallets = match group
-        .and_then(|group| group.state.seats.of(wallet.key()))
-        .map(|seat| &seat.holder)
-    {
-        Some(Holder::Keys { wallets, .. }) => wallets.clone(),
-        _ => vec![wallet.clone()],
-    };
+    let wallets = group.map_or_else(|| vec![wallet.clone()], |group| signers(group, wallet));
     let texts = kind.texts(req).await?;
     if let Some(expires) = kind.expires() {
         texts.expire_at(&req.site.db, expires).await?;

@@ -95,6 +95,12 @@ impl SigningRequest {
 impl Expiring for SigningRequest {
     const KIND: &'static str = "signing";
     const LIFETIME: Seconds = Seconds::days(1);
+
+    /// A lone signer who loses a ballot's request only has to vote again. Once it has a receipt, the relayer holds the
+    /// ballot.
+    fn needs_sync(&self) -> bool {
+        !matches!(self.kind, SigningKind::Ballot { .. }) || self.needed > 1
+    }
 }
 
 /// Whether an order casts a ballot in an election or a secret vote.
@@ -123,8 +129,30 @@ impl SigningKind {
         matches!(self, Self::Ballot { .. } | Self::Order { .. })
     }
 
+    /// Like [`Self::submit`], and lets the members read the hidden texts that the message refers to.
+    pub(crate) async fn submit_and_publish(
+        &self,
+        req: &RequestContext,
+        group: &str,
+        signatures: Vec<WalletSignature>,
+    ) -> Result<String, Refusal> {
+        let texts = self.texts(req).await?;
+        texts.keep(&req.site.db).await?;
+        let submitted = self.submit(req, group, signatures).await;
+        // The relayer doesn't hold an order that it has refused, and the order can be retried only until it expires.
+        let is_refused =
+            (submitted.as_ref()).is_err_and(|refusal| refusal.status.is_client_error());
+        if is_refused && let Self::Order { order, .. } = self {
+            texts.expire_at(&req.site.db, order.expires).await?;
+        }
+        let receipt = submitted?;
+        // If this fails, the texts are published once the chain refers to them.
+        drop(texts.publish(&req.site.db).await);
+        Ok(receipt)
+    }
+
     /// Submits the ballot or order to the relayer, and returns the ID of its receipt.
-    pub(crate) async fn submit(
+    pub(super) async fn submit(
         &self,
         req: &RequestContext,
         group: &str,

@@ -125,18 +125,18 @@ fn groups_of(model: &Model, wallet: &str) -> Vec<String> {
 }
 
 impl Tokens {
-    /// Returns the session that a cookie stands for, unless it has ended.
+    /// Returns the session that a cookie stands for, unless it has ended, and the sum of the registers' versions.
     pub(crate) async fn session(
         &self,
         cookie: &str,
         model: &Model,
         now: u64,
-    ) -> Result<Option<Session>, Refusal> {
-        let Some(session) = self.get(cookie, now).await? else {
+    ) -> Result<Option<(Session, i64)>, Refusal> {
+        let Some((session, sum_of_versions)) = self.get_with_versions(cookie, now).await? else {
             return Ok(None);
         };
         let is_valid = self.review(&id_of(cookie), &session, model).await?;
-        Ok(is_valid.then_some(session))
+        Ok(is_valid.then_some((session, sum_of_versions)))
     }
 
     /// Returns a wallet's sessions with their IDs, most recently started or renewed first.

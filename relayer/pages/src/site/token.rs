@@ -54,6 +54,14 @@ impl Tokens {
         Ok(self.0.get(token, now).await?)
     }
 
+    pub(crate) async fn get_with_versions<T: Expiring>(
+        &self,
+        token: &str,
+        now: u64,
+    ) -> Result<Option<(T, i64)>, Refusal> {
+        Ok(self.0.get_with_versions(token, now).await?)
+    }
+
     pub(crate) async fn update<T: Expiring>(
         &self,
         token: &str,

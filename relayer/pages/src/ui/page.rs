@@ -216,6 +216,11 @@ impl<'v> Page<'v> {
         }
     }
 
+    /// Whether another response will be sent, so that the rest of the page needn't be built.
+    pub(crate) const fn is_replaced(&self) -> bool {
+        self.replacement.is_some()
+    }
+
     /// Like [`Self::attempt`], for a service's result that was mapped to the path of the next page.
     pub(crate) fn redirect_after(
         &mut self,

@@ -109,7 +109,11 @@ impl Coop {
         form: &str,
         fields: &[(&str, &str)],
     ) {
-        browser.open(&self.at(page)).await.send(form, fields).await;
+        browser
+            .open(&self.at(page))
+            .await
+            .prepare(form, fields)
+            .await;
         self.club.while_polling(browser.sign()).await;
     }
 
@@ -165,7 +169,7 @@ impl Coop {
             voter.open(&self.at(&page)).await;
             if voter.html.contains("id=\"form-vote\"") {
                 voter
-                    .send(form, &[("choice", "yes"), ("reason", reason)])
+                    .prepare(form, &[("choice", "yes"), ("reason", reason)])
                     .await;
                 self.club.while_polling(voter.sign()).await;
             }

@@ -324,9 +324,9 @@ impl Venture {
         browser
             .open(path)
             .await
-            .send(form, fields)
+            .prepare(form, fields)
             .await
-            .shows(200, "<pre lang=\"en\">");
+            .awaits_signature();
         self.club.while_polling(browser.sign()).await;
     }
 
@@ -345,9 +345,9 @@ impl Venture {
                     between(&voter.html, "name=\"form\" value=\"vote", "\"")
                 );
                 voter
-                    .send(&id, &[("choice", choice)])
+                    .prepare(&id, &[("choice", choice)])
                     .await
-                    .shows(200, "<pre lang=\"en\">");
+                    .awaits_signature();
                 self.club.while_polling(voter.sign()).await;
             }
         }

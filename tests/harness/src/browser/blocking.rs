@@ -37,6 +37,13 @@ impl Visitor {
         self
     }
 
+    /// Opens a proposal, and casts a [vote](Browser::vote).
+    pub fn vote(&mut self, path: &str, form: &str, fields: &[(&str, &str)]) -> &mut Self {
+        self.open(path);
+        block_on(self.0.vote(form, fields));
+        self
+    }
+
     pub fn sign(&mut self) -> &mut Self {
         block_on(self.0.sign());
         self

@@ -177,7 +177,14 @@ impl Registers {
     }
 
     pub async fn refresh(&self, db: &Database) -> Result<(), sqlx::Error> {
-        if store::sum_of_versions(db).await? != self.sum_of_versions.load(Ordering::SeqCst) {
+        let sum_of_versions = store::sum_of_versions(db).await?;
+        self.refresh_to(db, sum_of_versions).await
+    }
+
+    /// Internal. Like [`Self::refresh`], for a caller who has just read the sum of the registers' versions.
+    #[doc(hidden)]
+    pub async fn refresh_to(&self, db: &Database, sum_of_versions: i64) -> Result<(), sqlx::Error> {
+        if sum_of_versions != self.sum_of_versions.load(Ordering::SeqCst) {
             let _turn = self.refreshing.lock().await;
             let all = store::profiles(db).await?;
             let sum = all.iter().map(|one| one.version).sum();
@@ -269,6 +276,17 @@ impl Registers {
         wallet: &str,
     ) -> Result<Readable, sqlx::Error> {
         self.refresh(db).await?;
+        self.readable_after_refresh(db, chain, wallet).await
+    }
+
+    /// Internal. Like [`Self::readable_by`], for a caller who has just refreshed the cache.
+    #[doc(hidden)]
+    pub async fn readable_after_refresh(
+        &self,
+        db: &Database,
+        chain: &Model,
+        wallet: &str,
+    ) -> Result<Readable, sqlx::Error> {
         let profiles = self.profiles();
         let access = Access::of(chain, wallet);
         let mut readable = Readable {

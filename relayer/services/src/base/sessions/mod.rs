@@ -2,6 +2,7 @@
 
 mod member_credentials;
 mod store;
+mod write;
 
 pub use member_credentials::MemberCredentials;
 pub use store::{Expiring, TokenStore};

@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use sqlx::AnyConnection;
 
+use super::write::Write;
 use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::secret::id_of;
@@ -31,6 +32,9 @@ const EVICT: &str = "DELETE FROM tokens WHERE id = \
 /// Finds the value of kind `$2` with the ID `$3`, if it is valid at the time `$1`. A value from far in the future counts
 /// as expired, in case the clock was set back.
 const FIND: &str = "SELECT body FROM tokens WHERE abs($1 - started_at) < expires_at - started_at AND kind = $2 AND id = $3";
+/// Like [`FIND`], and adds up the registers' versions.
+const FIND_WITH_VERSIONS: &str = "SELECT body, (SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM registers) FROM tokens \
+    WHERE abs($1 - started_at) < expires_at - started_at AND kind = $2 AND id = $3";
 /// Like [`FIND`], for all values of a kind.
 const FIND_ALL: &str = "SELECT id, body FROM tokens WHERE abs($1 - started_at) < expires_at - started_at AND kind = $2 \
     ORDER BY started_at DESC, id";
@@ -49,6 +53,12 @@ pub trait Expiring: Serialize + DeserializeOwned + Send + Sync {
     /// Names the quota that the value counts towards.
     fn quota(&self) -> &'static str {
         Self::KIND
+    }
+
+    /// Internal. Whether storing or replacing the value must survive a power cut.
+    #[doc(hidden)]
+    fn needs_sync(&self) -> bool {
+        true
     }
 }
 
@@ -111,7 +121,7 @@ impl TokenStore {
         now: u64,
     ) -> Result<(), Error> {
         let body = to_json(value)?;
-        let mut transaction = self.db.begin_write().await?;
+        let mut write = Write::begin(&self.db, value.needs_sync()).await?;
         sqlx::query(
             "INSERT INTO tokens (id, kind, quota, bytes, body, client, started_at, expires_at) \
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
@@ -124,14 +134,14 @@ impl TokenStore {
         .bind(self.client_hasher.hash_one(from).cast_signed())
         .bind(now.cast_signed())
         .bind(value.lifetime().after(now).cast_signed())
-        .execute(transaction.connection())
+        .execute(write.connection())
         .await?;
         let used = || sqlx::query_scalar::<_, i64>(USED).bind(value.quota());
-        while used().fetch_one(transaction.connection()).await? > CAPACITY {
+        while used().fetch_one(write.connection()).await? > CAPACITY {
             let evict = sqlx::query(EVICT).bind(value.quota());
-            evict.execute(transaction.connection()).await?;
+            evict.execute(write.connection()).await?;
         }
-        Ok(transaction.commit().await?)
+        Ok(write.finish().await?)
     }
 
     pub async fn get<T: Expiring>(&self, token: &str, now: u64) -> Result<Option<T>, Error> {
@@ -140,6 +150,25 @@ impl TokenStore {
         }
         let mut db = self.db.readers().acquire().await?;
         Ok(find(&mut db, token, now).await?)
+    }
+
+    /// Internal. Like [`Self::get`], and returns the sum of the registers' versions from the same statement. Every request
+    /// of a signed-in member needs both.
+    #[doc(hidden)]
+    pub async fn get_with_versions<T: Expiring>(
+        &self,
+        token: &str,
+        now: u64,
+    ) -> Result<Option<(T, i64)>, Error> {
+        if token.is_empty() {
+            return Ok(None);
+        }
+        let query = sqlx::query_as(FIND_WITH_VERSIONS)
+            .bind(now.cast_signed())
+            .bind(T::KIND)
+            .bind(id_of(token));
+        let row: Option<(String, i64)> = query.fetch_optional(self.db.readers()).await?;
+        Ok(row.and_then(|(body, sum)| Some((serde_json::from_str(&body).ok()?, sum))))
     }
 
     /// Changes a value atomically, and returns the new one.
@@ -185,8 +214,13 @@ impl TokenStore {
     pub async fn replace(&self, id: &str, value: &impl Expiring) -> Result<(), Error> {
         let update = sqlx::query("UPDATE tokens SET body = $1 WHERE id = $2");
         let update = update.bind(to_json(value)?).bind(id);
-        update.execute(self.db.writer()).await?;
-        Ok(())
+        if value.needs_sync() {
+            update.execute(self.db.writer()).await?;
+            return Ok(());
+        }
+        let mut write = Write::begin(&self.db, false).await?;
+        update.execute(write.connection()).await?;
+        Ok(write.finish().await?)
     }
 
     /// Like [`Self::replace`], but the value's lifetime starts again. Returns whether it still existed.

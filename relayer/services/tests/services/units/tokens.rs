@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use folkmoot_database::{Database, Source};
 use folkmoot_rules::Seconds;
 use folkmoot_services::database::schema;
+use folkmoot_services::secret::id_of;
 use folkmoot_services::sessions::{Expiring, TokenStore};
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +23,18 @@ struct Visit(String);
 impl Expiring for Visit {
     const KIND: &'static str = "visit";
     const LIFETIME: Seconds = Seconds::days(1);
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+struct Draft(String);
+
+impl Expiring for Draft {
+    const KIND: &'static str = "draft";
+    const LIFETIME: Seconds = Seconds(60);
+
+    fn needs_sync(&self) -> bool {
+        false
+    }
 }
 
 async fn tokens() -> TokenStore {
@@ -56,4 +69,26 @@ async fn a_value_has_one_type_expires_and_is_taken_once() {
         let found = tokens.take::<Visit>("token", now).await.unwrap();
         assert_eq!(found.is_some(), is_found, "at {now}");
     }
+}
+
+#[tokio::test]
+async fn the_database_syncs_again_after_an_unsynced_write_even_if_that_failed() {
+    const FULL: i64 = 2;
+    let folder = tempfile::tempdir().unwrap();
+    let source = Source::File(folder.path().join("pages.sqlite"));
+    let db = Database::open(source, &schema()).await.unwrap();
+    let tokens = TokenStore::new(db.clone());
+    let setting = || sqlx::query_scalar::<_, i64>("PRAGMA synchronous").fetch_one(db.writer());
+
+    let [first, second] = ["first", "second"].map(|text| Draft(text.to_owned()));
+    tokens.put("token", &first, None, 1_000).await.unwrap();
+    assert_eq!(setting().await.unwrap(), FULL);
+    tokens.replace(&id_of("token"), &second).await.unwrap();
+    assert_eq!(setting().await.unwrap(), FULL);
+    assert_eq!(tokens.get("token", 1_000).await.unwrap(), Some(second));
+
+    let break_table = sqlx::query("DROP TABLE tokens");
+    break_table.execute(db.writer()).await.unwrap();
+    assert!(tokens.put("other", &first, None, 1_000).await.is_err());
+    assert_eq!(setting().await.unwrap(), FULL);
 }

@@ -2,8 +2,8 @@
 
 use std::fmt;
 use std::ops::Range;
-use std::sync::Arc;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::sync::{Arc, LazyLock};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use futures::future::BoxFuture;
 use tokio::sync::watch;
@@ -19,6 +19,13 @@ pub trait Clock: fmt::Debug + Send + Sync {
 
     /// Resolves when `duration` has passed on this clock.
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()>;
+
+    /// Internal. Waits at most `period` for the next round of a poll. Real clocks end all such waits at the same moments,
+    /// so that an idle process wakes up once for all its polls.
+    #[doc(hidden)]
+    fn next_poll(&self, period: Duration) -> BoxFuture<'_, ()> {
+        self.sleep(period)
+    }
 
     /// Internal. If the site's own chain runs by this clock, returns how it is running and when it wasn't.
     #[doc(hidden)]
@@ -78,6 +85,19 @@ impl Clock for SystemClock {
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {
         Box::pin(tokio::time::sleep(duration))
     }
+
+    fn next_poll(&self, period: Duration) -> BoxFuture<'_, ()> {
+        static FIRST_POLL: LazyLock<Instant> = LazyLock::new(Instant::now);
+
+        self.sleep(until_next_multiple(FIRST_POLL.elapsed(), period))
+    }
+}
+
+/// Returns a whole `period` if `elapsed` is a multiple of it.
+fn until_next_multiple(elapsed: Duration, period: Duration) -> Duration {
+    let nanos = elapsed.as_nanos().checked_rem(period.as_nanos());
+    let passed = nanos.and_then(|nanos| u64::try_from(nanos).ok());
+    period.saturating_sub(Duration::from_nanos(passed.unwrap_or(0)))
 }
 
 /// A clock for tests that moves only when it is advanced. An eager clock advances itself on each sleep, so nothing
@@ -201,6 +221,22 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
+
+    #[test]
+    fn polls_end_on_multiples_of_their_period() {
+        let millis = Duration::from_millis;
+        for (elapsed, period, wait) in [
+            (0, 1_000, 1_000),
+            (2_300, 1_000, 700),
+            (2_300, 5_000, 2_700),
+            (5, 0, 0),
+        ] {
+            assert_eq!(
+                until_next_multiple(millis(elapsed), millis(period)),
+                millis(wait)
+            );
+        }
+    }
 
     #[tokio::test]
     async fn a_sleeper_wakes_when_its_time_has_come_and_not_before() {

@@ -6,6 +6,10 @@ use std::io::{IsTerminal, Write};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+/// Internal.
+#[doc(hidden)]
+pub use folkmoot_database::internal::STATEMENT_LOG;
+use folkmoot_database::internal::log_statements;
 use thiserror::Error;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
@@ -73,6 +77,10 @@ pub fn start(
     filter: EnvFilter,
     traces: Option<&Traces>,
 ) -> Result<(), LogError> {
+    // A plain `debug` must not bury the log in SQL.
+    if filter.to_string().contains(STATEMENT_LOG) {
+        log_statements();
+    }
     let log = tracing_subscriber::fmt::layer()
         .with_ansi(std::io::stderr().is_terminal())
         .with_writer(|| OneLine(std::io::stderr()));

@@ -12,6 +12,7 @@ use crate::schema::Schema;
 use crate::scrubber::Scrubber;
 use crate::source::Source;
 use crate::transaction::Transaction;
+use crate::writer_settings::WriterSettings;
 
 /// The number of read-only connections.
 const READERS: u32 = 4;
@@ -27,6 +28,7 @@ pub struct Database {
     source: Source,
     /// One connection, so that this process's writers queue for it instead of polling for a lock.
     writer: AnyPool,
+    writer_settings: Arc<WriterSettings>,
     readers: AnyPool,
     lock_table: &'static str,
     scrubber: Arc<Scrubber>,
@@ -63,6 +65,7 @@ impl Database {
             scrubber: Arc::new(Scrubber::new(writer.clone())),
             source,
             writer,
+            writer_settings: Arc::default(),
             readers,
             lock_table: schema.lock_table,
             writes: Arc::default(),
@@ -146,6 +149,19 @@ impl Database {
             Dialect::Postgres => format!("BEGIN; {settings} LOCK TABLE {table} IN EXCLUSIVE MODE"),
         };
         Transaction::begin(self.writer(), &begin).await
+    }
+
+    /// Internal. Like [`Self::begin_write`], for SQLite only. Each of the `pragmas`, such as `synchronous = FULL`, is sent
+    /// only if the last call didn't have it. Nothing else may change those pragmas.
+    ///
+    /// # Errors
+    /// As [`Self::begin_write`].
+    #[doc(hidden)]
+    pub async fn begin_sqlite_write(
+        &self,
+        pragmas: Vec<String>,
+    ) -> Result<Transaction, sqlx::Error> {
+        self.writer_settings.begin(self.writer(), pragmas).await
     }
 
     /// Begins a read-only transaction on a snapshot of the committed data.

@@ -16,7 +16,9 @@ mod read_cache;
 mod schema;
 mod scrubber;
 mod source;
+mod statement_log;
 mod transaction;
+mod writer_settings;
 
 pub use database::Database;
 pub use dialect::Dialect;

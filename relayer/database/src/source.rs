@@ -10,6 +10,7 @@ use sqlx::{AnyConnection, AnyPool, AssertSqlSafe, ConnectOptions, Executor};
 
 use crate::dialect::Dialect;
 use crate::pooler_check;
+use crate::statement_log::logs_statements;
 
 /// How long to wait for a connection before failing, so that the caller can retry.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -112,6 +113,9 @@ impl Source {
             Self::Memory => "sqlite::memory:".parse()?,
             Self::File(path) => file_url(path).map_err(sqlx::Error::config)?.parse()?,
         };
+        if logs_statements() {
+            return Ok(options);
+        }
         Ok(options.disable_statement_logging())
     }
 }

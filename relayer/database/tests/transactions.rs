@@ -4,6 +4,7 @@
 use std::path::Path;
 use std::time::Duration;
 
+use folkmoot_database::internal::ChangeDetector;
 use folkmoot_database::{Database, Schema, Source, execute, is_transient};
 use sqlx::migrate::Migrator;
 
@@ -26,6 +27,24 @@ async fn cached_notes(database: &Database, key: &str) -> i64 {
     let count = sqlx::query_scalar::<_, i64>("SELECT count(*) FROM notes");
     let read = Box::pin(count.fetch_one(database.readers()));
     database.cached(key.to_owned(), read).await.unwrap()
+}
+
+#[tokio::test]
+async fn a_poll_queries_twice_after_a_write_and_otherwise_rarely() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = open(&folder.path().join("db")).await.unwrap();
+    let mut detector = ChangeDetector::new(database.source().clone());
+    for _ in 0..2 {
+        let calls = 0..=2 * ChangeDetector::FALLBACK_CALLS;
+        let queries = Vec::from_iter(calls.filter(|_| detector.may_have_changed()));
+        assert_eq!(queries, [0, 1, 15, 30]);
+        // The file grows, so the test doesn't depend on the resolution of its modification time.
+        let insert = sqlx::query("INSERT INTO notes VALUES (zeroblob(10000))");
+        insert.execute(database.writer()).await.unwrap();
+    }
+
+    let mut without_file = ChangeDetector::new(Source::Memory);
+    assert!((0..5).all(|_| without_file.may_have_changed()));
 }
 
 #[tokio::test]

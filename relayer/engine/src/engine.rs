@@ -70,7 +70,7 @@ impl Engine {
                 context,
                 reader,
                 commands,
-                settings.skip.clone(),
+                settings,
                 &orders,
                 leadership,
                 link_signals.clone(),

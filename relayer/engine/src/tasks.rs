@@ -3,9 +3,15 @@
 use std::fmt::Display;
 use std::future::Future;
 
+use folkmoot_store::STATEMENT_LOG;
 use tokio::task::{Id, JoinSet};
 use tokio_util::sync::CancellationToken;
-use tracing::{debug, error};
+use tracing::{Instrument, Span, debug, debug_span, error};
+
+/// Returns a span that names a task in the log of SQL statements. It is disabled without that log.
+pub(crate) fn statement_span(name: &'static str) -> Span {
+    debug_span!(target: STATEMENT_LOG, "task", task = name)
+}
 
 /// Tasks that run and stop together. Dropping the group aborts them.
 pub struct TaskGroup {
@@ -31,7 +37,7 @@ impl TaskGroup {
         task: impl Future<Output = Result<(), E>> + Send + 'static,
     ) {
         let task = async move { task.await.map_err(|error| error.to_string()) };
-        let id = self.set.spawn(task).id();
+        let id = self.set.spawn(task.instrument(statement_span(name))).id();
         self.names.push((id, name));
     }
 

@@ -30,6 +30,13 @@ pub trait Store: Send + Sync {
     /// the number of new events.
     async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError>;
 
+    /// Internal. Like [`Store::append`], for events that the chain can supply again. A power cut may undo the whole
+    /// transaction, unless a durable one has followed it.
+    #[doc(hidden)]
+    async fn append_unsynced(&self, events: &[Event], cursor: &str) -> Result<usize, JournalError> {
+        self.append(events, Some(cursor)).await
+    }
+
     /// Returns up to `limit` entries after a position, in order.
     async fn entries(&self, after: u64, limit: u32) -> Result<Vec<Entry>, JournalError>;
 

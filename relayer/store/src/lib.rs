@@ -35,6 +35,9 @@ pub use compat::*;
 pub use cursor::CursorRepository;
 pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};
 pub use error::StoreError;
+/// Internal.
+#[doc(hidden)]
+pub use folkmoot_database::internal::{ChangeDetector, STATEMENT_LOG};
 pub use folkmoot_database::{AdvisoryLock, Source};
 pub use group::{Group, GroupRepository};
 pub use lock::Lock;

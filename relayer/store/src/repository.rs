@@ -20,6 +20,13 @@ pub trait Store: Send + Sync {
     /// Opens a read-only transaction on a snapshot of the committed data. It doesn't block writers, and rejects writes.
     async fn read(&self) -> Result<Box<dyn Repository>, StoreError>;
 
+    /// Internal. Like [`Store::read`], but each query sees the latest data and not a snapshot. That saves the
+    /// statements that begin and end a transaction.
+    #[doc(hidden)]
+    async fn read_latest(&self) -> Result<Box<dyn Repository>, StoreError> {
+        self.read().await
+    }
+
     /// Checks that there is disk space for new submissions. Some is reserved, so that their results can still be
     /// recorded.
     fn check_room(&self) -> Result<(), StoreError>;

@@ -52,7 +52,7 @@ pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(
             }
             // At startup, query all balances without pausing.
             if any_failed || payers.are_known() {
-                context.clock.sleep(INTERVAL).await;
+                context.clock.next_poll(INTERVAL).await;
             }
         }
     };

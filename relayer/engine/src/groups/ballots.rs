@@ -2,7 +2,7 @@
 
 use folkmoot_plan::{DutyTracker, Key, Kind, MAX_BALLOTS_PER_BATCH, Progress, WaitingBallot};
 use folkmoot_rules::{Moment, ProposalId, SeatId};
-use folkmoot_store::{StoreError, Waiting};
+use folkmoot_store::{Ballot, StoreError, Waiting};
 use futures::future::{BoxFuture, Shared};
 use futures::{FutureExt, StreamExt, TryStreamExt};
 use tracing::warn;
@@ -27,7 +27,7 @@ type Slice<'a> = Shared<BoxFuture<'a, ()>>;
 
 /// Returns a summary for each proposal that has pending ballots.
 pub(crate) async fn pending_ballots(context: &Context) -> Result<Vec<Waiting>, StoreError> {
-    let (mut store, mut all) = (context.store.read().await?, Vec::<Waiting>::new());
+    let (mut store, mut all) = (context.store.read_latest().await?, Vec::<Waiting>::new());
     loop {
         let mark = all.last().map_or(0, |last| last.mark);
         let page = store.ballots().waiting(mark, MAX_PROPOSALS).await?;
@@ -57,6 +57,15 @@ impl GroupCache {
         }
     }
 
+    /// Returns a proposal's oldest pending ballots, if the last refresh has read them.
+    pub(crate) fn take_ballots(
+        &mut self,
+        group: &str,
+        proposal: ProposalId,
+    ) -> Option<Vec<Ballot>> {
+        self.just_read.remove(&(group.to_owned(), proposal))
+    }
+
     /// Finds the proposals that have pending ballots in the database.
     pub(crate) async fn find_ballots(&mut self, context: &Context) -> Result<(), JobError> {
         for one in pending_ballots(context).await? {
@@ -75,6 +84,7 @@ impl GroupCache {
     ) {
         let now = context.clock.now();
         let slice = context.clock.sleep(TIME_SLICE).shared();
+        self.just_read.clear();
         for (group, proposal) in std::mem::take(&mut self.ballots) {
             let read_key: ReadKey = (group.clone(), Some(proposal));
             if is_carrying(context, tracker, &group, proposal) || self.unread.waits(&read_key, now)
@@ -151,7 +161,7 @@ impl GroupCache {
         proposal: ProposalId,
         slice: &Slice<'_>,
     ) -> Result<Vec<WaitingBallot>, JobError> {
-        let mut store = context.store.read().await?;
+        let mut store = context.store.read_latest().await?;
         let stored = store
             .ballots()
             .waiting_for(address, proposal.0, MAX_WAITING)
@@ -175,6 +185,8 @@ impl GroupCache {
         reads.take_until(slice.clone()).try_collect::<()>().await?;
         self.weights
             .extend(waiting.iter().map(|(one, _)| (key(one), one.ballot.weight)));
+        let key = (address.to_owned(), proposal);
+        self.just_read.insert(key, stored);
         Ok(waiting.into_iter().map(|(one, _)| one).collect())
     }
 }

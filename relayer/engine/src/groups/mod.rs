@@ -17,6 +17,7 @@ use folkmoot_chain::ChainError;
 use folkmoot_plan::{DutyTracker, Group, Proposal, View, assess};
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{Moment, Outcome, ProposalId, SeatId};
+use folkmoot_store::Ballot;
 use serde::{Deserialize, Serialize};
 use tracing::info;
 
@@ -54,6 +55,8 @@ pub(crate) struct GroupCache {
     ballots: BTreeSet<(String, ProposalId)>,
     /// Proposals with pending ballots, in groups that haven't been read yet.
     early: BTreeSet<(String, ProposalId)>,
+    /// The pending ballots that the current planning round has read, for the jobs that it starts.
+    just_read: BTreeMap<(String, ProposalId), Vec<Ballot>>,
     unread: FailedReads,
     saved: SaveState,
     /// Seats' weights in proposals. They are fixed when a proposal opens, so each is queried once.

@@ -190,7 +190,7 @@ async fn check_budget(
 }
 
 async fn spent_on_day(context: &Context, group: &str, time: u64) -> Result<u128, StoreError> {
-    let mut store = context.store.read().await?;
+    let mut store = context.store.read_latest().await?;
     let spent = store.payments().on_day(group, time).await?;
     store.cancel().await?;
     Ok(spent)

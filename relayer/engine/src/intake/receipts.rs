@@ -49,11 +49,14 @@ impl Intake {
 }
 
 async fn load(context: &Context, id: &ReceiptId) -> Result<Option<Receipt>, StoreError> {
-    let mut store = context.store.read().await?;
+    let mut store = context.store.read_latest().await?;
     let ballot = store.ballots().lookup(id).await?;
-    let order = store.orders().lookup(id).await?;
+    let receipt = match ballot {
+        Some(ballot) => Some(of_ballot(ballot)),
+        None => store.orders().lookup(id).await?.map(of_order),
+    };
     store.cancel().await?;
-    Ok(ballot.map(of_ballot).or_else(|| order.map(of_order)))
+    Ok(receipt)
 }
 
 fn state_of(state: BallotState) -> ReceiptState {

@@ -1,6 +1,7 @@
 //! Submits signed ballots in one transaction, one message per batch, together with any roll-up that they make possible.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
@@ -12,8 +13,10 @@ use tracing::info;
 
 use super::error::{JobError, Reason};
 use super::perform::{Done, Job};
+use super::record::JobRecord;
 use super::results::{
     ReceiptResult, decode_results, pair_results, recorded_if_sent, recorded_result, settle,
+    settle_and_finish,
 };
 use super::transactions::call;
 use crate::context::Context;
@@ -27,6 +30,15 @@ pub(super) struct CarryBallots {
     pub proposal: ProposalId,
     pub receipts: Vec<String>,
     pub then_roll_up: bool,
+    pub handover: Option<Handover>,
+}
+
+/// What the scheduler gives the job, so that a batch needs fewer queries and commits.
+pub(crate) struct Handover {
+    pub record: Arc<JobRecord>,
+    /// The proposal's oldest pending ballots, if the scheduler has just read them.
+    pub pending: Option<Vec<Ballot>>,
+    pub is_database_shared: bool,
 }
 
 impl Job for CarryBallots {
@@ -43,7 +55,13 @@ impl Job for CarryBallots {
         let results = decode_results(&hash, &included.data, 0, ballots.len())?;
         let contract = context.contract(&self.group);
         let outcome = pair_results(contract, ballots, results, included.height).await?;
-        settle(context, outcome).await?;
+        match &self.handover {
+            Some(handover) => {
+                let is_shared = handover.is_database_shared;
+                settle_and_finish(context, outcome, &handover.record, is_shared).await?;
+            }
+            None => settle(context, outcome).await?,
+        }
         Ok(Done {
             height: included.height,
         })
@@ -68,8 +86,11 @@ impl CarryBallots {
     /// Reads this job's ballots that have no result yet. They are usually the oldest pending ones, so one query finds
     /// them.
     async fn load(&self, context: &Context) -> Result<Vec<Ballot>, JobError> {
+        if let Some(ballots) = self.handed_over() {
+            return Ok(ballots);
+        }
         let limit = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
-        let mut store = context.store.read().await?;
+        let mut store = context.store.read_latest().await?;
         let mut table = store.ballots();
         let oldest = table.waiting_for(&self.group, self.proposal.0, limit);
         let mut oldest: HashMap<String, Ballot> = (oldest.await?.into_iter())
@@ -86,6 +107,16 @@ impl CarryBallots {
         store.cancel().await?;
         ballots.retain(|ballot| ballot.state == BallotState::Received);
         Ok(ballots)
+    }
+
+    /// Returns this job's ballots, if the scheduler has supplied them all.
+    fn handed_over(&self) -> Option<Vec<Ballot>> {
+        let pending = self.handover.as_ref()?.pending.as_ref()?;
+        let by_receipt: HashMap<&str, &Ballot> = (pending.iter())
+            .map(|ballot| (ballot.receipt.as_str(), ballot))
+            .collect();
+        let find = |receipt: &String| by_receipt.get(receipt.as_str()).copied().cloned();
+        self.receipts.iter().map(find).collect()
     }
 
     /// Handles a rejected transaction. If voting has closed, that is the ballots' result. Otherwise the job is retried.
@@ -159,6 +190,7 @@ impl CarryBallots {
             .iter()
             .map(|ballot| ballot.receipt.clone())
             .collect();
+        let record = (self.handover.as_ref()).map(|handover| Arc::clone(&handover.record));
         if then_roll_up {
             let roll_up = ExecuteMsg::RollUp {
                 mirror: self.proposal,
@@ -166,7 +198,9 @@ impl CarryBallots {
             let own = context.own_writer(&self.group)?;
             let mut messages = self.batches(&own, ballots)?;
             messages.push(call(&own, &self.group, &roll_up)?);
-            match context.write(&own, key, messages, receipts.clone()).await {
+            let written =
+                context.write_claiming(&own, key, record.clone(), messages, receipts.clone());
+            match written.await {
                 Err(JobError::Retry(Reason::Write(WriteError::Simulated(refusal)))) => {
                     info!(%refusal, "submitting the ballots without the roll-up");
                 }
@@ -175,7 +209,8 @@ impl CarryBallots {
         }
         let writer = context.any_writer(&self.group)?;
         let batches = self.batches(&writer, ballots)?;
-        context.write(&writer, key, batches, receipts).await
+        let written = context.write_claiming(&writer, key, record, batches, receipts);
+        written.await
     }
 
     fn batches(&self, writer: &Writer, ballots: &[Ballot]) -> Result<Vec<Any>, JobError> {

@@ -1,5 +1,6 @@
 //! Records the transaction of a job or of a batch of orders before it is broadcast.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use async_trait::async_trait;
@@ -8,6 +9,7 @@ use folkmoot_plan::Key;
 use folkmoot_store::{ReceiptId, SignedTx, StoreError};
 use tracing::warn;
 
+use super::record::JobRecord;
 use crate::context::Context;
 use crate::faults::FaultPoint;
 
@@ -23,8 +25,12 @@ pub(crate) struct TxRecorder {
 
 /// What a transaction is sent for.
 pub(crate) enum Purpose {
-    Job(Key),
-    Orders { group: String, kind: &'static str },
+    /// With a record, the job is claimed in the same commit if necessary.
+    Job(Key, Option<Arc<JobRecord>>),
+    Orders {
+        group: String,
+        kind: &'static str,
+    },
 }
 
 #[async_trait]
@@ -37,7 +43,7 @@ impl BroadcastHook for TxRecorder {
             // The contract applies other messages only once, so sending twice is better than sending late.
             Err(error) => warn!(%error, "can't record a transaction; sending it anyway"),
         }
-        if matches!(self.purpose, Purpose::Job(_)) {
+        if matches!(self.purpose, Purpose::Job(..)) {
             self.context.faults.reach(FaultPoint::Signed).await;
         }
         Ok(())
@@ -53,7 +59,7 @@ impl BroadcastHook for TxRecorder {
 impl TxRecorder {
     async fn write(&self, pending: &PendingTx) -> Result<Result<(), String>, StoreError> {
         let (group, kind) = match &self.purpose {
-            Purpose::Job(key) => (key.group.as_str(), key.kind.as_str()),
+            Purpose::Job(key, _) => (key.group.as_str(), key.kind.as_str()),
             Purpose::Orders { group, kind } => (group.as_str(), *kind),
         };
         let tx = SignedTx {
@@ -76,8 +82,12 @@ impl TxRecorder {
             store.cancel().await?;
             return Ok(allowed);
         }
+        let mut claimed = None;
         match &self.purpose {
-            Purpose::Job(key) => {
+            Purpose::Job(key, record) => {
+                if let Some(record) = record {
+                    claimed = Some((record, record.write_claim(store.as_mut()).await?));
+                }
                 let key = key.to_string();
                 store.duties().signed(&key, &tx, now).await?;
                 store.ballots().signed(&self.receipts, &tx, now).await?;
@@ -87,6 +97,9 @@ impl TxRecorder {
             }
         }
         store.save().await?;
+        if let Some((record, claim)) = claimed {
+            record.mark_claimed(claim);
+        }
         Ok(Ok(()))
     }
 }

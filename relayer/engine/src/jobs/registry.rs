@@ -2,6 +2,7 @@
 
 use folkmoot_plan::Duty;
 
+use super::carry_ballots::Handover;
 use super::perform::{Perform, boxed};
 use super::{
     carry_ballots, count_absent, end_venture, execute, fan_out, move_on, refer, refresh_weight,
@@ -10,6 +11,11 @@ use super::{
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
 pub fn performer(duty: Duty) -> Box<dyn Perform> {
+    performer_with(duty, None)
+}
+
+/// Only the job that submits ballots uses a `handover`.
+pub(crate) fn performer_with(duty: Duty, handover: Option<Handover>) -> Box<dyn Perform> {
     match duty {
         Duty::FanOut { group, proposal } => boxed(fan_out::FanOut { group, proposal }),
         Duty::RollUp { group, mirror, .. } => boxed(roll_up::RollUp { group, mirror }),
@@ -39,6 +45,7 @@ pub fn performer(duty: Duty) -> Box<dyn Perform> {
             proposal,
             receipts,
             then_roll_up,
+            handover,
         }),
         Duty::RefuseBallots { group, refused, .. } => {
             boxed(refuse_ballots::RefuseBallots { group, refused })

@@ -4,11 +4,12 @@ use cosmos_sdk_proto::cosmos::base::abci::v1beta1::TxMsgData;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
 use folkmoot_api::msg::{BallotResult, Cast, SignedBallot};
 use folkmoot_rules::{ProposalId, SeatId};
-use folkmoot_store::{Ballot, ReceiptId, StoreError};
+use folkmoot_store::{Ballot, ReceiptId, Repository, StoreError};
 use prost::Message;
 use serde::{Deserialize, Serialize};
 
 use super::error::{JobError, Reason};
+use super::record::JobRecord;
 use crate::context::Context;
 use crate::contract::Contract;
 use crate::groups::convert::seat_of;
@@ -162,7 +163,7 @@ pub fn signers(signed: &SignedBallot) -> String {
 }
 
 async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError> {
-    let mut store = context.store.read().await?;
+    let mut store = context.store.read_latest().await?;
     let found = store.ballots().lookup(receipt).await?;
     store.cancel().await?;
     Ok(found)
@@ -176,9 +177,39 @@ pub(crate) async fn settle(
     if results.is_empty() {
         return Ok(());
     }
+    let store = context.store.begin().await?;
+    commit_results(context, store, results, None).await
+}
+
+/// Like [`settle`], for the results of a job's recorded transaction. The same commit marks the job as done.
+///
+/// If every ballot counted, the commit needs no sync. After a power cut the job is still running, so the next start
+/// reads the same results from its transaction. That doesn't hold for a shared database, whose server can crash while
+/// this process continues.
+pub(super) async fn settle_and_finish(
+    context: &Context,
+    results: Vec<(ReceiptId, ReceiptResult)>,
+    record: &JobRecord,
+    is_database_shared: bool,
+) -> Result<(), JobError> {
+    let is_cast = |(_, result): &(_, ReceiptResult)| matches!(result, ReceiptResult::Cast { .. });
+    let store = match !is_database_shared && results.iter().all(is_cast) {
+        true => context.store.begin_light().await?,
+        false => context.store.begin().await?,
+    };
+    commit_results(context, store, results, Some(record)).await?;
+    record.mark_finished();
+    Ok(())
+}
+
+async fn commit_results(
+    context: &Context,
+    mut store: Box<dyn Repository>,
+    results: Vec<(ReceiptId, ReceiptResult)>,
+    finished_job: Option<&JobRecord>,
+) -> Result<(), JobError> {
     let now = context.stamp();
     let (mut cast, mut refused) = (Vec::new(), 0);
-    let mut store = context.store.begin().await?;
     for (receipt, outcome) in results {
         let (mut ballots, text) = (store.ballots(), outcome.text());
         match outcome {
@@ -191,6 +222,9 @@ pub(crate) async fn settle(
         }
     }
     let carried = store.ballots().carried_all(&cast, now).await?;
+    if let Some(record) = finished_job {
+        record.write_finish(store.as_mut(), now).await?;
+    }
     store.save().await?;
     context.metrics.ballots_carried.inc_by(carried);
     context.metrics.ballots_refused.inc_by(refused);

@@ -10,6 +10,7 @@ use folkmoot_store::ReceiptId;
 
 use super::error::{JobError, Reason};
 use super::perform::Done;
+use super::record::JobRecord;
 use super::recorder::{Purpose, TxRecorder};
 use crate::context::Context;
 use crate::faults::FaultPoint;
@@ -54,7 +55,7 @@ impl Context {
     ) -> Result<(Included, bool), JobError> {
         let writer = self.any_writer(group)?;
         let call = call(&writer, group, message)?;
-        let job = self.job(key, vec![call], Vec::new());
+        let job = self.job(Purpose::Job(key.clone(), None), vec![call], Vec::new());
         match self.send(&writer, job.clone().unless(check)).await {
             Err(JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) if !on_record => {
                 Ok((self.send(&writer, job).await?, true))
@@ -80,7 +81,22 @@ impl Context {
         messages: Vec<Any>,
         receipts: Vec<ReceiptId>,
     ) -> Result<Included, JobError> {
-        self.send(writer, self.job(key, messages, receipts)).await
+        self.write_claiming(writer, key, None, messages, receipts)
+            .await
+    }
+
+    /// Like [`Context::write`]. The commit that records the transaction also claims `record`.
+    pub(super) async fn write_claiming(
+        &self,
+        writer: &Writer,
+        key: &Key,
+        record: Option<Arc<JobRecord>>,
+        messages: Vec<Any>,
+        receipts: Vec<ReceiptId>,
+    ) -> Result<Included, JobError> {
+        let purpose = Purpose::Job(key.clone(), record);
+        self.send(writer, self.job(purpose, messages, receipts))
+            .await
     }
 
     /// Like [`Context::write`], but sends nothing if `check` objects to the simulated events.
@@ -91,14 +107,14 @@ impl Context {
         messages: Vec<Any>,
         check: SimulationCheck,
     ) -> Result<Included, JobError> {
-        let job = self.job(key, messages, Vec::new());
+        let job = self.job(Purpose::Job(key.clone(), None), messages, Vec::new());
         self.send(writer, job.unless(check)).await
     }
 
-    fn job(&self, key: &Key, messages: Vec<Any>, receipts: Vec<ReceiptId>) -> Job {
+    fn job(&self, purpose: Purpose, messages: Vec<Any>, receipts: Vec<ReceiptId>) -> Job {
         let recorder = TxRecorder {
             context: self.clone(),
-            purpose: Purpose::Job(key.clone()),
+            purpose,
             receipts,
             has_fee: false.into(),
         };

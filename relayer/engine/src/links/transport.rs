@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use folkmoot_api::msg::{LinkSide, LinkState};
 use folkmoot_chain::ChainError;
-use folkmoot_chain::clock::wait_for;
+use folkmoot_chain::clock::{Clock, SystemClock, wait_for};
 use folkmoot_outbound::GuardedClient;
 use folkmoot_protocol::intake::Problem;
 use folkmoot_protocol::links::proxy::msg::LinkView;
 use folkmoot_protocol::links::proxy::terms::opposite;
 use folkmoot_protocol::links::{Attachments, Envelope, LinkError};
-use folkmoot_store::{LinkRecord, LinkStore};
+use folkmoot_store::{ChangeDetector, LinkRecord, LinkStore};
 use tokio::sync::Notify;
 use tokio::task::JoinSet;
 use tracing::{info, warn};
@@ -147,8 +147,8 @@ impl Transport {
         self.notify(None);
         let mut tasks = JoinSet::new();
         let mut running = BTreeSet::new();
-        let mut reloads = tokio::time::interval(RELOAD_INTERVAL);
-        reloads.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+        let mut reload = SystemClock.next_poll(RELOAD_INTERVAL);
+        let mut database = self.shared.store.change_detector();
         let is_shared = self.shared.engine.is_shared();
         let mut has_failed = false;
         let mut rollback = None;
@@ -168,12 +168,16 @@ impl Transport {
                 }
                 Some(Err(error)) = tasks.join_next() => return error.to_string(),
                 Ok(()) = proxies.changed() => {}
-                _ = reloads.tick() => {
+                () = &mut reload => {
+                    reload = SystemClock.next_poll(RELOAD_INTERVAL);
                     let latest = self.shared.context().pulse.rollback();
                     if std::mem::replace(&mut rollback, latest.clone()) != latest {
                         self.notify(None);
                     }
-                    if !is_shared && !has_failed && self.reload_sites().await.is_ok() {
+                    let is_current = !is_shared
+                        && !has_failed
+                        && (!self.needs_reload(&mut database) || self.reload_sites().await.is_ok());
+                    if is_current {
                         continue;
                     }
                 }
@@ -187,6 +191,12 @@ impl Transport {
             }
             has_failed = found.is_err();
         }
+    }
+
+    /// A link that has lost its partner needs the stored address even if that hasn't changed.
+    fn needs_reload(&self, database: &mut ChangeDetector) -> bool {
+        let is_lost = |link: &Arc<Link>| link.with(|state| !state.reaches_partner);
+        database.may_have_changed() || self.all().iter().any(is_lost)
     }
 
     /// `None` stands for blocks that were missed or undone.

@@ -108,7 +108,7 @@ impl OrderSubmitter {
                 };
                 tokio::select! {
                     () = self.wakeup.notified() => {}
-                    () = context.clock.sleep(pause) => {}
+                    () = context.clock.next_poll(pause) => {}
                     Some(ended) = work.tasks.join_next_with_id() => work.ended(ended, context.clock.now()),
                 }
             }
@@ -121,7 +121,7 @@ impl OrderSubmitter {
 /// Returns all pending orders in order of arrival.
 pub(crate) async fn waiting(context: &Context) -> Result<Vec<StoredOrder>, StoreError> {
     let mut all: Vec<StoredOrder> = Vec::new();
-    let mut store = context.store.read().await?;
+    let mut store = context.store.read_latest().await?;
     loop {
         let mark = all.last().map_or(0, |last| last.mark);
         let page = store.orders().waiting(mark, MAX_PAGE).await?;

@@ -4,11 +4,11 @@ use folkmoot_plan::{Key, Kind, Progress};
 use tracing::field::Empty;
 use tracing::{Instrument, Span, debug, info, info_span, warn};
 
-use super::queue::{AttemptResult, ClaimedJob, close};
+use super::queue::{AttemptResult, ClaimedJob, claim_all, close};
 use super::retry;
 use crate::context::Context;
 use crate::faults::FaultPoint;
-use crate::jobs::{Cost, Done, JobError, performer, recover};
+use crate::jobs::{Cost, Done, JobError, performer_with, recover};
 use crate::traces;
 
 pub(super) struct Finished {
@@ -18,33 +18,37 @@ pub(super) struct Finished {
 }
 
 pub(super) async fn perform(context: Context, job: ClaimedJob, tries: u32) -> Finished {
-    let span = span(&job.key, job.attempts);
+    let ClaimedJob {
+        duty,
+        record,
+        handover,
+    } = job;
+    let key = record.key.clone();
+    let span = span(&key, record.claim().map_or(1, |claim| claim.attempts));
     async {
-        let ClaimedJob {
-            duty,
-            key,
-            failures,
-            before,
-            is_recorded,
-            ..
-        } = job;
-        let result = performer(duty).run(&context, &key).await;
+        let claims_itself = handover.is_some();
+        let result = performer_with(duty, handover).run(&context, &key).await;
         context.faults.reach(FaultPoint::Performed).await;
+        // The job may have ended before it recorded a transaction.
+        if claims_itself
+            && record.claim().is_none()
+            && let Err(error) = claim_all(&context, &[&record]).await
+        {
+            warn!(%error, "can't record the job in the database; continuing");
+        }
+        let claim = record.claim();
         let tried = History {
             tries,
             // Without a database record, assume that every earlier attempt was paid for.
-            failures: match is_recorded {
-                true => failures,
-                false => tries.saturating_sub(1),
-            },
-            before,
+            failures: claim.map_or(tries.saturating_sub(1), |claim| claim.failures),
+            before: claim.and_then(|claim| claim.before),
         };
         let (ending, progress) = classify(&context, &key, result, tried);
-        if is_recorded {
+        if claim.is_some() && !record.is_finished() {
             close(&context, &key.to_string(), &ending).await;
         }
         Finished {
-            key,
+            key: key.clone(),
             progress: Some(progress),
         }
     }

@@ -15,7 +15,6 @@ pub(crate) mod retry;
 mod role;
 mod status;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -33,11 +32,12 @@ use crate::faults::FaultPoint;
 use crate::follower::BlockFollower;
 use crate::groups::{GroupCache, touched};
 use crate::handle::Command;
-use crate::jobs::JobError;
+use crate::jobs::{Handover, JobError};
 use crate::leadership::Leadership;
 use crate::links::signals::{BlockNews, LinkSignals};
 use crate::orders::OrderSubmitter;
 use crate::peers::{HeightAndTime, Rotation};
+use crate::settings::Settings;
 use crate::status::Rollback;
 use backlog::Backlog;
 use idle::IdleWaiters;
@@ -83,7 +83,7 @@ impl Scheduler {
         context: Context,
         reader: BlockReader<Client>,
         commands: mpsc::Receiver<Command>,
-        skip: BTreeSet<String>,
+        settings: &Settings,
         orders: &OrderSubmitter,
         leadership: Leadership,
         links: LinkSignals,
@@ -93,7 +93,7 @@ impl Scheduler {
             pool: JobPool::new(context.clone()),
             rotation: context.peers.rotation(),
             idle: IdleWaiters::new(context.accounts.clone(), orders.running()),
-            operator: OperatorRequests::new(context.clone(), skip),
+            operator: OperatorRequests::new(context.clone(), settings),
             context,
             commands,
             cache: GroupCache::default(),
@@ -345,7 +345,17 @@ impl Scheduler {
         let jobs = queue::claim_jobs(&self.context, &mut self.tracker, duties).await?;
         self.context.faults.reach(FaultPoint::Claimed).await;
         let started = jobs.len();
-        for job in jobs {
+        for mut job in jobs {
+            if let Duty::CarryBallots {
+                group, proposal, ..
+            } = &job.duty
+            {
+                job.handover = Some(Handover {
+                    record: Arc::clone(&job.record),
+                    pending: self.cache.take_ballots(group, *proposal),
+                    is_database_shared: self.leadership.is_shared(),
+                });
+            }
             self.pool.start(job);
         }
         Ok(started)

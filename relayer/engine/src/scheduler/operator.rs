@@ -5,12 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_plan::{Duty, DutyTracker, Key, Progress};
-use folkmoot_store::StoreError;
+use folkmoot_store::{ChangeDetector, StoreError};
 use futures::future::BoxFuture;
-use tracing::{debug, info};
+use tracing::{Instrument, debug, info};
 
 use crate::context::Context;
+use crate::settings::Settings;
+use crate::tasks::statement_span;
 
+/// How often to check whether the database has changed.
 const INTERVAL: Duration = Duration::from_secs(1);
 /// The most due jobs read in one poll.
 const PAGE: u32 = 500;
@@ -25,6 +28,7 @@ pub(super) struct OperatorRequest {
 
 pub(super) struct OperatorRequests {
     context: Context,
+    database: ChangeDetector,
     /// The timer for the next poll, or `None` while a poll is due.
     pause: Option<BoxFuture<'static, ()>>,
     /// Jobs that the configuration skips, without their chain ID. `skipped` has the full keys from the database.
@@ -33,12 +37,12 @@ pub(super) struct OperatorRequests {
 }
 
 impl OperatorRequests {
-    /// `configured` lists the jobs that the configuration skips.
-    pub(super) fn new(context: Context, configured: BTreeSet<String>) -> Self {
+    pub(super) fn new(context: Context, settings: &Settings) -> Self {
         Self {
+            database: ChangeDetector::new(settings.database.clone()),
             pause: Some(pause(&context)),
             context,
-            configured,
+            configured: settings.skip.clone(),
             skipped: BTreeSet::new(),
         }
     }
@@ -53,11 +57,13 @@ impl OperatorRequests {
     /// cancel-safe.
     pub(super) async fn next(&mut self, tracker: &DutyTracker, saved: u64) -> OperatorRequest {
         loop {
-            if let Some(pause) = &mut self.pause {
-                pause.as_mut().await;
-                self.pause = None;
+            while let Some(timer) = &mut self.pause {
+                timer.as_mut().await;
+                let is_due = self.database.may_have_changed();
+                self.pause = (!is_due).then(|| pause(&self.context));
             }
-            let found = self.poll(tracker, saved).await;
+            let polling = self.poll(tracker, saved);
+            let found = polling.instrument(statement_span("operator")).await;
             self.pause = Some(pause(&self.context));
             match found {
                 Ok(Some(request)) => return request,
@@ -74,7 +80,7 @@ impl OperatorRequests {
         saved: u64,
     ) -> Result<Option<OperatorRequest>, StoreError> {
         let now = self.context.clock.now();
-        let mut store = self.context.store.read().await?;
+        let mut store = self.context.store.read_latest().await?;
         let due = store.duties().due(now, PAGE).await?;
         let skipped = store.skips().list().await?;
         let cursor = store
@@ -102,7 +108,7 @@ impl OperatorRequests {
 
 fn pause(context: &Context) -> BoxFuture<'static, ()> {
     let clock = Arc::clone(&context.clock);
-    Box::pin(async move { clock.sleep(INTERVAL).await })
+    Box::pin(async move { clock.next_poll(INTERVAL).await })
 }
 
 /// Whether this process wouldn't run the job now by itself.

@@ -77,12 +77,13 @@ impl JobPool {
     }
 
     pub(super) fn start(&mut self, job: ClaimedJob) {
-        let key = job.key.clone();
+        let key = job.record.key.clone();
         debug!(%key, duty = ?job.duty, "set going");
         let now = (self.context.clock.now(), self.context.metrics.height.get());
         self.since.entry(key.clone()).or_insert(now);
         let tries = self.tries.entry(key.clone()).or_default();
-        *tries = tries.saturating_add(u32::from(job.before.is_none()));
+        let before = job.record.claim().and_then(|claim| claim.before);
+        *tries = tries.saturating_add(u32::from(before.is_none()));
         let task = perform(self.context.clone(), job, *tries);
         let id = self.tasks.spawn(task).id();
         self.keys.insert(id, key);

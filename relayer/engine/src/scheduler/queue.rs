@@ -1,17 +1,17 @@
 //! Keeps the job queue in the database: loads it, claims jobs, and records their results.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_plan::{Duty, DutyTracker, Key, Progress};
+use folkmoot_plan::{Duty, DutyTracker, Kind, Progress};
 use folkmoot_store::{
-    DutyFilter, DutyState, FailedAttempt, NewDuty, Order, PageRequest, Planned, Repository,
-    StoreError,
+    DutyFilter, DutyState, FailedAttempt, Order, PageRequest, Repository, StoreError,
 };
 use tracing::warn;
 
 use crate::context::Context;
-use crate::jobs::Cost;
+use crate::jobs::{Cost, Handover, JobRecord};
 
 const PAGE: u32 = 500;
 /// The first and longest delays while the database is locked.
@@ -19,22 +19,13 @@ const LOCKED: (Duration, Duration) = (Duration::from_millis(50), Duration::from_
 /// Attempts to record a job's result.
 const MAX_WRITE_ATTEMPTS: u32 = 5;
 
-/// A job that this process has claimed.
+/// A job that is about to start.
 pub(super) struct ClaimedJob {
     pub duty: Duty,
-    pub key: Key,
-    /// The number of attempts, including this one.
-    pub attempts: u32,
-    /// Consecutive attempts that paid a fee and failed.
-    pub failures: u32,
-    /// When the job is due, if this attempt is an early recheck.
-    pub before: Option<u64>,
-    /// Whether the claim was written to the database.
-    pub is_recorded: bool,
+    pub record: Arc<JobRecord>,
+    /// Set for a job that submits ballots.
+    pub handover: Option<Handover>,
 }
-
-/// A claimed row, and when the job is due if that is in the future.
-type Claimed = (folkmoot_store::Duty, Option<u64>);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum AttemptResult {
@@ -105,94 +96,56 @@ async fn list(
 
 /// Claims jobs in one transaction. If the database can't be written, returns the jobs that are safe to run without a
 /// record.
+///
+/// A first attempt at submitting ballots is left out of that transaction. It claims itself when it records its own.
 pub(super) async fn claim_jobs(
     context: &Context,
     tracker: &mut DutyTracker,
     duties: Vec<Duty>,
 ) -> Result<Vec<ClaimedJob>, StoreError> {
-    let chain = context.client.chain_id();
-    let jobs = match claim_all(context, &duties).await {
-        Ok(claimed) => {
-            let jobs = duties.into_iter().zip(claimed);
-            let jobs = jobs.map(|(duty, (claimed, before))| ClaimedJob {
-                key: duty.key(chain),
-                duty,
-                attempts: claimed.attempts,
-                failures: claimed.failures,
-                before,
-                is_recorded: true,
-            });
-            jobs.collect::<Vec<_>>()
-        }
-        Err(error) => {
-            let unrecorded: Vec<_> = duties.into_iter().filter(Duty::needs_no_note).collect();
-            if unrecorded.is_empty() {
-                return Err(error);
-            }
-            warn!(%error, duties = unrecorded.len(), "can't record jobs in the database; continuing");
-            let jobs = unrecorded.into_iter().map(|duty| ClaimedJob {
-                key: duty.key(chain),
-                duty,
-                attempts: 1,
-                failures: 0,
-                before: None,
-                is_recorded: false,
-            });
-            jobs.collect()
-        }
+    let now = context.clock.now();
+    let mut jobs = Vec::with_capacity(duties.len());
+    for duty in duties {
+        let key = duty.key(context.client.chain_id());
+        jobs.push(ClaimedJob {
+            record: Arc::new(JobRecord::new(key, duty.proposal(), now)),
+            duty,
+            handover: None,
+        });
+    }
+    let claims_itself = |job: &ClaimedJob| {
+        job.duty.kind() == Kind::CarryBallots && !tracker.is_backing_off(&job.record.key)
     };
-    for one in &jobs {
-        tracker.note(one.key.clone(), Progress::Running);
+    let unclaimed = jobs.iter().filter(|job| !claims_itself(job));
+    let records = Vec::from_iter(unclaimed.map(|job| job.record.as_ref()));
+    if let Err(error) = claim_all(context, &records).await {
+        jobs.retain(|job| job.duty.needs_no_note());
+        if jobs.is_empty() {
+            return Err(error);
+        }
+        warn!(%error, duties = jobs.len(), "can't record jobs in the database; continuing");
+    }
+    for job in &jobs {
+        tracker.note(job.record.key.clone(), Progress::Running);
     }
     Ok(jobs)
 }
 
 /// Marks the jobs as running in the database.
-async fn claim_all(context: &Context, duties: &[Duty]) -> Result<Vec<Claimed>, StoreError> {
-    let now = context.clock.now();
-    let mut claimed = Vec::with_capacity(duties.len());
+pub(super) async fn claim_all(context: &Context, records: &[&JobRecord]) -> Result<(), StoreError> {
+    if records.is_empty() {
+        return Ok(());
+    }
+    let mut claims = Vec::with_capacity(records.len());
     let mut store = context.store.begin_light().await?;
-    for duty in duties {
-        let key = duty.key(context.client.chain_id());
-        claimed.push(claim(store.as_mut(), duty, &key, now).await?);
+    for record in records {
+        claims.push(record.write_claim(store.as_mut()).await?);
     }
     store.save().await?;
-    Ok(claimed)
-}
-
-async fn claim(
-    store: &mut dyn Repository,
-    duty: &Duty,
-    key: &Key,
-    now: u64,
-) -> Result<Claimed, StoreError> {
-    let text = key.to_string();
-    let new = NewDuty {
-        key: text.clone(),
-        kind: key.kind.as_str().to_owned(),
-        group: key.group.clone(),
-        proposal: duty.proposal().map(|id| id.0),
-        not_before: now,
-    };
-    let planned = store.duties().plan(new, now).await?;
-    let mut before = None;
-    if let Planned::Known(known) = planned {
-        match known.state {
-            // No other process uses this database, so the last attempt's result couldn't be recorded.
-            DutyState::Running => {
-                let attempt = FailedAttempt {
-                    not_before: now,
-                    error: "how the last try ended is not known",
-                    paid: false,
-                    foreseen: false,
-                };
-                store.duties().retry(&text, attempt, now).await?;
-            }
-            DutyState::Done | DutyState::Failed => store.duties().reopen(&text, now, now).await?,
-            DutyState::Planned => before = Some(known.not_before).filter(|time| *time > now),
-        }
+    for (record, claim) in records.iter().zip(claims) {
+        record.mark_claimed(claim);
     }
-    Ok((store.duties().claim(&text, now).await?, before))
+    Ok(())
 }
 
 /// Records the result of an attempt, giving up if the database stays unwritable. That is safe, because the next attempt

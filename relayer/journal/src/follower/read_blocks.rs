@@ -103,7 +103,13 @@ impl Follower {
             return Ok(());
         }
         let stored = serde_json::to_string(&cursor)?;
-        self.store.append(events, Some(&stored)).await?;
+        let is_ballot = |event: &Event| event.contract_name.as_deref() == Some("ballot_cast");
+        if !events.is_empty() && events.iter().all(is_ballot) {
+            // A power cut takes the cursor back too, so these blocks are read again.
+            self.store.append_unsynced(events, &stored).await?;
+        } else {
+            self.store.append(events, Some(&stored)).await?;
+        }
         self.cursor = cursor;
         self.unsaved = UnsavedBlocks::after(now.height.0, now.at);
         self.apply_new_events().await

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use async_trait::async_trait;
 use folkmoot_database::internal::migrations;
-use folkmoot_database::{Database, Schema, Source};
+use folkmoot_database::{Database, Dialect, Schema, Source, Transaction};
 use serde_json::json;
 use sqlx::{AnyConnection, AssertSqlSafe};
 
@@ -30,6 +30,13 @@ pub fn schema() -> Schema {
         pragmas: "PRAGMA page_size = 1024; PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL",
         lock_table: "cursor",
     }
+}
+
+/// Whether a commit waits for the disk.
+#[derive(Clone, Copy)]
+enum Durability {
+    Synced,
+    Unsynced,
 }
 
 /// A [`Store`] in SQLite or PostgreSQL.
@@ -90,13 +97,24 @@ impl SqlStore {
         insert.execute(db).await?;
         Ok(rows.len())
     }
-}
 
-#[async_trait]
-impl Store for SqlStore {
-    async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError> {
-        let synced = self.0.dialect().pick("PRAGMA synchronous = FULL;", "");
-        let mut transaction = self.0.begin_write_with(synced).await?;
+    /// PostgreSQL always syncs, because this process and others may outlive a crash of its server.
+    async fn begin_write(&self, durability: Durability) -> Result<Transaction, sqlx::Error> {
+        let pragma = match (self.0.dialect(), durability) {
+            (Dialect::Postgres, _) => return self.0.begin_write().await,
+            (Dialect::Sqlite, Durability::Synced) => "synchronous = FULL",
+            (Dialect::Sqlite, Durability::Unsynced) => "synchronous = NORMAL",
+        };
+        self.0.begin_sqlite_write(vec![pragma.to_owned()]).await
+    }
+
+    async fn append_with(
+        &self,
+        durability: Durability,
+        events: &[Event],
+        cursor: Option<&str>,
+    ) -> Result<usize, JournalError> {
+        let mut transaction = self.begin_write(durability).await?;
         let mut new = 0;
         for events in events.chunks(BATCH_SIZE) {
             new += self.insert(transaction.connection(), events).await?;
@@ -109,6 +127,18 @@ impl Store for SqlStore {
         }
         transaction.commit().await?;
         Ok(new)
+    }
+}
+
+#[async_trait]
+impl Store for SqlStore {
+    async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError> {
+        self.append_with(Durability::Synced, events, cursor).await
+    }
+
+    async fn append_unsynced(&self, events: &[Event], cursor: &str) -> Result<usize, JournalError> {
+        self.append_with(Durability::Unsynced, events, Some(cursor))
+            .await
     }
 
     async fn entries(&self, after: u64, limit: u32) -> Result<Vec<Entry>, JournalError> {
@@ -145,8 +175,7 @@ impl Store for SqlStore {
     ) -> Result<(), JournalError> {
         let position = position.cast_signed();
         // If a power cut loses these rows, the events after the last stamp say what to read again.
-        let unsynced = self.0.dialect().pick("PRAGMA synchronous = NORMAL;", "");
-        let mut transaction = self.0.begin_write_with(unsynced).await?;
+        let mut transaction = self.begin_write(Durability::Unsynced).await?;
         if whole {
             sqlx::query("DELETE FROM read_models WHERE stream = $1 AND position <= $2")
                 .bind(stream)

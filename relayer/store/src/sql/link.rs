@@ -1,5 +1,6 @@
 //! What the relayer remembers about its links with other sites.
 
+use folkmoot_database::internal::ChangeDetector;
 use sqlx::any::{AnyArguments, AnyRow};
 use sqlx::query::Query;
 use sqlx::{Any, Row};
@@ -33,6 +34,11 @@ pub struct LinkStore {
 }
 
 impl LinkStore {
+    /// Returns a detector of writes to any table of the database.
+    pub fn change_detector(&self) -> ChangeDetector {
+        ChangeDetector::new(self.store.database.source().clone())
+    }
+
     /// Returns the number of changed rows. Outside a transaction, the statement would be synced only if the connection's
     /// last transaction was.
     async fn write(&self, query: Query<'_, Any, AnyArguments>) -> Result<u64, StoreError> {

@@ -11,7 +11,6 @@ mod listing;
 mod order;
 mod payment;
 mod skip;
-mod writer_settings;
 
 use std::path::Path;
 
@@ -21,7 +20,6 @@ use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
 #[doc(hidden)]
 pub use self::link::{LinkRecord, LinkStore};
-use self::writer_settings::WriterSettings;
 use crate::{
     BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
@@ -74,7 +72,6 @@ pub fn schema() -> Schema {
 #[derive(Debug, Clone)]
 pub struct SqlStore {
     database: Database,
-    writer_settings: WriterSettings,
 }
 
 impl SqlStore {
@@ -85,10 +82,7 @@ impl SqlStore {
     pub async fn connect(source: Source) -> Result<Self, StoreError> {
         let path = source.name().to_owned();
         match Database::open(source, &schema()).await {
-            Ok(database) => Ok(Self {
-                database,
-                writer_settings: WriterSettings::default(),
-            }),
+            Ok(database) => Ok(Self { database }),
             Err(sqlx::Error::Migrate(source)) => Err(StoreError::Migrate {
                 path,
                 source: *source,
@@ -155,9 +149,11 @@ impl SqlStore {
             return Ok(self.database.begin_write_with(postgres).await?);
         }
         let pages = disk::checkpoint_pages(self.database.source());
-        let pragmas =
-            format!("PRAGMA synchronous = {sqlite}; PRAGMA wal_autocheckpoint = {pages};");
-        Ok(self.writer_settings.begin(&self.database, pragmas).await?)
+        let pragmas = vec![
+            format!("synchronous = {sqlite}"),
+            format!("wal_autocheckpoint = {pages}"),
+        ];
+        Ok(self.database.begin_sqlite_write(pragmas).await?)
     }
 
     /// Begins a transaction that survives a power failure.
@@ -166,8 +162,11 @@ impl SqlStore {
     }
 
     fn repository(&self, transaction: Transaction) -> Box<dyn Repository> {
-        let store = self.clone();
-        Box::new(SqlRepository { store, transaction })
+        Box::new(SqlRepository {
+            store: self.clone(),
+            transaction,
+            has_begun: true,
+        })
     }
 }
 
@@ -184,6 +183,14 @@ impl Store for SqlStore {
 
     async fn read(&self) -> Result<Box<dyn Repository>, StoreError> {
         Ok(self.repository(self.database.begin_read().await?))
+    }
+
+    async fn read_latest(&self) -> Result<Box<dyn Repository>, StoreError> {
+        Ok(Box::new(SqlRepository {
+            store: self.clone(),
+            transaction: Transaction::begin(self.database.readers(), "").await?,
+            has_begun: false,
+        }))
     }
 
     async fn bind(&self, chain_id: &str) -> Result<(), StoreError> {
@@ -221,6 +228,8 @@ impl Store for SqlStore {
 struct SqlRepository {
     store: SqlStore,
     transaction: Transaction,
+    /// False if `transaction` only holds a connection for single queries.
+    has_begun: bool,
 }
 
 #[async_trait]
@@ -262,6 +271,9 @@ impl Repository for SqlRepository {
     }
 
     async fn save(self: Box<Self>) -> Result<(), StoreError> {
+        if !self.has_begun {
+            return self.cancel().await;
+        }
         let committed = self.transaction.commit().await;
         if committed.is_err() {
             disk::checkpoint(&self.store.database).await;
@@ -270,6 +282,10 @@ impl Repository for SqlRepository {
     }
 
     async fn cancel(self: Box<Self>) -> Result<(), StoreError> {
+        if !self.has_begun {
+            self.transaction.release();
+            return Ok(());
+        }
         Ok(self.transaction.roll_back().await?)
     }
 }

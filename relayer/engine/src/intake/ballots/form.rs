@@ -70,7 +70,7 @@ async fn pending(
     proposal: ProposalId,
     seat: SeatId,
 ) -> Result<Vec<Ballot>, StoreError> {
-    let mut store = context.store.read().await?;
+    let mut store = context.store.read_latest().await?;
     let waiting = store
         .ballots()
         .waiting_of_seat(group, proposal.0, seat.0.into())

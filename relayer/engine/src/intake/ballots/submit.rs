@@ -150,7 +150,7 @@ async fn validate(
 }
 
 async fn is_stored(context: &Context, receipt: &ReceiptId) -> Result<bool, StoreError> {
-    let mut store = context.store.read().await?;
+    let mut store = context.store.read_latest().await?;
     let known = store.ballots().lookup(receipt).await?;
     store.cancel().await?;
     Ok(known.is_some())

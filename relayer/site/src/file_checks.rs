@@ -5,9 +5,11 @@ use std::time::{Duration, Instant};
 
 use folkmoot_backup::Layout;
 use folkmoot_backup::inspection::{Depth, Fault, FileStamps, Item, Problem, inspect};
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_daemon::log::STATEMENT_LOG;
 use folkmoot_services::health::{Check, Checks};
 use folkmoot_words::{Words, say};
-use tracing::{debug, error, warn};
+use tracing::{Instrument, debug, debug_span, error, warn};
 
 use crate::SiteError;
 
@@ -57,7 +59,8 @@ impl FileChecks {
 
     /// Inspects the files, records them, and returns the most serious problem.
     pub(crate) async fn run(&self, depth: Depth) -> Option<Problem> {
-        let inspection = inspect(&self.layout, depth).await;
+        let span = debug_span!(target: STATEMENT_LOG, "task", task = "file checks");
+        let inspection = inspect(&self.layout, depth).instrument(span).await;
         // On a full disk the earlier record stays, and is still true.
         if let Err(error) = inspection.save(&self.layout).await {
             debug!(%error, "can't record the state of the site's files");
@@ -78,7 +81,7 @@ impl FileChecks {
         let mut inspected_at = Instant::now();
         let mut inspected_stamps = None;
         loop {
-            tokio::time::sleep(QUICK_INTERVAL).await;
+            SystemClock.next_poll(QUICK_INTERVAL).await;
             let mut depth = Depth::Quick;
             if last_full.is_none_or(|last| last.elapsed() >= FULL_INTERVAL) {
                 depth = Depth::Full;

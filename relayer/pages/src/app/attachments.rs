@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_journal::Model;
 use folkmoot_protocol::links::Attachments;
 
 use crate::site::Pages;
@@ -20,8 +22,11 @@ impl Pages {
     /// Internal. Wakes each link that has something new to share, until the future is dropped.
     #[doc(hidden)]
     pub async fn watch_attachments(&self) {
+        let mut model = self.0.model.clone();
         loop {
-            tokio::time::sleep(INTERVAL).await;
+            // This fails only once the model can't change any more.
+            drop(model.wait_for(|model| has_links(model)).await);
+            SystemClock.next_poll(INTERVAL).await;
             if let Some(links) = self.0.intake.links()
                 && let Err(error) = self.0.exchange.wake_changed(links).await
             {
@@ -29,4 +34,9 @@ impl Pages {
             }
         }
     }
+}
+
+fn has_links(model: &Model) -> bool {
+    let mut groups = model.groups.values();
+    groups.any(|group| !group.proxies().is_empty())
 }

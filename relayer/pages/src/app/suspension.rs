@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_database::internal::ChangeDetector;
 use folkmoot_journal::Model;
 use folkmoot_services::hosting::suspend_subgroups;
 use tokio::sync::watch;
@@ -31,10 +33,13 @@ impl Pages {
     /// Internal. Follows the changes that commands and other processes make, until the future is dropped.
     #[doc(hidden)]
     pub async fn watch_suspensions(&self) {
+        let mut database = ChangeDetector::new(self.0.db.source().clone());
         loop {
-            tokio::time::sleep(REFRESH_INTERVAL).await;
-            self.0.refresh_restrictions().await;
-            self.0.check_storage().await;
+            SystemClock.next_poll(REFRESH_INTERVAL).await;
+            if database.may_have_changed() {
+                self.0.refresh_restrictions().await;
+                self.0.check_storage().await;
+            }
         }
     }
 }

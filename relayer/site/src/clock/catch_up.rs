@@ -3,7 +3,7 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
-use folkmoot_chain::clock::{Clock, Pace};
+use folkmoot_chain::clock::{Clock, Pace, SystemClock};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_localnet::Caller;
 use folkmoot_services::health::Level;
@@ -22,14 +22,16 @@ pub(crate) async fn watch(clock: &SiteClock, relay: &Relay, chain: Option<Caller
     loop {
         clock.take_confirmation();
         run(clock, relay, chain.as_ref()).await;
-        let report = clock.check().report(&Words::default());
-        match (&report.remedy, report.level == logged) {
-            (_, true) => {}
-            (Some(remedy), false) => error!("{} {remedy}", report.found),
-            (None, false) => info!("{}", report.found),
+        let check = clock.check();
+        if check.level != logged {
+            logged = check.level;
+            let report = check.report(&Words::default());
+            match &report.remedy {
+                Some(remedy) => error!("{} {remedy}", report.found),
+                None => info!("{}", report.found),
+            }
         }
-        logged = report.level;
-        tokio::time::sleep(WATCH_INTERVAL).await;
+        SystemClock.next_poll(WATCH_INTERVAL).await;
     }
 }
 

@@ -238,6 +238,13 @@ impl Clock for SiteClock {
         }
     }
 
+    fn next_poll(&self, period: Duration) -> BoxFuture<'_, ()> {
+        match &self.sources.wall {
+            Some(wall) => wall.next_poll(period),
+            None => SystemClock.next_poll(period),
+        }
+    }
+
     fn uptime(&self) -> Uptime {
         let state = self.observe();
         Uptime {

@@ -24,6 +24,7 @@ mod saved_settings;
 mod server;
 mod settings;
 mod setup;
+mod test_mail;
 
 pub use contracts::Contracts;
 pub use error::SiteError;

@@ -2,6 +2,7 @@
 
 pub use folkmoot_pages::{Mail, MailError, MailSecurity, MailServer, MailSettings};
 
+pub use crate::test_mail::test_through_site;
 use crate::{Settings, SiteError, SiteHome};
 
 /// The mail settings don't depend on the chain's address.

@@ -3,11 +3,12 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
+use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_pages::Pages;
 
 use crate::settings::public_url;
 use crate::setup::SiteHost;
-use crate::{Settings, SiteError, mail};
+use crate::{Settings, SiteError, mail, test_mail};
 
 /// How often a running site looks for settings that a command has saved.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -33,19 +34,29 @@ impl SiteHost {
         Ok(is_changed)
     }
 
-    /// Applies the settings that commands can change while the site runs.
+    /// Applies the settings that commands can change while the site runs, and sends their test messages.
     pub(crate) async fn follow_settings(&self, pages: Option<Pages>) -> Infallible {
+        let mut applied = None;
         loop {
-            tokio::time::sleep(POLL_INTERVAL).await;
-            self.reload_settings(pages.as_ref());
+            SystemClock.next_poll(POLL_INTERVAL).await;
+            // Taken first, so that the message uses every setting that was saved before it.
+            let test = test_mail::Request::take(&self.home);
+            let saved = std::fs::read(self.home.settings_file()).ok();
+            if saved != applied && self.reload_settings(pages.as_ref()) {
+                applied = saved;
+            }
+            if let Some(test) = test {
+                tokio::spawn(test.answer(self.home.clone(), pages.clone()));
+            }
         }
     }
 
-    fn reload_settings(&self, pages: Option<&Pages>) {
+    /// Returns false if some settings can't be applied yet.
+    fn reload_settings(&self, pages: Option<&Pages>) -> bool {
         // The lock keeps the site's own writes out between reading and comparing.
         let mut current = self.settings();
         let Ok(saved) = Settings::read(&self.home) else {
-            return;
+            return false;
         };
 
         // Opening a closed chain takes a restart.
@@ -70,14 +81,15 @@ impl SiteHost {
 
         let is_mail_changed =
             saved.mail_server != current.mail_server || saved.mail_from != current.mail_from;
-        if is_mail_changed
-            && let Some(pages) = pages
-            && let Ok(mail) = mail::effective(&saved, &self.home)
-        {
+        if is_mail_changed && let Some(pages) = pages {
+            let Ok(mail) = mail::effective(&saved, &self.home) else {
+                return false;
+            };
             current.mail_server.clone_from(&saved.mail_server);
             current.mail_from.clone_from(&saved.mail_from);
             pages.set_mail(mail);
             tracing::info!("the mail settings have changed");
         }
+        true
     }
 }

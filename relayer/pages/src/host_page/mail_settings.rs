@@ -4,13 +4,15 @@ use std::num::NonZeroU32;
 
 use askama::Template;
 use folkmoot_mail::{
-    Failure, Letter, Mail, MailError, MailSecurity, MailServer, health, public_address, trial,
+    Failure, Letter, Mail, MailError, MailSecurity, MailServer, Outbox, health, public_address,
+    trial,
 };
 use folkmoot_services::health::{Level, Report};
 use folkmoot_services::mail::Cause;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
+use crate::site::Pages;
 use crate::site::host::MailSettings;
 use crate::ui::{Control, Form, Page};
 
@@ -80,20 +82,35 @@ async fn test_form<'a>(page: &mut Page<'a>) -> Form<'a> {
         typed.ok_or_else(|| say!(words, "fault-mail"))
     });
     if let Some(to) = form.submitted(to) {
-        let letter = Letter::test(words, &outbox.origin, &to);
-        match outbox.send_test(&letter).await {
+        match send_test(outbox, words, &to).await {
             Ok(()) => page.success(say!(words, "mail-test-sent", address = to)),
-            Err((Failure::Paused(pause), _)) if pause.cause == Cause::Pace => {
-                form.add_error("mail", pause.cause.sentence(words));
-            }
-            Err((Failure::Paused(pause), reply)) => {
-                form.add_error("mail", trial::with_detail(words, Some(pause.cause), &reply));
-            }
-            Err((_, reply)) => form.add_error("mail", trial::with_detail(words, None, &reply)),
+            Err(problem) => form.add_error("mail", problem),
         }
     }
     page.check(&form);
     form
+}
+
+/// The outbox remembers the outcome for the health check. An error is a sentence for the host.
+async fn send_test(outbox: &Outbox, words: &Words, to: &str) -> Result<(), String> {
+    let letter = Letter::test(words, &outbox.origin, to);
+    let sent = outbox.send_test(&letter).await;
+    sent.map_err(|(failure, reply)| match failure {
+        Failure::Paused(pause) if pause.cause == Cause::Pace => pause.cause.sentence(words),
+        Failure::Paused(pause) => trial::with_detail(words, Some(pause.cause), &reply),
+        _ => trial::with_detail(words, None, &reply),
+    })
+}
+
+impl Pages {
+    /// Internal. Sends a test message, as the host's page does. An error is a sentence in English. Returns `None` without
+    /// a mail server, or for an address that the page wouldn't accept.
+    #[doc(hidden)]
+    pub async fn send_test_mail(&self, to: &str) -> Option<Result<(), String>> {
+        let outbox = &self.0.outbox;
+        public_address(to).filter(|_| outbox.is_enabled())?;
+        Some(send_test(outbox, &Words::default(), to).await)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -96,9 +96,13 @@ pub async fn run(args: MailArgs, output: &mut Output) -> Result<(), CliError> {
                     "this site has no mail server: see `folkmoot site mail set --help`",
                 )
             })?;
-            let origin = settings.public_url.unwrap_or_default();
-            let to = email.clone();
-            talk_to_server(move || mail.send_test(&Words::default(), &origin, &to)).await?;
+            if let Some(sent) = mail::test_through_site(&home, &email).await {
+                sent.map_err(CliError::refused)?;
+            } else {
+                let origin = settings.public_url.unwrap_or_default();
+                let to = email.clone();
+                talk_to_server(move || mail.send_test(&Words::default(), &origin, &to)).await?;
+            }
             output.print(&Tested {
                 accepted_for: email,
             })

@@ -77,6 +77,29 @@ fn commands_try_save_and_test_the_settings_of_a_running_site() {
 }
 
 #[test]
+fn a_test_message_from_the_command_updates_the_running_sites_status() {
+    let mailbox = Mailbox::open();
+    let mut site = Site::start();
+    set(&site, &format!("127.0.0.1:{}", mailbox.port()), PASSWORD).text();
+    let test = ["site", "mail", "test", "ann@example.org"];
+    let show = ["site", "mail", "show"];
+
+    require_password(&mailbox, "new");
+    assert_has(&site.run(&test).error(), &["refused the password"]);
+    assert_has(&site.text(&show), &["refused the password"]);
+
+    require_password(&mailbox, PASSWORD);
+    site.text(&test);
+    let shown = site.text(&show);
+    assert!(!shown.contains("refused"), "{shown}");
+    assert_eq!(mailbox.new_mail().len(), 1);
+
+    site.stop();
+    site.text(&test);
+    assert_eq!(mailbox.new_mail().len(), 1);
+}
+
+#[test]
 fn setup_and_the_hosts_page_try_the_settings_before_saving_them() {
     let mailbox = Mailbox::open();
     require_password(&mailbox, PASSWORD);

@@ -163,7 +163,7 @@ step('both groups discuss a second payment, and the funders stop it', async () =
   await val.follows(TUB, 'Propose a veto');
   await val.ticks(/purpose/);
   await submit(val);
-  await vote('Stop decision', 'yes', funders);
+  await vote(`Stop “${TUB}”`, 'yes', funders);
   await gia.waitsFor(/vetoed/i);
 });
 

@@ -56,7 +56,10 @@ pub(crate) fn title_of(
         return title;
     }
     let original = model.original(group, proposal);
-    let named = original.and_then(|(group, original)| titles::with_name(words, group, original));
+    let named = original.and_then(|(group, original)| {
+        titles::with_name(words, group, original)
+            .or_else(|| titles::of_veto(words, model, group, original))
+    });
     if let Some(title) = named {
         return title;
     }

@@ -87,6 +87,18 @@ pub(crate) fn has_vetoed(proposal: &Proposal) -> bool {
     proposal.view.status == Status::Executed && proposal.content.veto().is_some()
 }
 
+/// Whether the contract lets the proposer withdraw a proposal.
+pub(crate) fn can_be_withdrawn(proposal: &Proposal) -> bool {
+    let is_resolving = matches!(proposal.view.status, Status::Resolving { .. });
+    let is_appeal = (proposal.applied_rule()).is_some_and(|rule| rule.appeal_of.is_some());
+    let is_veto = proposal.content.veto().is_some();
+    let must_finish = proposal.uses_box() || (proposal.amends().is_some() && !is_resolving);
+    (is_resolving || proposal.view.status == Status::Open)
+        && !is_appeal
+        && !is_veto
+        && (proposal.is_in_notice() || !must_finish)
+}
+
 /// Whether a decision has gone to an oversight group.
 pub(crate) fn is_reviewed(proposal: &Proposal) -> bool {
     let mut stages = proposal.view.stages.iter();

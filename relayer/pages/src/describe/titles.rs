@@ -3,7 +3,7 @@
 //! A stored title may be public and can't be erased, so it never has a member's name. Pages add the name for each reader.
 
 use folkmoot_api::action::Action;
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::books::member_name;
 use folkmoot_words::{Language, Words, say};
 
@@ -121,6 +121,37 @@ fn of_appeal(words: &Words, group: &Group, appeal: &Proposal) -> Option<String> 
         action = words.term("propose", "appeal"),
         subject = subject
     ))
+}
+
+/// Names the decision that a veto would stop, if the veto's form wrote its title and the reader may read the decision.
+pub(crate) fn of_veto(
+    words: &Words,
+    model: &Model,
+    overseer: &Group,
+    veto: &Proposal,
+) -> Option<String> {
+    let (team, id) = veto.content.veto()?;
+    let decision = model.group(team)?.proposal(id)?;
+    // The decision can have been amended, or replaced by a restore of another site.
+    if overseer.notice(team, id)?.view.content_hash != decision.view.content_hash {
+        return None;
+    }
+    let is_from_form = Language::ALL.into_iter().any(|language| {
+        let words = Words {
+            language,
+            ..Words::default()
+        };
+        let action = words.term("propose", "veto");
+        let subject = format!("#{id}");
+        let titles = [
+            say!(words, "veto-title", proposal = id),
+            say!(words, "titled-about", action = action, subject = subject),
+        ];
+        titles.contains(&veto.view.title)
+    });
+    let words = without_isolates(words);
+    let title = words.quoted(&decision.view.title);
+    is_from_form.then(|| say!(words, "titled-veto", title = title))
 }
 
 /// Names the members whose votes a proposal suspends or restores, if it does nothing else.

@@ -22,7 +22,6 @@ mod withdrawal;
 
 use askama::Template;
 use folkmoot_api::action::Action;
-use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
@@ -46,7 +45,7 @@ use crate::elections::{Candidates, Secrecy, warn_of_other_box};
 use crate::error::Refusal;
 use crate::meetings::motions::MotionPanel;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Facts, Link, Live, Page, Table, Text};
+use crate::ui::{Facts, Link, Live, Page, Table};
 use crate::{paths, signing};
 
 #[derive(Template)]
@@ -80,8 +79,6 @@ struct Screen<'a> {
     voters: tables::Voters,
     aftermath: Aftermath<'a>,
     discussion: Discussion<'a>,
-    actions: Vec<Text>,
-    undo: Option<Text>,
     requirements: Facts,
     steps: Table,
 }
@@ -197,8 +194,6 @@ async fn build<'a>(
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
-        actions: action_buttons(req, group, proposal),
-        undo: withdrawal::rescission(req, group, proposal),
         requirements,
         steps: tables::steps(&mut page, group, proposal),
     };
@@ -267,39 +262,4 @@ fn permission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Optio
         ),
         joint_decision: joint_decision().filter(|_| proposal.view.status == Status::Executed),
     })
-}
-
-/// Returns the buttons for the proposer and for members who have objected.
-fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
-    let (Some(seat), view) = (req.seat_in(group).map(|seat| seat.seat), &proposal.view) else {
-        return Vec::from_iter(withdrawal::button(req, group, proposal));
-    };
-    let (id, is_resolving) = (
-        view.proposal.to_string(),
-        matches!(view.status, Status::Resolving { .. }),
-    );
-    let (is_own, is_undecided) = (
-        view.origin == Origin::Own { seat },
-        is_resolving || view.status == Status::Open,
-    );
-    let is_appeal = proposal
-        .applied_rule()
-        .is_some_and(|rule| rule.appeal_of.is_some());
-    let must_finish = proposal.uses_box() || (proposal.amends().is_some() && !is_resolving);
-    let acts = [
-        (is_own && is_resolving && view.version < MAX_VERSIONS && proposal.amends().is_none())
-            .then(|| {
-                req.link(
-                    "propose-amend",
-                    paths::below(group.address(), &format!("propose?amends={id}")),
-                )
-            }),
-        (is_own && is_undecided && !is_appeal && (proposal.is_in_notice() || !must_finish))
-            .then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
-        withdrawal::button(req, group, proposal),
-        (is_undecided && proposal.has_objection_of(seat))
-            .then(|| req.action_link(group, "resolve", &[("proposal", &id)])),
-    ];
-    let acts = acts.into_iter().flatten();
-    acts.filter(|link| !link.text.is_empty()).collect()
 }

@@ -5,14 +5,14 @@ use folkmoot_rules::Status;
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
-use super::{outcome, timeline};
+use super::{outcome, timeline, withdrawal};
 use crate::demo::tour::Tour;
 use crate::describe::unpaid::{Unpaid, UnpaidReason};
 use crate::describe::{own_votes, status};
 use crate::error::Refusal;
 use crate::oversight::line::{ReviewLine, subject_of};
 use crate::request::RequestContext;
-use crate::ui::{Chip, Icon, Timeline, Tone};
+use crate::ui::{Chip, Icon, Text, Timeline, Tone};
 
 pub(super) struct State<'a> {
     pub(super) chips: Vec<Chip>,
@@ -20,6 +20,8 @@ pub(super) struct State<'a> {
     pub(super) banners: Vec<Chip>,
     pub(super) review: Option<ReviewLine>,
     pub(super) timeline: Timeline,
+    pub(super) actions: Vec<Text>,
+    pub(super) undo: Option<Text>,
     pub(super) tour: Option<Tour<'a>>,
 }
 
@@ -51,6 +53,8 @@ impl<'a> State<'a> {
             banners,
             review,
             timeline: timeline::of(req, group, proposal, unpaid),
+            actions: withdrawal::buttons(req, group, proposal),
+            undo: withdrawal::rescission(req, group, proposal),
             tour: Tour::on_proposal(req, proposal),
         })
     }

@@ -1,17 +1,48 @@
-//! The buttons that withdraw a group's joint proposal, or cancel a decision.
+//! The buttons that amend or withdraw a proposal, withdraw an objection, or cancel a decision.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::proposal_content;
 
+use crate::describe::status;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Text;
 
+/// Returns the buttons for the proposer and for members who have objected.
+pub(super) fn buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
+    let joint = joint_button(req, group, proposal);
+    let Some(seat) = req.seat_in(group).map(|own| own.seat) else {
+        return Vec::from_iter(joint);
+    };
+    let view = &proposal.view;
+    let id = view.proposal.to_string();
+    let is_own = view.origin == Origin::Own { seat };
+    let can_amend = matches!(view.status, Status::Resolving { .. })
+        && view.version < MAX_VERSIONS
+        && proposal.amends().is_none()
+        && proposal.content.veto().is_none();
+    let mut buttons = Vec::new();
+    if is_own && can_amend {
+        let form = paths::below(group.address(), &format!("propose?amends={id}"));
+        buttons.push(req.link("propose-amend", form));
+    }
+    if is_own && status::can_be_withdrawn(proposal) {
+        buttons.push(req.action_link(group, "withdraw", &[("proposal", &id)]));
+    }
+    buttons.extend(joint);
+    if proposal.is_undecided() && proposal.has_objection_of(seat) {
+        buttons.push(req.action_link(group, "resolve", &[("proposal", &id)]));
+    }
+    buttons.retain(|button| !button.text.is_empty());
+    buttons
+}
+
 /// Returns the button for a joint proposal's page, or for the page of a group's vote on it.
-pub(super) fn button(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Text> {
+fn joint_button(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Text> {
     let (joint, proposal) = req.model.original(group, proposal)?;
     let Origin::Own { seat } = proposal.view.origin else {
         return None;

@@ -9,6 +9,7 @@ use folkmoot_services::delegations::{all_votes, scope};
 use folkmoot_words::say;
 
 use super::actions::{notice, proposal, withdraw_upstream};
+use crate::describe::status::can_be_withdrawn;
 use crate::members::delegations::cap_error;
 use crate::money::treasury::{claimant, is_payable};
 use crate::register::Privacy;
@@ -20,7 +21,7 @@ pub(super) type Kind = (&'static str, fn(&mut Form<'_>, &Group) -> Option<Act>);
 /// Actions that the member signs as an order.
 #[rustfmt::skip]
 pub(super) const ORDERS: &[Kind] = &[
-    ("withdraw", |form, group| Some(Act::Withdraw { proposal: proposal(form, group, Proposal::is_undecided)? })),
+    ("withdraw", |form, group| Some(Act::Withdraw { proposal: proposal(form, group, can_be_withdrawn)? })),
     ("withdraw-joint", withdraw_joint),
     ("resolve", resolve),
     ("concern", concern),

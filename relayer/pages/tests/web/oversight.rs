@@ -386,6 +386,35 @@ async fn a_veto_that_is_titled_for_one_decision_offers_no_other() {
 }
 
 #[tokio::test]
+async fn a_veto_is_named_after_its_decision_and_cannot_be_withdrawn() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    site.pay_supplier(&site.hikers, &mut team, "A hot tub", "80")
+        .await;
+    let tub = site.view(&site.hikers).await.proposals;
+    let stored_title = format!("Stop decision {tub}");
+    let notice = format!("{}-{tub}", site.hikers);
+    let fields = [
+        ("title", stored_title.as_str()),
+        ("notice", &notice),
+        ("ground", "misaligned_with_purpose"),
+    ];
+    let veto = site
+        .submit(&mut overseers[0], &site.swimmers, "veto", &fields)
+        .await;
+    for page in ["/", &veto] {
+        overseers[0]
+            .open(page)
+            .await
+            .shows(200, "Stop “A hot tub”")
+            .lacks("Withdraw my proposal");
+    }
+    overseers[0]
+        .open(&at(&site.swimmers, "do/withdraw"))
+        .await
+        .lacks("A hot tub");
+}
+
+#[tokio::test]
 async fn both_groups_discuss_a_reviewed_payment_and_nothing_else() {
     let (site, mut team, mut overseers) = Venture::overseen().await;
     let own = site

@@ -55,6 +55,7 @@ feature-investments = Pay for something together with partners.
 ## The titles that forms write
 
 titled-about = { $action }: { $subject }
+titled-veto = Stop { $title }
 titled-role = Change the role of { $role }
 titled-change = Change the details of { $name }
 titled-remove = Remove { $name } from the group

@@ -55,6 +55,7 @@ feature-investments = Paga algo junto con los socios.
 ## The titles that forms write
 
 titled-about = { $action }: { $subject }
+titled-veto = Vetar { $title }
 titled-role = Cambiar el cargo de { $role }
 titled-change = Cambiar los datos de { $name }
 titled-remove = Dar de baja a { $name }

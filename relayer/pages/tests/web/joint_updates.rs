@@ -95,6 +95,22 @@ async fn private_feed(member: &mut Browser) -> String {
 }
 
 #[tokio::test]
+async fn an_abstention_says_when_the_rule_counts_members_who_did_not_vote() {
+    let (site, mut hikers, mut swimmers) = Venture::with_swimmers(("rule", "equal_partners")).await;
+    site.submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    site.decide(&site.swimmers, &mut swimmers[..1], "yes").await;
+    let vote = site
+        .decide(&site.swimmers, &mut swimmers[1..], "abstain")
+        .await;
+    swimmers[0]
+        .open(&vote)
+        .await
+        .shows(200, "needs more than half of all possible votes")
+        .lacks("A majority was in favour");
+}
+
+#[tokio::test]
 async fn a_majority_below_a_stricter_rule_is_an_abstention() {
     let (site, mut hikers, mut swimmers) =
         Venture::with_swimmers(("joint-rule", "three-quarters")).await;

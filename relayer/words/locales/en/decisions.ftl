@@ -135,6 +135,7 @@ status-abstained = abstained
 outcome-abstained = The group abstains
 outlook-abstaining = The group would abstain
 abstains-below-share = A majority was in favour, but the group's rule for a Yes needs { $share }, so the group abstains.
+abstains-below-share-of-all = More voted yes than no, but the group's rule for a Yes needs { $share } of all possible votes, so the group abstains.
 abstains-without-consent = A majority was in favour, but the group's rule for a Yes wasn't met, so the group abstains.
 own-group-not-voting = You take part through your own group, which has no vote open for you on this yet.
 private-vote = Only its members can read its vote

@@ -135,6 +135,7 @@ status-abstained = abstención
 outcome-abstained = El grupo se abstiene
 outlook-abstaining = El grupo se abstendría
 abstains-below-share = La mayoría estaba a favor, pero la regla del grupo exige { $share } para votar sí, así que el grupo se abstiene.
+abstains-below-share-of-all = Hubo más síes que noes, pero la regla del grupo exige { $share } de todos los votos posibles para votar sí, así que el grupo se abstiene.
 abstains-without-consent = La mayoría estaba a favor, pero no se cumplió la regla del grupo para votar sí, así que el grupo se abstiene.
 own-group-not-voting = Participas a través de tu grupo, que aún no tiene una votación abierta para ti sobre esto.
 private-vote = Solo sus miembros pueden leer su votación

@@ -7,7 +7,7 @@ use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::election::needs_confirmation;
-use folkmoot_rules::{Outcome, Rule, Signal, Status, Translation, translate};
+use folkmoot_rules::{Base, Outcome, Rule, Signal, Status, Translation, translate};
 use folkmoot_words::{Words, say};
 
 use super::progress::{result, stage};
@@ -56,11 +56,13 @@ pub fn abstention(words: &Words, proposal: &Proposal) -> Option<String> {
         return None;
     }
     Some(match &proposal.view.rule {
-        Rule::Threshold(rule) => say!(
-            words,
-            "abstains-below-share",
-            share = words.required_share(rule)
-        ),
+        Rule::Threshold(rule) => {
+            let key = match rule.base {
+                Base::Cast => "abstains-below-share",
+                Base::Eligible => "abstains-below-share-of-all",
+            };
+            say!(words, key, share = words.required_share(rule))
+        }
         Rule::Consent(_) => say!(words, "abstains-without-consent"),
     })
 }

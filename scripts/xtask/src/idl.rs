@@ -6,10 +6,16 @@ use serde_json::Value;
 const OFFER_SEAT: &str = "From a delegate in a federation: offers a group the sender's vote. The sender's seat ends when \
     that group joins. The new seat gets the sender's standing and weight. Needs contract 0.4.2 or later.";
 
-pub fn describe_offer_seat(execute: &mut Value) {
-    let messages = execute["oneOf"].as_array_mut().into_iter().flatten();
-    for message in messages.filter(|message| message["required"][0] == "offer_seat") {
-        message["description"] = OFFER_SEAT.into();
+/// Also finds the message among the definitions, where orders refer to it.
+pub fn describe_offer_seat(schema: &mut Value) {
+    if schema["required"][0] == "offer_seat" {
+        schema["description"] = OFFER_SEAT.into();
+        return;
+    }
+    match schema {
+        Value::Object(fields) => fields.values_mut().for_each(describe_offer_seat),
+        Value::Array(schemas) => schemas.iter_mut().for_each(describe_offer_seat),
+        _ => {}
     }
 }
 

@@ -35,7 +35,7 @@ async fn prove(browser: &mut Browser, link: &str, name: &str) -> String {
     between(&browser.html, "secret center\">", "<").to_owned()
 }
 
-async fn add(coop: &Coop, member: &mut Browser, name: &'static str) -> Browser {
+pub(super) async fn add(coop: &Coop, member: &mut Browser, name: &'static str) -> Browser {
     let link = new_link(member).await;
     let mut new = Browser::of(&coop.club.relay, name).await;
     let code = prove(&mut new, &link, name).await;

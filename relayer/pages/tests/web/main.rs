@@ -151,6 +151,7 @@ mod updates;
 mod venture;
 mod venture_changes;
 mod vocabulary;
+mod voting;
 mod year_report;
 mod years;
 

@@ -6,12 +6,13 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_journal::Model;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_services::Context;
 use folkmoot_services::invitations::{
     BatchView, Draft, Invitee, Outcome, Registration, SIGNING_TIMEOUT, Seed, is_usable,
     record_delivery,
 };
+use folkmoot_services::members::mail::report_corrected_address;
 use folkmoot_services::secret::random_token;
 use folkmoot_words::{Words, say};
 
@@ -43,6 +44,8 @@ struct Recipient {
     /// The readable name.
     name: String,
     is_delegate: bool,
+    /// The recipient's number on the list of members, if the mailing corrects her address.
+    corrected_member: Option<SeatId>,
     message_id: String,
     /// When the server first put this recipient off, in Unix seconds.
     deferred_since: Option<u64>,
@@ -62,6 +65,8 @@ pub fn send_once_issued(
         invitee: invitee.clone(),
         name: resolver.shown(&invitee.name),
         is_delegate: invitee.is_delegate(view.group),
+        corrected_member:
+            (corrected_email.as_ref()).and_then(|_| view.listed_member(invitee.place)),
         message_id: random_token(),
         deferred_since: None,
     }));
@@ -199,6 +204,12 @@ impl Mailing {
                 let until = DATABASE_WAIT.after(now);
                 return Err(Failure::Deferred { until });
             }
+        }
+        if let Some(number) = recipient.corrected_member.take()
+            && let Err(error) =
+                report_corrected_address(site.db(), invitee, number, &recipient.name, now).await
+        {
+            tracing::warn!(%error, "can't report a corrected address");
         }
         if sent.is_ok() {
             let letter = self.letter(&site.outbox().origin, recipient, address);

@@ -4,7 +4,7 @@ use super::coop::{Coop, LIST};
 use super::{Browser, DAY, between};
 
 /// Returns the place of a person in the first batch.
-async fn place_of(coop: &Coop, name: &str) -> String {
+pub(super) async fn place_of(coop: &Coop, name: &str) -> String {
     let path = format!("/api/v1{}?search={name}", coop.at("invitations/1/people"));
     coop.eve.api_get(&path).await.1["items"][0]["place"].to_string()
 }

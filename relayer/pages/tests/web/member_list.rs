@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::books::upload;
 use super::coop::Coop;
+use super::invitations::place_of;
 use super::transfer::{IMPORT, new_host};
 use super::{Browser, DAY, between, ethereum};
 
@@ -174,6 +175,18 @@ async fn a_later_list_offers_drafts_and_ends_nobody_by_omission() {
         .await
         .shows(200, "5 members")
         .lacks("on paper");
+}
+
+#[tokio::test]
+async fn a_members_earlier_address_is_told_when_her_inviter_replaces_it() {
+    let (mut coop, _) = Box::pin(with_absent_members("members")).await;
+    coop.club.mail().await;
+    let cy = place_of(&coop, "Cy").await;
+    let fields = [("place", cy.as_str()), ("email", "ruiz@example.net")];
+    coop.mail_invitations(1, &fields, 1).await;
+    let told = coop.club.mail_for("Cy").await;
+    assert!(told.contains("Your membership of Corner Shop"), "{told}");
+    assert!(!told.contains("ruiz@"), "{told}");
 }
 
 #[tokio::test]

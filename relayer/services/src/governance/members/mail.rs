@@ -1,9 +1,11 @@
 //! The mail that reports a change to the address that an entry had before it.
 
 use folkmoot_database::internal::from_row;
+use folkmoot_rules::SeatId;
 use sqlx::AnyConnection;
 
 use crate::base::database::Database;
+use crate::base::people::invitee::Invitee;
 use crate::base::register::members::{Entry, EntryChange};
 use crate::base::secret::random_token;
 
@@ -36,20 +38,54 @@ pub(super) async fn queue(
         }
         _ => return Ok(()),
     };
-    sqlx::query("INSERT INTO member_change_mail (id, grp, number, name, email, topic, at) VALUES ($1, $2, $3, $4, $5, $6, $7)")
-        .bind(random_token())
-        .bind(group)
-        .bind(i64::from(entry.number.0))
-        .bind(entry.name)
-        .bind(entry.email)
-        .bind(topic)
-        .bind(now.cast_signed())
-        .execute(db)
-        .await
-        .map(drop)
+    let mail = ChangeMail {
+        id: random_token(),
+        group: group.to_owned(),
+        name: entry.name.to_owned(),
+        email: entry.email.to_owned(),
+        topic: topic.to_owned(),
+    };
+    mail.insert(db, entry.number, now).await
+}
+
+/// Tells a listed member's earlier address that her inviter has replaced it, which needs no second member.
+pub async fn report_corrected_address(
+    db: &Database,
+    invitee: &Invitee,
+    number: SeatId,
+    name: &str,
+    now: u64,
+) -> sqlx::Result<()> {
+    if invitee.email.is_empty() {
+        return Ok(());
+    }
+    let mail = ChangeMail {
+        id: random_token(),
+        group: invitee.group.clone(),
+        name: name.to_owned(),
+        email: invitee.email.clone(),
+        topic: "address".to_owned(),
+    };
+    let mut transaction = db.begin_write().await?;
+    mail.insert(transaction.connection(), number, now).await?;
+    transaction.commit().await
 }
 
 impl ChangeMail {
+    async fn insert(&self, db: &mut AnyConnection, number: SeatId, now: u64) -> sqlx::Result<()> {
+        sqlx::query("INSERT INTO member_change_mail (id, grp, number, name, email, topic, at) VALUES ($1, $2, $3, $4, $5, $6, $7)")
+            .bind(&self.id)
+            .bind(&self.group)
+            .bind(i64::from(number.0))
+            .bind(&self.name)
+            .bind(&self.email)
+            .bind(&self.topic)
+            .bind(now.cast_signed())
+            .execute(db)
+            .await
+            .map(drop)
+    }
+
     /// Returns the oldest unsent mail of all groups.
     pub async fn unsent(db: &Database) -> sqlx::Result<Vec<Self>> {
         let all = sqlx::query_as("SELECT * FROM member_change_mail ORDER BY at, id LIMIT 1000");

@@ -8,6 +8,7 @@ mod planned;
 use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::reserved::{is_about_federation, is_name, is_payment_limit};
@@ -15,6 +16,7 @@ use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::invitations::{about_list, hands_over_register};
+use folkmoot_services::rules::Rulebook;
 use folkmoot_services::{books, group_names};
 use folkmoot_words::say;
 
@@ -46,6 +48,8 @@ impl askama::filters::HtmlSafe for Effects<'_> {}
 #[derive(Default)]
 struct Effect<'a> {
     summary: String,
+    /// Whether the summary only says that the proposal has no actions.
+    is_statement: bool,
     /// The address of a payee who has no seat in the paying group.
     address: Option<String>,
     /// The full sentence, if the summary leaves out a key or a hash.
@@ -121,6 +125,7 @@ impl<'a> Effects<'a> {
     fn listing(req: &'a RequestContext, group: &str, actions: &[Action]) -> Self {
         let statement = actions.is_empty().then(|| Effect {
             summary: req.t("is-a-statement"),
+            is_statement: true,
             ..Effect::default()
         });
         let actions = actions.iter().map(|one| Effect::new(req, group, one));
@@ -165,7 +170,7 @@ impl<'a> Effect<'a> {
                 let about = model.group(group).map(|group| &group.state.about);
                 let before = about.and_then(|about| about.charter_of(*version));
                 effect.changes = before.map(|old| Changes::of_charter(&req.words, old, charter));
-                effect.rules = Some(Rules::new(&req.words, charter));
+                effect.rules = Some(amended_rules(req, group, *version, charter));
             }
             Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
                 let (summary, changes) = Changes::named(&words, model.group(group), action);
@@ -418,6 +423,20 @@ impl<'a> Effect<'a> {
             ..Self::default()
         })
     }
+}
+
+/// A board's powers and the election rules outlast a new charter. Only today's are known, so they are left out once the
+/// `version` that is amended has been replaced.
+fn amended_rules(req: &RequestContext, group: &str, version: u32, charter: &CharterSpec) -> Rules {
+    let group = req.model.group(group);
+    let Some(group) = group.filter(|group| group.state.about.charter.version == version) else {
+        return Rules::new(&req.words, charter);
+    };
+    let rules = Rulebook {
+        charter: charter.clone(),
+        ..Rulebook::of(group)
+    };
+    Rules::in_full(&req.words, &rules)
 }
 
 fn warning(text: String) -> Text {

@@ -1,11 +1,12 @@
 //! A board's decision that a rule change has outdated holds nothing up.
 
+use folkmoot_rules::Seconds;
 use serde_json::json;
 
 use super::{BOARD_DECIDES, MAYA, Shop, TOM, WES, send_filled_in};
 use crate::books_api::submit;
 use crate::remote_steps::save_page;
-use crate::{Browser, DAY};
+use crate::{Browser, DAY, between};
 
 /// Returns a shop whose rules change in two days.
 async fn before_a_rule_change() -> Shop {
@@ -83,4 +84,24 @@ async fn an_outdated_repayment_can_be_proposed_again_at_once() {
         shop.site.wait(2 * DAY).await;
         shop.site.wait(1).await;
     }
+}
+
+#[tokio::test]
+async fn the_full_rules_of_a_new_charter_include_the_boards_powers() {
+    let mut shop = Shop::open().await;
+    let group = shop.site.club.world.contract(&shop.group);
+    let current = group.charter().await.unwrap();
+    let mut charter = current.charter;
+    charter.execution_window = Seconds::days(45);
+    let action = json!({ "amend_charter": { "version": current.version, "charter": charter } });
+    let act = json!({ "propose": { "proposal": { "title": "New rules", "actions": [action] } } });
+    let order = json!({ "group": shop.group, "act": act });
+    let wes = &shop.members[WES];
+    submit(&shop.site.club, wes, wes.name(), &order).await;
+    shop.site.wait(1).await;
+
+    let newest = shop.site.view(&shop.group).await.proposals;
+    let page = shop.page(WES, &format!("proposals/{newest}")).await;
+    let rules = between(&page.html, "<summary>Full rules", "</details>");
+    assert!(rules.contains("$200"), "{rules}");
 }

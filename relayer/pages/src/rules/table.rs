@@ -175,11 +175,16 @@ fn meetings_summary(words: &Words, rules: &Rulebook) -> Vec<String> {
 }
 
 fn elections_summary(words: &Words, rules: &Rulebook) -> Vec<String> {
-    let mut sentences = match &rules.bylaws {
-        Some(bylaws) => words.bylaws(bylaws),
-        None => vec![say!(words, "bylaws-none")],
-    };
-    sentences.truncate(1);
+    // The table's rows name the other decisions that wait for the notice period.
+    let mut sentences = vec![match &rules.bylaws {
+        Some(bylaws) => say!(
+            words,
+            "bylaws-notice",
+            time = words.time(bylaws.notice),
+            kinds = say!(words, "bylaws-elections")
+        ),
+        None => say!(words, "bylaws-none"),
+    }];
     if rules.charter.delegation == Delegating::Nowhere {
         sentences.push(say!(words, "set-no-delegation"));
     }

@@ -193,6 +193,7 @@ async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
     assert!(words.len() < 200 && text.contains("Two thirds"), "{text}");
     let row = between(&text, "Rule changes and software updates", "Two thirds");
     assert!(row.contains("after a notice period of 7 days"), "{text}");
+    assert!(text.contains("Voting on elections starts after"), "{text}");
 
     let terms = [("side", "overseer"), ("other", "Hikers")];
     let plan = site

@@ -14,6 +14,8 @@ mod new_server;
 mod outages;
 mod separate_relayer;
 pub mod site;
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+mod storage;
 
 use harness::browser::Visitor;
 use harness::wait::eventually;

@@ -89,7 +89,7 @@ impl History {
         }
     }
 
-    async fn check_nothing_is_left(&self, club: Club) {
+    pub(super) async fn check_nothing_is_left(&self, club: Club) {
         let mut open = self.clubs.treasurer(club).obligations().await;
         open.retain(|obligation| obligation.is_open);
         assert!(
@@ -102,7 +102,7 @@ impl History {
         }
     }
 
-    async fn check_amounts(&self, club: Club) {
+    pub(super) async fn check_amounts(&self, club: Club) {
         let treasurer = self.clubs.treasurer(club);
         let books = treasurer.books(treasurer.home).await;
         let own = cents(books.balance);

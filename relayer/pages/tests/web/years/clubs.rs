@@ -1,4 +1,6 @@
 //! The three clubs, and the requests that their members make.
+//!
+//! The sites' futures are boxed here. A debug build would otherwise copy them into the stack frame of every caller.
 
 use cosmwasm_std::Uint256;
 use folkmoot_rules::Status as ProposalStatus;
@@ -142,8 +144,8 @@ impl Clubs {
         println!("  {days} days pass");
         while days > 0 {
             let step = days.min(80);
-            self.sites.town.club.world.advance(step * DAY).await;
-            self.sites.country.club.world.advance(step * DAY).await;
+            Box::pin(self.sites.town.club.world.advance(step * DAY)).await;
+            Box::pin(self.sites.country.club.world.advance(step * DAY)).await;
             self.sync().await;
             days -= step;
         }
@@ -156,17 +158,17 @@ impl Clubs {
         for _ in 0..50 {
             let mut settled_at = Vec::new();
             for site in sites {
-                site.relay.settle().await.unwrap();
+                Box::pin(site.relay.settle()).await.unwrap();
                 settled_at.push(site.relay.chain_status().moment().next_height - 1);
             }
             for site in sites {
-                site.relay.refresh_pages().await.unwrap();
+                Box::pin(site.relay.refresh_pages()).await.unwrap();
             }
             for site in [&self.sites.town, &self.sites.country] {
                 // The link may be offline.
                 drop(site.links().sync_now(&site.link().own().proxy).await);
             }
-            if heights(&sites).await == settled_at {
+            if Box::pin(heights(&sites)).await == settled_at {
                 return;
             }
         }
@@ -179,7 +181,7 @@ impl Clubs {
             self.sync().await;
             let mut has_voted = false;
             for club in self.active() {
-                has_voted |= self.vote(club, "yes").await;
+                has_voted |= Box::pin(self.vote(club, "yes")).await;
             }
             if !has_voted {
                 return;
@@ -211,7 +213,7 @@ impl Clubs {
                 .await;
         }
         match club {
-            Club::Hikers if self.silent.is_none() => first.site.club.settles().await,
+            Club::Hikers if self.silent.is_none() => Box::pin(first.site.club.settles()).await,
             _ => self.sync().await,
         }
         true
@@ -220,17 +222,15 @@ impl Clubs {
 
 impl Member<'_> {
     pub(super) async fn get<T: DeserializeOwned>(self, group: &str, route: &str) -> T {
-        let (status, body) = self
-            .browser
-            .api_get(&format!("/api/v1/groups/{group}/{route}"))
-            .await;
+        let path = format!("/api/v1/groups/{group}/{route}");
+        let (status, body) = Box::pin(self.browser.api_get(&path)).await;
         assert_eq!(status, 200, "{} gets {route}: {body}", self.browser.name());
         serde_json::from_value(body).unwrap()
     }
 
     pub(super) async fn post(self, group: &str, route: &str, body: Value) -> Value {
         let path = format!("/api/v1/groups/{group}/{route}");
-        let (status, response) = self.browser.api_post(&path, &body).await;
+        let (status, response) = Box::pin(self.browser.api_post(&path, &body)).await;
         assert!(
             status < 300,
             "{} posts to {route}: {response}\n{body}",
@@ -243,7 +243,7 @@ impl Member<'_> {
     pub(super) async fn act(self, group: &str, route: &str, body: Value) {
         println!("  {}: {route} {body}", self.browser.name());
         let prepared = self.post(group, route, body).await;
-        self.sign(&prepared["act"]).await;
+        Box::pin(self.sign(&prepared["act"])).await;
     }
 
     pub(super) async fn sign(self, act: &Value) {
@@ -253,7 +253,7 @@ impl Member<'_> {
         order["signatures"] = self.signatures(&form);
         let accepted = self.post(self.home, "orders", order).await;
         let club = &self.site.club;
-        club.settles().await;
+        Box::pin(club.settles()).await;
         let receipt = club
             .world
             .receipt(&club.relay, accepted["receipt"].as_str().unwrap())

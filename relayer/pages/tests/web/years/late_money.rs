@@ -1,22 +1,19 @@
-//! Money that is recorded late or twice, and a share in a larger venture. None of them may change a fair amount.
+//! Money that is recorded late or twice. Neither may change a fair amount.
 
 use folkmoot_services::books::balances::VentureBalances;
 use serde_json::json;
 
 use super::History;
 use super::clubs::{Club, cents};
-use super::partners::propose_plan;
-
-const LEAGUE: &str = "League";
 
 impl History {
     /// Returns an amount from 1,000 to `most`, unless `most` is too small.
-    fn late_amount(&self, most: i64) -> Option<i64> {
+    pub(super) fn late_amount(&self, most: i64) -> Option<i64> {
         let range = usize::try_from(most - 1_000).ok()?;
         Some(1_000 + i64::try_from(self.late_dice.below(range + 1)).unwrap())
     }
 
-    async fn free_money(&self) -> i64 {
+    pub(super) async fn free_money(&self) -> i64 {
         let summary = self.summary().await;
         cents(summary.available) - cents(summary.reserved)
     }
@@ -118,56 +115,5 @@ impl History {
             before,
             "a discarded entry has changed a debt"
         );
-    }
-
-    /// Returns whether the venture has put a share into a league, whose money the Rowers hold.
-    pub(super) async fn perhaps_nest(&mut self) -> bool {
-        if self.fair.partners() != [Club::Hikers, Club::Swimmers] || self.late_dice.one_in(3) {
-            return false;
-        }
-        self.slow_payer = None;
-        self.catch_up().await;
-        let Some(share) = self.late_amount(self.free_money().await / 2) else {
-            return false;
-        };
-        println!("the venture puts {share} into a league");
-        let hana = self.clubs.treasurer(Club::Hikers);
-        let ria = self.clubs.treasurer(Club::Rowers);
-        let terms = json!({ "name": LEAGUE, "share": "0", "partners": [{ "name": "Summer", "share": share.to_string() }] });
-        let plan = ria.post(ria.home, "ventures", terms).await;
-        let id = plan["id"].as_str().unwrap();
-        let (_, secret) = plan["links"][0]["link"]
-            .as_str()
-            .unwrap()
-            .rsplit_once('/')
-            .unwrap();
-        hana.post(hana.venture, "partner-links", json!({ "secret": secret }))
-            .await;
-        self.clubs.sync().await;
-        propose_plan(hana, hana.venture, id).await;
-        propose_plan(ria, ria.home, id).await;
-        self.clubs.decide().await;
-        self.catch_up().await;
-        true
-    }
-
-    pub(super) async fn leave_league(&mut self) {
-        println!("the venture leaves the league");
-        let member = self.any_partner();
-        let (_, groups) = member.browser.api_get("/api/v1/groups").await;
-        let mut all = groups["items"].as_array().unwrap().iter();
-        let league = all
-            .find(|group| group["name"] == LEAGUE)
-            .unwrap_or_else(|| panic!("{groups}"));
-        let decision = json!({ "leave": { "venture": league["address"] } });
-        member
-            .act(
-                member.venture,
-                "books/decisions",
-                json!({ "decision": decision }),
-            )
-            .await;
-        self.clubs.decide().await;
-        self.catch_up().await;
     }
 }

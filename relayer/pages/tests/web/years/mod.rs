@@ -14,6 +14,7 @@ mod events;
 mod exports;
 mod fair;
 mod late_money;
+mod league;
 mod partners;
 mod paying;
 mod restores;

@@ -109,9 +109,16 @@ async fn check_balance(
     }
 }
 
-/// Whether either side's figures say that a group has yet to pay a debt, or to return an excess.
-pub(crate) async fn has_to_transfer(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
-    for mut obligation in gather(cx, group, &mut Selection::default()).await? {
+/// Whether either side's figures say that a group has yet to pay a debt, or to return an excess. With `books`, only the
+/// debts in those books count.
+pub(crate) async fn has_to_transfer(
+    cx: Context<'_>,
+    group: &Group,
+    books: Option<&Group>,
+) -> Result<bool, Error> {
+    let mut found = gather(cx, group, &mut Selection::default()).await?;
+    found.retain(|obligation| books.is_none_or(|books| is_same(obligation.payer, books)));
+    for mut obligation in found {
         end_sides(cx, &mut obligation).await?;
         for side in &obligation.sides {
             let sender = if side.owed() > 0 {

@@ -3,6 +3,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use folkmoot_api::msg::LinkSide;
+use folkmoot_journal::Group;
 use folkmoot_rules::visible;
 use sqlx::AnyConnection;
 
@@ -25,6 +26,16 @@ pub(super) async fn to_send(
     cx: Context<'_>,
     scope: &Scope<'_>,
 ) -> sqlx::Result<Vec<(String, String)>> {
+    let mut all = of_partners(cx, scope).await?;
+    for departure in scope.departures() {
+        if has_debts(cx, scope, Some(departure.local)).await? {
+            all.extend(current(cx.db, &departure).await?);
+        }
+    }
+    Ok(all)
+}
+
+async fn of_partners(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<Vec<(String, String)>> {
     let mut all = current(cx.db, scope).await?;
     if all.is_empty() || !scope.is_former() {
         return Ok(all);
@@ -86,10 +97,19 @@ async fn still_owes(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<bool> {
     if books.is_some_and(|books| !books.unpaid(address).is_zero()) {
         return Ok(true);
     }
-    let Some(partner) = cx.chain.group(address) else {
+    has_debts(cx, scope, None).await
+}
+
+/// Whether the link's partner has yet to transfer money. `books` limits that to one venture's debts.
+async fn has_debts(
+    cx: Context<'_>,
+    scope: &Scope<'_>,
+    books: Option<&Group>,
+) -> sqlx::Result<bool> {
+    let Some(partner) = cx.chain.group(scope.proxy.address()) else {
         return Ok(false);
     };
-    let owes = Box::pin(has_to_transfer(cx, partner)).await;
+    let owes = Box::pin(has_to_transfer(cx, partner, books)).await;
     owes.map_err(|error| {
         sqlx::Error::Protocol(format!("a partner's debts can't be read: {}", error.code))
     })
@@ -97,7 +117,10 @@ async fn still_owes(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<bool> {
 
 /// Returns a number that changes whenever an account does, which the passing of time can cause.
 pub(super) async fn version(db: &Database, scope: &Scope<'_>) -> sqlx::Result<i64> {
-    let items = current(db, scope).await?;
+    let mut items = current(db, scope).await?;
+    for departure in scope.departures() {
+        items.extend(current(db, &departure).await?);
+    }
     let mut hasher = DefaultHasher::new();
     items.hash(&mut hasher);
     Ok(hasher.finish().cast_signed())

@@ -18,6 +18,7 @@ use crate::base::caches::Caches;
 use crate::base::database::Database;
 use crate::base::membership::filled_roles;
 use crate::base::register::Registers;
+use crate::books::obligations::transfers::revision_of;
 use crate::governance::ventures::forwarding::items::SharedAnswer;
 use crate::governance::ventures::{forwarding, silence};
 use crate::links::json::to_json;
@@ -170,6 +171,13 @@ impl Exchange {
             if posts > 0 {
                 counts.push(self.edits(group.address()).await?);
             }
+        }
+        for departure in scope.departures() {
+            let venture = departure.local.address();
+            self.registers
+                .load_settled(&self.db, chain, venture)
+                .await?;
+            counts.push(revision_of(self.db.readers(), venture).await?);
         }
         counts.push(accounts::version(&self.db, scope).await?);
         counts.push(self.dues.version(chain, scope).await?);

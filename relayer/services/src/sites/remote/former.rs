@@ -2,14 +2,16 @@
 
 use std::collections::HashMap;
 
-use folkmoot_api::msg::LinkSide;
-use folkmoot_journal::{BooksHistory, Group, Movement};
+use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::msg::{LinkSide, SeatView};
+use folkmoot_journal::{BooksHistory, Group, HolderChange, Movement};
 use folkmoot_protocol::links::Stage;
 
 use super::items::Item;
 use super::marks::has_held;
 use super::scope::Scope;
 use crate::base::database::Database;
+use crate::base::membership::has_joined;
 use crate::base::secret::id_of;
 use crate::books::ledger::key::Key;
 use crate::books::{ENTRY, movements_for, names_partner};
@@ -28,7 +30,7 @@ pub(super) fn finishes_payment(scope: &Scope<'_>, payee: &Group, entry: &Movemen
     if scope.proxy.side != LinkSide::Above || scope.until == 0 || payer != joint.address() {
         return false;
     }
-    let shown = movements_for(joint, scope.proxy.address(), scope.until);
+    let shown = movements_for(joint, scope.reader, scope.until);
     let mut payments = shown
         .into_iter()
         .map(|index| &joint.history.movements[index]);
@@ -47,7 +49,7 @@ pub(super) fn books(scope: &Scope<'_>, joint: &Group) -> BooksHistory {
     if until == 0 {
         return books;
     }
-    let shown = movements_for(joint, partner, until);
+    let shown = movements_for(joint, scope.reader, until);
     for index in &shown {
         let movement = &history.movements[*index];
         // An account holder on release 0.1.1 would pay any refund, even one that another partner owes.
@@ -66,12 +68,12 @@ pub(super) fn books(scope: &Scope<'_>, joint: &Group) -> BooksHistory {
         });
     }
     for recorded in history.entries() {
-        if recorded.at <= until || names_partner(partner, &recorded.entry.reference) {
+        if recorded.at <= until || names_partner(scope.reader, &recorded.entry.reference) {
             books.entries.push(recorded.clone());
         }
     }
     for change in history.holder_changes() {
-        if change.at <= until || change.from == partner {
+        if reads_change(scope, change) {
             let mut shared = change.clone();
             shared.movements_before =
                 shown.partition_point(|index| *index < change.movements_before);
@@ -79,6 +81,37 @@ pub(super) fn books(scope: &Scope<'_>, joint: &Group) -> BooksHistory {
         }
     }
     books
+}
+
+fn reads_change(scope: &Scope<'_>, change: &HolderChange) -> bool {
+    change.at <= scope.until || change.from == scope.reader
+}
+
+/// Returns a venture's partners as they were at a departure.
+pub(super) fn seats(departure: &Scope<'_>) -> Vec<SeatView> {
+    let seats = departure.local.state.seats.of_groups();
+    let earlier = seats.filter(|seat| has_joined(seat) && seat.since < departure.until);
+    let mut all = Vec::from_iter(earlier.cloned());
+    for seat in &mut all {
+        seat.left_at = seat.left_at.filter(|at| *at <= departure.until);
+    }
+    all
+}
+
+/// Returns a venture's joint books with only the leaver's figures, and with the last account holder that it knows.
+pub(super) fn joint_books(departure: &Scope<'_>) -> Option<JointBooks> {
+    let reader = departure.reader;
+    let mut books = departure.local.joint_books()?.clone();
+    books.partners.retain(|partner| partner.group == reader);
+    books.due.retain(|due| due.group == reader);
+    books
+        .handovers
+        .retain(|handover| handover.from == reader || handover.to == reader);
+    let mut changes = departure.local.history.holder_changes().iter();
+    if let Some(hidden) = changes.find(|change| !reads_change(departure, change)) {
+        books.account_holder.clone_from(&hidden.from);
+    }
+    Some(books)
 }
 
 /// The summaries as they were when a link ended, by key. They are kept so that the partner can't fetch a later state.

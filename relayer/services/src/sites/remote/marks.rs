@@ -87,7 +87,13 @@ pub(super) async fn store(
         && ![&mark.payment, &mark.reference]
             .iter()
             .any(|text| text.contains('\0'));
-    let Some(address) = scope.writable(&mark.group).filter(|_| is_valid) else {
+    let address = match &mark.group {
+        Place::Receiver(venture) if !scope.shares(venture) => {
+            scope.shares_books(venture).then(|| venture.clone())
+        }
+        place => scope.writable(place),
+    };
+    let Some(address) = address.filter(|_| is_valid) else {
         return Ok(false);
     };
     let payment = match mark.group {

@@ -70,6 +70,11 @@ impl Outbox {
         for (key, json) in parts::to_send(cx, scope).await? {
             outbox.add_json(key, json);
         }
+        for departure in scope.departures() {
+            for (key, json) in parts::to_send(cx, &departure).await? {
+                outbox.add_json(key, json);
+            }
+        }
         for (key, json) in marks::to_send(db, scope).await? {
             outbox.add(key, "mark".to_owned(), Source::Json(json));
         }

@@ -57,7 +57,7 @@ pub(super) async fn to_send(
 impl SharedParts {
     /// A former partner gets its own periods and debts. An invited one gets the open period, for its vote on joining.
     fn keep_own(&mut self, scope: &Scope<'_>, joint: &Group) {
-        let partner = scope.proxy.address();
+        let partner = scope.reader;
         let is_own = |period: &Period| period.partner(partner).is_some();
         self.accounts.waiting.retain(is_own);
         if scope.is_former() {

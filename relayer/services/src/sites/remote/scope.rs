@@ -24,6 +24,8 @@ pub(super) struct Scope<'m> {
     pub(super) shared: Vec<&'m Group>,
     /// The Unix time from which nothing new is shared. It is 0 until the partner has joined.
     pub(super) until: u64,
+    /// The address of the partner whose lines of the books are still shared after `until`.
+    pub(super) reader: &'m str,
     restrictions: &'m Restrictions,
 }
 
@@ -48,8 +50,53 @@ impl<'m> Scope<'m> {
             local,
             shared,
             until,
+            reader: proxy.address(),
             restrictions,
         })
+    }
+
+    /// Returns a former partner's scope for each higher venture that is no longer shared. The link's partner may hold the
+    /// money of a group that has left such a venture, and must then see that group's shares, refunds and debts.
+    pub(super) fn departures(&self) -> Vec<Self> {
+        let mut found: Vec<Self> = Vec::new();
+        if self.proxy.side != LinkSide::Above {
+            return found;
+        }
+        for member in &self.shared {
+            for (venture, _) in self.chain.seats_of(member.address()) {
+                let shares_it = |scope: &Self| scope.shares(venture.address());
+                let is_shared = shares_it(self) || found.iter().any(shares_it);
+                if venture.joint_books().is_some() && !is_shared {
+                    found.extend(self.departure(member, venture));
+                }
+            }
+        }
+        found
+    }
+
+    fn departure(&self, member: &'m Group, venture: &'m Group) -> Option<Self> {
+        let mut seats = venture.state.seats.with_key(member.address());
+        seats.retain(|seat| has_joined(seat));
+        let seat = seats.iter().rfind(|seat| seat.since < self.until)?;
+        let until = seat.left_at.unwrap_or(NO_END).min(self.until);
+        // A former partner must not learn of the member's later dealings with a venture that it still belongs to.
+        let has_left_first = until < self.until && seats.last()?.seat == seat.seat;
+        (until != NO_END).then(|| Self {
+            local: venture,
+            shared: vec![venture],
+            until,
+            reader: match has_left_first {
+                true => member.address(),
+                false => self.reader,
+            },
+            ..*self
+        })
+    }
+
+    /// Whether the partner reads any of a group's books, including those of the [`Self::departures`].
+    pub(super) fn shares_books(&self, address: &str) -> bool {
+        let has_left = || self.departures().iter().any(|left| left.shares(address));
+        self.shares(address) || has_left()
     }
 
     /// Anybody can create a proxy, so nothing is sent until the group has decided on the link.
@@ -149,7 +196,9 @@ fn joint_groups<'m>(chain: &'m Model, joint: &'m Group, proxy: &Proxy) -> (Vec<&
     let mut found = vec![joint];
     let mut next = 0;
     while let Some(partner) = found.get(next).copied() {
-        let higher = joint_groups_of(chain, partner);
+        let seats = chain.seats_of(partner.address());
+        let closed = seats.filter(|(higher, seat)| stayed_to_the_end(higher, seat));
+        let higher = joint_groups_of(chain, partner).chain(closed.map(|(higher, _)| higher));
         found.extend(higher.filter(|higher| seen.insert(higher.address())));
         next += 1;
     }

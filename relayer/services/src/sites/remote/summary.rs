@@ -13,7 +13,7 @@ use super::former;
 use super::items::{GroupSummary, Item, ProposalSummary, Relayed};
 use super::scope::Scope;
 use crate::base::group_names::founded_at;
-use crate::base::membership::{filled_roles, group_in_seat};
+use crate::base::membership::{filled_roles, group_in_seat, has_joined};
 use crate::base::register::{Privacy, Reference, Registers};
 use crate::books::ENTRY;
 use crate::governance::ventures::silence;
@@ -82,11 +82,57 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
         }
     }
     named.retain(|address, group| !groups.contains_key(address) && !scope.is_received(group));
+    let mut summaries = Vec::new();
+    let mut fallbacks = Vec::new();
+    for departure in scope.departures() {
+        summaries.extend(former_venture(scope, &departure));
+        fallbacks.extend(former_partners(scope, &departure, registers));
+    }
     let heads = groups.into_values();
-    let mut summaries = Vec::from_iter(heads.map(|group| group_summary(scope, registers, group)));
-    summaries.extend(named.into_values().map(|group| name_summary(scope, group)));
+    summaries.extend(heads.map(|group| group_summary(scope, registers, group)));
     summaries.extend(all);
+    summaries.extend(fallbacks);
+    let names = named.into_values().map(|group| name_only(scope, group));
+    summaries.extend(names.map(head_summary));
+    first_of_each_key(summaries)
+}
+
+/// Also puts the groups before their proposals and books.
+fn first_of_each_key(mut summaries: Vec<Summary>) -> Vec<Summary> {
+    let mut keys = BTreeSet::new();
+    summaries.retain(|summary| keys.insert(summary.key.clone()));
+    summaries.sort_by_key(|summary| !summary.key.starts_with("group/"));
     summaries
+}
+
+/// Describes a venture that a shared group has left, with the lines of its books that the leaver reads.
+fn former_venture(scope: &Scope<'_>, departure: &Scope<'_>) -> [Summary; 2] {
+    let venture = departure.local;
+    let head = GroupSummary {
+        partners: former::seats(departure),
+        joint_books: former::joint_books(departure),
+        ..name_only(scope, venture)
+    };
+    let books = former::books(departure, venture);
+    [head_summary(head), books_summary(venture, books, true)]
+}
+
+/// Names that venture's other partners, with their payments to and from it.
+fn former_partners(
+    scope: &Scope<'_>,
+    departure: &Scope<'_>,
+    registers: &Registers,
+) -> Vec<Summary> {
+    let mut all = Vec::new();
+    for group in partners(departure, has_joined) {
+        all.push(head_summary(GroupSummary {
+            currency: registers.profile(group.address()).currency,
+            ..name_only(scope, group)
+        }));
+        let payments = joint_payments(departure, group);
+        all.push(books_summary(group, payments, false));
+    }
+    all
 }
 
 /// Whether the partner learns the name of a group whose address is in a proposal. Another site can put any address there.
@@ -121,7 +167,7 @@ fn is_within_reach(group: &Group, other: &Group) -> bool {
 }
 
 /// Describes a group that is only mentioned. A summary must have rules, so this has those of the link's own group.
-fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
+fn name_only(scope: &Scope<'_>, group: &Group) -> GroupSummary {
     let mut about = about(scope, scope.local, false);
     about.uplinks.clear();
     about.houses.clear();
@@ -135,7 +181,7 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
     view.group_electorate = Electorate::default();
     view.core_seats = 0;
     view.proposals = 0;
-    let summary = GroupSummary {
+    GroupSummary {
         about,
         partners: Vec::new(),
         joint_books: None,
@@ -150,10 +196,13 @@ fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
         reads_special_rules: reads_special_rules(group),
         reads_balances: reads_balances(group),
         filled_roles: Vec::new(),
-    };
+    }
+}
+
+fn head_summary(head: GroupSummary) -> Summary {
     Summary {
-        key: format!("group/{}", group.address()),
-        json: to_json(&Item::Group(Box::new(summary))),
+        key: format!("group/{}", head.about.group.address),
+        json: to_json(&Item::Group(Box::new(head))),
         has_texts: false,
     }
 }
@@ -254,9 +303,8 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         },
     };
     Summary {
-        key: format!("group/{}", group.address()),
-        json: to_json(&Item::Group(Box::new(summary))),
         has_texts: is_joint && scope.until != 0,
+        ..head_summary(summary)
     }
 }
 

@@ -70,8 +70,13 @@ pub(super) async fn to_send(
         .fetch_all(db.readers())
         .await?;
     let received = HashSet::<String>::from_iter(received);
-    let shared = shared_references(scope, summaries);
-    let shared = find(db, scope, &scope.shared, shared, scope.until).await?;
+    let wanted = shared_references(scope, summaries);
+    let mut shared = Vec::new();
+    for departure in scope.departures() {
+        let ventures = &departure.shared;
+        shared.extend(find(db, scope, ventures, wanted.clone(), departure.until).await?);
+    }
+    shared.extend(find(db, scope, &scope.shared, wanted, scope.until).await?);
     let written = written_references(scope);
     let written_in = scope.written_in();
     let written = find(db, scope, &written_in, written, i64::MAX.cast_unsigned()).await?;

@@ -26,18 +26,22 @@ pub(super) async fn to_send(
     scope: &Scope<'_>,
 ) -> sqlx::Result<BTreeMap<String, String>> {
     let mut all = BTreeMap::new();
-    for group in groups(scope) {
-        let rows = concerning(db, group.address()).await?;
-        all.extend(by_side(&rows).filter_map(|side| item(scope, side)));
+    let departures = scope.departures();
+    for scope in departures.iter().chain([scope]) {
+        for group in groups(scope) {
+            let rows = concerning(db, group.address()).await?;
+            all.extend(by_side(&rows).filter_map(|side| item(scope, side)));
+        }
     }
     Ok(all)
 }
 
 fn item(scope: &Scope<'_>, rows: &[Transfer]) -> Option<(String, String)> {
-    let partner = scope.proxy.address();
+    let proxy = scope.proxy.address();
+    let partner = scope.reader;
     let first = rows
         .iter()
-        .find(|row| row.is_local() || !["", partner].contains(&row.source.as_str()))?;
+        .find(|row| row.is_local() || !["", proxy].contains(&row.source.as_str()))?;
     let key = Key::parse(&first.key)?;
     if scope.hides_payer(&first.payer, key.payee) {
         return None;
@@ -89,6 +93,13 @@ fn shared_row(row: &Transfer, books: [Option<&Group>; 3]) -> Option<SharedRow> {
     })
 }
 
+/// Whether the partner owes a debt in a joint group's books, or has held the money of a group that owes it.
+fn pays_debt(scope: &Scope<'_>, joint: &Group, key: &Key<'_>) -> bool {
+    let mut held = scope.shared.iter().filter(|group| has_held(scope, group));
+    is_debtor(joint, key, scope.proxy.address())
+        || held.any(|group| is_debtor(joint, key, group.address()))
+}
+
 /// Returns a row with this site's names for the side, if the partner may speak for that side.
 fn locate(scope: &Scope<'_>, shared: &SharedTransfers) -> Option<Transfer> {
     let here = |place: &Place| match place {
@@ -108,12 +119,11 @@ fn locate(scope: &Scope<'_>, shared: &SharedTransfers) -> Option<Transfer> {
         (Some(bank), _) if bank == own => false,
         (_, Place::Sender(_)) => payer != own,
         (Some(_), Place::Receiver(_)) => {
-            payer == own || scope.shares(&payer) || scope.shares(key.payee)
+            payer == own || scope.shares_books(&payer) || scope.shares_books(key.payee)
         }
         (None, Place::Receiver(_)) => {
             let joint = scope.chain.group(&payer)?;
-            scope.shares(&payer)
-                && (has_held(scope, joint) || is_debtor(joint, &key, scope.proxy.address()))
+            scope.shares_books(&payer) && (has_held(scope, joint) || pays_debt(scope, joint, &key))
         }
     };
     let key = key.to_string();

@@ -2,6 +2,7 @@
 
 use folkmoot_database::Database;
 use folkmoot_services::books::LedgerRow;
+use folkmoot_services::books::bank_ledger::BankLedgerRow;
 use folkmoot_services::paging::Paged;
 use folkmoot_services::{database, restores};
 use serde_json::json;
@@ -205,6 +206,16 @@ async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
     assert_eq!(
         owed, -10_000,
         "only their part of the lost income is left: {all:#?}"
+    );
+    let rows: Paged<BankLedgerRow> = sam.get(sam.home, "books/bank-ledger").await;
+    let mut arrivals = rows
+        .items
+        .iter()
+        .filter(|row| cents(row.money.amount) == 30_000);
+    assert_eq!(
+        arrivals.next().unwrap().books.address,
+        sam.venture,
+        "{rows:#?}"
     );
     history.clubs.stop().await;
 }

@@ -122,7 +122,12 @@ fn of_side<'a>(
             true => key.units(),
             false => 0,
         };
-        Side::new(cx, Role::Payee, (payee, bank), due, rows.to_vec())
+        // A handover's key names the successor, but the money stays the venture's.
+        let owner = match key.suffix {
+            Some(HANDOVER) => payer,
+            _ => payee,
+        };
+        Side::new(cx, Role::Payee, (owner, bank), due, rows.to_vec())
     };
     let amount = Coin::new(key.amount, denom(cx, side.group)?);
     let mut lost = Obligation::new(

@@ -240,3 +240,60 @@ async fn a_member_groups_site_is_not_sent_who_else_has_paid() {
         .shows(200, "Cake stall");
     save_page(sam, "remote-ledger");
 }
+
+/// The Rowers admit the venture as their member 4.
+async fn admit_venture(sites: &TwoSites, members: &mut Members) -> (String, [Browser; 3]) {
+    let town = &sites.town;
+    let (address, mut rowers) = Box::pin(town.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
+    let charter_of = async |group: &str| {
+        let reader = GroupReader::new(&town.club.world.client, group);
+        reader.charter().await.unwrap().charter
+    };
+    let lead_time = charter_of(&town.venture).await.lead_time();
+    let mut charter = charter_of(&address).await;
+    charter.upstream.round.period = Seconds::days(30);
+    for procedure in &mut charter.procedures {
+        if let Stage::Decide(round) = &mut procedure.stages[0] {
+            round.period = Seconds::days(30);
+        }
+    }
+    let holder = json!({ "group": { "address": town.venture, "lead_time": lead_time } });
+    for action in [
+        json!({ "amend_charter": { "version": 1, "charter": charter } }),
+        json!({ "admit_seat": { "seat": { "name": "Summer", "holder": holder } } }),
+    ] {
+        Box::pin(decide(sites, &address, "Ria", &mut rowers, action)).await;
+    }
+    let join = json!({ "join": { "group": address, "lead_time": lead_time } });
+    let proposal = json!({ "title": "Join", "actions": [join] });
+    let act = json!({ "propose_upstream": { "group": town.venture, "proposal": proposal } });
+    let order = json!({ "group": town.hikers, "act": act });
+    submit(&town.club, &members.0[0], "Hana", &order).await;
+    Box::pin(sites.both_agree(members)).await;
+    sites.wait(3 * DAY).await;
+    (address, rowers)
+}
+
+#[tokio::test]
+async fn a_vote_to_leave_names_the_unpaid_dues_of_a_venture_on_another_site() {
+    let (sites, mut members) = Box::pin(TwoSites::with_funded_venture()).await;
+    let (address, [ria, ..]) = Box::pin(admit_venture(&sites, &mut members)).await;
+    let country = &sites.country;
+    let leave = format!("books/leave?venture={}", country.venture);
+    let leave = at(&country.swimmers, &leave);
+    let sam = &mut members.1[0];
+    sam.open(&leave).await.lacks("$120");
+
+    let rate = json!({ "amount": 12_000, "every": "year", "first_day": "2026-01-01" });
+    let change = json!({ "rate": { "account": 4, "rate": rate } });
+    let path = format!("/api/v1{}", at(&address, "books/corrections"));
+    let correction = json!({ "change": change, "reason": "As agreed" });
+    let (_, response) = ria.api_post(&path, &correction).await;
+    assert_eq!(response["is_waiting"], false, "{response}");
+    sites.settles().await;
+    sam.open(&leave)
+        .await
+        .shows(200, "$120")
+        .shows(200, "“Rowers”");
+    save_page(sam, "leaving-with-dues");
+}

@@ -224,6 +224,7 @@ async fn only_the_creditors_decision_ends_its_claim() {
     assert_eq!(creditor.side().await.owed, 20_000);
 
     creditor.write_off(Choice::Yes).await.unwrap();
+    assert!(site.books("Sam", &swimmers).await.debts[0].is_written_off);
     record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
     site.confirm("Sue", &swimmers).await;
     assert!(site.tasks("Sam", &swimmers).await.is_empty());

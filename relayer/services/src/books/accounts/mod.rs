@@ -45,6 +45,7 @@ mod store;
 mod totals;
 mod types;
 mod unconfirmed;
+mod venture_dues;
 mod views;
 mod waiting;
 mod wording;
@@ -68,9 +69,7 @@ pub(super) use listed_rates::set_listed_rates;
 pub(crate) use next_charge::note_next_charges;
 pub(crate) use notices::{after_leaving, updates};
 pub(super) use notices::{review_tasks, why_import_was_discarded};
-pub(super) use obligations::{
-    account_in, of_group as dues_of_group, payable_dues, take_back, visible_dues,
-};
+pub(super) use obligations::{account_in, payable_dues, take_back, visible_dues};
 pub use period_report::dues;
 pub(crate) use personal::{erase_reasons, export_lines};
 pub use repaying::propose_repayment;
@@ -83,6 +82,7 @@ pub use store::unpack_lines;
 pub(crate) use store::{export_rows, import_rows, stored_rate};
 pub(super) use totals::{Credits, balances_elsewhere};
 pub use types::*;
+pub(crate) use venture_dues::unpaid_by;
 pub use views::{account, account_path, own_views};
 pub use waiting::waiting_corrections;
 pub(super) use wording::usual_rate;

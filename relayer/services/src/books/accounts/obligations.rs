@@ -142,10 +142,7 @@ fn of_received<'a>(cx: Context<'_>, copy: &'a Group, view: &MemberAccount) -> Ob
 }
 
 /// Returns the dues that the caller's group owes as a member of others.
-pub(in crate::books) async fn of_group<'a>(
-    cx: Context<'a>,
-    member: &Group,
-) -> Result<Vec<Obligation<'a>>, Error> {
+async fn of_group<'a>(cx: Context<'a>, member: &Group) -> Result<Vec<Obligation<'a>>, Error> {
     let mut all = Vec::new();
     for (parent, account) in accounts_of_group(cx, member) {
         let parent = cx.model.group(parent.address()).unwrap_or(parent);

@@ -54,17 +54,23 @@ fn is_valid(view: &MemberAccount) -> bool {
         && view.lines.iter().all(is_line)
 }
 
-/// Returns the accounts of the caller's groups in a copy. The bank details are those that this site watches for changes.
-pub(super) async fn own(cx: Context<'_>, copy: &Group) -> Result<Vec<MemberAccount>, Error> {
+/// Returns the accounts as a copy's site has sent them. It checks no permission.
+pub(super) async fn all(cx: Context<'_>, copy: &Group) -> Result<Vec<MemberAccount>, Error> {
     let stored: Option<SharedDues> = Setting::ReceivedDues.load(cx.db, copy.address()).await?;
-    let Some((SharedDues(mut by_language), denom)) = stored.zip(denom(cx, copy)) else {
-        return Ok(Vec::new());
-    };
+    let SharedDues(mut by_language) = stored.unwrap_or_default();
     let languages = [cx.words.language, Language::English];
     let found = languages
         .into_iter()
         .find_map(|language| by_language.remove(language.code()));
-    let mut all = found.unwrap_or_default();
+    Ok(found.unwrap_or_default())
+}
+
+/// Returns the accounts of the caller's groups in a copy. The bank details are those that this site watches for changes.
+pub(super) async fn own(cx: Context<'_>, copy: &Group) -> Result<Vec<MemberAccount>, Error> {
+    let mut all = all(cx, copy).await?;
+    let Some(denom) = denom(cx, copy).filter(|_| !all.is_empty()) else {
+        return Ok(Vec::new());
+    };
     let own = own_accounts(cx, copy);
     all.retain(|view| own.contains(&view.account));
     all.truncate(own.len());

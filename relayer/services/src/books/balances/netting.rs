@@ -373,6 +373,7 @@ impl<'a> Netting<'a> {
                 .fair
                 .surplus()
                 .saturating_add(self.fair.kept_back(&transfers)),
+            unpaid_dues: Vec::new(),
             old_costs: self.facts.old_costs.clone(),
             claims: self.claims,
         }

@@ -24,6 +24,9 @@ pub struct Balances {
     pub(crate) reserved: i64,
     /// How much more the holder's bank account has than the books, once every balance is paid.
     pub(crate) unbooked: i64,
+    /// Only in the figures that another site receives. The venture's own site reads the creditors' accounts.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) unpaid_dues: Vec<UnpaidDues>,
     /// The claims on itself by which a holder on release 0.1.2 enters the costs of closed books.
     #[serde(skip)]
     pub(super) old_costs: Vec<Claim>,
@@ -76,6 +79,15 @@ impl DatedItem {
     pub(super) fn concerns(&self, group: &str) -> bool {
         self.readers.iter().any(|reader| reader == group)
     }
+}
+
+#[derive(Debug, Clone, Hash, Serialize, Deserialize)]
+pub(crate) struct UnpaidDues {
+    /// The creditor's name, because a partner's site may have no copy of that group.
+    pub(crate) creditor: String,
+    pub(crate) owed: u64,
+    /// The creditor's currency, which may differ from the venture's.
+    pub(crate) denom: String,
 }
 
 /// One group's figures.
@@ -140,6 +152,7 @@ impl Balances {
         [self.partners.len(), self.claims.len(), self.changes.len()]
             .iter()
             .all(|count| *count <= MAX_DEBTS)
+            && self.unpaid_dues.len() <= MAX_DEBTS
             && self
                 .periods
                 .iter()
@@ -160,6 +173,7 @@ impl Balances {
         self.changes
             .retain(|change| change.from == partner || change.to == partner);
         self.claims.retain(|claim| claim.involves(partner));
+        self.unpaid_dues.retain(|_| is_invited);
         self.correction = 0;
         self.reserved = 0;
         self.unbooked = 0;

@@ -10,10 +10,10 @@ use folkmoot_words::say;
 
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::accounts::dues_of_group;
+use crate::books::accounts::unpaid_by;
 use crate::books::balances::load::{balances_of, preview};
 use crate::books::balances::notes;
-use crate::books::common::access::{is_running, require_books};
+use crate::books::common::access::{belongs_to, is_running, require_books};
 use crate::books::common::amounts::total;
 use crate::books::common::names::partner_named;
 use crate::books::funding::proposals;
@@ -22,7 +22,6 @@ use crate::books::joint::shares::partners;
 use crate::books::joint::{parts, periods, settlement_notes};
 use crate::books::ledger::entries;
 use crate::books::ledger::records::Income;
-use crate::books::obligations::side::Side;
 use crate::books::payments::{cancellations, repeats};
 
 /// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
@@ -84,19 +83,24 @@ pub async fn unpaid_dues(
     else {
         return Ok(Vec::new());
     };
-    balances_of(cx, joint).await?;
-    let mut all = Vec::new();
-    for dues in Box::pin(dues_of_group(cx, joint)).await? {
-        if let Some(owed @ 1..) = dues.sides.first().map(Side::owed) {
-            all.push(say!(
-                cx.words,
-                "balance-unpaid-dues",
-                amount = cx.words.money(&dues.coin(owed)),
-                group = cx.words.quoted(dues.payer.name())
-            ));
-        }
+    let balances = balances_of(cx, joint).await?;
+    let has_seat = address == group.address() || joint.state.seats.of(group.address()).is_some();
+    if !has_seat || !belongs_to(cx, group) {
+        return Ok(Vec::new());
     }
-    Ok(all)
+    let unpaid = match joint.remote() {
+        Some(_) => balances.unpaid_dues.clone(),
+        None => Box::pin(unpaid_by(cx, joint)).await?,
+    };
+    let sentences = unpaid.iter().map(|dues| {
+        say!(
+            cx.words,
+            "balance-unpaid-dues",
+            amount = cx.words.money(&Coin::new(dues.owed, &dues.denom)),
+            group = cx.words.quoted(&dues.creditor)
+        )
+    });
+    Ok(sentences.collect())
 }
 
 fn joining(cx: Context<'_>, joint: &Group) -> Vec<String> {

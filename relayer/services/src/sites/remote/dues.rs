@@ -1,9 +1,10 @@
 //! Shares a member group's own account of dues and share capital with that group's site.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
 use folkmoot_api::msg::LinkSide;
-use folkmoot_journal::Model;
+use folkmoot_journal::{Group, Model};
 use folkmoot_words::Words;
 use sqlx::AnyConnection;
 
@@ -15,7 +16,8 @@ use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::notices::deadline::NextDeadline;
 use crate::base::register::{Readable, Registers};
-use crate::books::accounts::{SharedDues, current_revision, shared_with};
+use crate::books::accounts::{SharedDues, current_revision, shared_with, unpaid_by};
+use crate::books::balances::types::UnpaidDues;
 use crate::links::json::to_json;
 
 pub(super) const KEY: &str = "dues/own";
@@ -59,14 +61,19 @@ impl Sender {
         }
     }
 
-    /// Returns a number that changes with every charge and correction.
+    /// Returns a number that changes with every charge and correction, and with the shared ventures' unpaid dues.
     pub(super) async fn version(&self, chain: &Arc<Model>, scope: &Scope<'_>) -> sqlx::Result<i64> {
         if scope.proxy.side != LinkSide::Above {
             return Ok(0);
         }
-        current_revision(self.context(chain), scope.local)
-            .await
-            .map_err(unreadable)
+        let cx = self.context(chain);
+        let mut hasher = DefaultHasher::new();
+        let revision = current_revision(cx, scope.local).await;
+        revision.map_err(unreadable)?.hash(&mut hasher);
+        for venture in &scope.shared {
+            unpaid(cx, venture).await?.hash(&mut hasher);
+        }
+        Ok(hasher.finish().cast_signed())
     }
 
     /// Returns the item's JSON, if the partner has an account.
@@ -82,6 +89,11 @@ impl Sender {
         let shared = Box::pin(shared).await.map_err(unreadable)?;
         Ok(shared.map(|dues| to_json(&Item::Dues(dues))))
     }
+}
+
+pub(super) async fn unpaid(cx: Context<'_>, venture: &Group) -> sqlx::Result<Vec<UnpaidDues>> {
+    let unpaid = Box::pin(unpaid_by(cx, venture)).await;
+    unpaid.map_err(unreadable)
 }
 
 fn unreadable(error: Error) -> sqlx::Error {

@@ -4,6 +4,7 @@ use folkmoot_api::accounts::Period;
 use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::{BooksHistory, Group, Movement};
 
+use super::dues;
 use super::items::{Item, SharedParts};
 use super::scope::Scope;
 use crate::base::context::Context;
@@ -31,7 +32,8 @@ pub(super) async fn to_send(
         else {
             continue;
         };
-        let balances = balances_of(cx, joint).await?;
+        let mut balances = Balances::clone(&*balances_of(cx, joint).await?);
+        balances.unpaid_dues.extend(dues::unpaid(cx, joint).await?);
         let denom = joint.joint_books().map_or("", |books| &books.denom);
         let mut parts = SharedParts {
             group: joint.address().to_owned(),
@@ -41,7 +43,7 @@ pub(super) async fn to_send(
                 Some(remote) => remote.claims.clone(),
                 None => balances.released_claims(denom),
             },
-            balances: has_balances(joint).then(|| Balances::clone(&balances)),
+            balances: has_balances(joint).then_some(balances),
         };
         if scope.until == 0 || scope.is_former() {
             parts.keep_own(scope, joint);

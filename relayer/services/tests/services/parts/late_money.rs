@@ -437,7 +437,7 @@ async fn owe_dues(both: [Club<'_>; 2], paddlers: Club<'_>) {
 }
 
 #[tokio::test]
-async fn votes_to_leave_and_to_close_name_the_ventures_unpaid_dues() {
+async fn votes_to_join_leave_and_close_name_the_ventures_unpaid_dues() {
     let venture = Box::pin(Venture::funded()).await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
@@ -453,6 +453,21 @@ async fn votes_to_leave_and_to_close_name_the_ventures_unpaid_dues() {
         let warnings = Box::pin(books::unpaid_dues(cx, group, &input(action))).await;
         assert_says(&warnings.unwrap().concat(), "$120");
     }
+
+    let members = ["Ria", "Rob", "Roy"];
+    let address = Box::pin(venture.site.add_club("Rowers", &members)).await;
+    Box::pin(venture.site.fund(&address, &members)).await;
+    let visit = venture.site.visit("Ria").await;
+    let (cx, uninvited) = visit.in_group(&address);
+    let joining = input(json!({ "join": { "group": venture.address, "lead_time": DAY } }));
+    let warnings = Box::pin(books::unpaid_dues(cx, uninvited, &joining)).await;
+    assert!(warnings.unwrap().is_empty());
+    let rowers = Club {
+        address: &address,
+        members,
+        ..hikers
+    };
+    assert_says(&Box::pin(rowers.join(&both)).await, "$120");
 }
 
 #[tokio::test]

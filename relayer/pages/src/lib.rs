@@ -76,7 +76,7 @@ pub use site::client_queue::{ClientQueues, ClientTurn, QueueFull};
 pub use site::database::{DatabaseError, schema};
 /// Internal.
 #[doc(hidden)]
-pub use site::demo_tasks::{DemoRepeat, DemoTasks};
+pub use site::demo_tasks::{DemoRepeat, DemoTask, DemoTasks};
 pub use site::host::{Host, MailSettings};
 pub use site::intake::Intake;
 /// Internal.

@@ -141,9 +141,24 @@ fn a_visitor_stops_one_payment_and_lets_the_next_go_ahead() {
     assert_has(&maya.open(&beds).html, &["Nothing is paid"]);
 
     let mut stranger = Visitor::at(&demo.url);
-    for form in ["skip", "repeat"] {
+    for form in ["skip", "repeat", "renew"] {
         assert_eq!(stranger.send("/demo", form, &[]).status, 404);
     }
+}
+
+#[test]
+fn a_visitor_who_skips_past_her_joint_vote_gets_another() {
+    const COLD_STORE: &str = "Build a shared cold store";
+    let demo = Demo::start("joint-venture");
+    let mut maya = demo.enter();
+    assert_has(&maya.send("/demo", "renew", &[]).html, &[VAN]);
+    for form in ["skip", "repeat", "skip"] {
+        maya.send("/demo", form, &[]);
+    }
+    maya.waits_for("/", "closed before you voted");
+    assert_has(&maya.send("/demo", "renew", &[]).html, &[COLD_STORE]);
+    vote(&mut maya, COLD_STORE, "yes");
+    await_status(&mut maya, "Valley Co-op Network", COLD_STORE, "executed");
 }
 
 #[test]

@@ -16,6 +16,7 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::demo_key::{KEY_COOKIE, key_of, parse};
 use crate::signing::start_session;
 use crate::site::PlaygroundCommand;
+use crate::site::demo_tasks::{DemoRepeat, DemoTask};
 use crate::site::token::random_token;
 
 /// The visitor's name in a story that has no members for visitors to take over.
@@ -24,7 +25,8 @@ const GUEST: &str = "Maya Okafor";
 pub(crate) async fn handle(req: &RequestContext) -> Reply {
     match req.form_value("form") {
         tour::SKIP => skip_review(req).await,
-        tour::REPEAT => repeat_review(req).await,
+        tour::REPEAT => repeat(req, DemoTask::Payment).await,
+        tour::RENEW => repeat(req, DemoTask::JointVote).await,
         _ => enter(req).await,
     }
 }
@@ -41,16 +43,28 @@ async fn skip_review(req: &RequestContext) -> Reply {
     Ok(Answer::redirect(subjects.payment_path()))
 }
 
-/// Gives the visitor a payment that is still under review.
-async fn repeat_review(req: &RequestContext) -> Reply {
+/// Gives the visitor a payment that is still under review, or a joint decision that is still open.
+async fn repeat(req: &RequestContext, task: DemoTask) -> Reply {
     let tour = &req.site.demo_tour;
     let missing = || Refusal::missing("no-such-path");
     let story = tour.repeats.get().ok_or_else(missing)?;
     let wallet = req.signed_in().ok_or_else(missing)?;
-    tour.tasks_of(wallet).ok_or_else(missing)?;
-    ask(story, |reply_to| (wallet.to_owned(), reply_to)).await?;
-    let (team, payment) = tour.tasks_of(wallet).ok_or_else(missing)?.payment;
-    Ok(Answer::redirect(paths::proposal(&team, payment)))
+    let subject = || {
+        let tasks = tour.tasks_of(wallet)?;
+        match task {
+            DemoTask::JointVote => tasks.joint_vote,
+            DemoTask::Payment => Some(tasks.payment),
+        }
+    };
+    subject().ok_or_else(missing)?;
+    let request = |reply_to| DemoRepeat {
+        wallet: wallet.to_owned(),
+        task,
+        reply_to,
+    };
+    ask(story, request).await?;
+    let (group, proposal) = subject().ok_or_else(missing)?;
+    Ok(Answer::redirect(paths::proposal(&group, proposal)))
 }
 
 /// Signs the visitor in as a member who has a vote waiting.

@@ -13,6 +13,7 @@ use crate::ui::Link;
 /// The IDs of the forms.
 pub(super) const SKIP: &str = "skip";
 pub(super) const REPEAT: &str = "repeat";
+pub(super) const RENEW: &str = "renew";
 
 #[derive(Template)]
 #[template(path = "screens/tour.html")]
@@ -63,11 +64,19 @@ impl<'a> Tour<'a> {
         }
         let (group, vote) = subjects.joint_vote?;
         let (_, joint) = req.model.original(group, vote)?;
-        let has_voted = subjects.joint_task(req)?.is_done;
-        (has_voted && (is_here(vote) || is_here(joint))).then(|| Self {
+        if !is_here(vote) && !is_here(joint) {
+            return None;
+        }
+        let joint_task = subjects.joint_task(req)?;
+        let (heading, task) = match joint_task.is_done {
+            true => ("tour-next", subjects.payment_task(req, false)),
+            false if joint_task.form == Some(RENEW) => ("tour-here", joint_task),
+            false => return None,
+        };
+        Some(Self {
             req,
-            heading: req.t("tour-next"),
-            tasks: vec![subjects.payment_task(req, false)],
+            heading: req.t(heading),
+            tasks: vec![task],
         })
     }
 
@@ -122,19 +131,23 @@ impl<'a> Subjects<'a> {
     fn joint_task(&self, req: &RequestContext) -> Option<Task> {
         let (group, vote) = self.joint_vote?;
         let seat = req.seat_in(group)?.seat;
-        let is_done = !vote.waits_for(seat);
-        let (text, label) = match is_done {
-            true => ("tour-joint-done", "tour-see-result"),
-            false => ("tour-joint-open", "tour-cast"),
+        let is_done = group.ballot(vote, seat).is_some();
+        let path = paths::proposal(group.address(), vote.view.proposal);
+        let to_vote = |label| Some(req.nav_link(label, path));
+        let (text, link, form) = if is_done {
+            ("tour-joint-done", to_vote("tour-see-result"), None)
+        } else if vote.waits_for(seat) {
+            ("tour-joint-open", to_vote("tour-cast"), None)
+        } else {
+            ("tour-joint-missed", None, Some(RENEW))
         };
         let title = req.words.quoted(&req.proposal_title(group, vote));
-        let path = paths::proposal(group.address(), vote.view.proposal);
         Some(Task {
             is_done,
             title: req.t("tour-joint"),
             text: say!(req.words, text, title = title),
-            link: Some(req.nav_link(label, path)),
-            form: None,
+            link,
+            form,
         })
     }
 

@@ -17,8 +17,25 @@ pub struct DemoTasks {
     pub payment: (String, ProposalId),
 }
 
-/// Internal. A visitor's wallet, and a channel for reporting that they have a new payment to review.
-pub type DemoRepeat = (String, oneshot::Sender<Result<(), String>>);
+/// Internal. One of the [`DemoTasks`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DemoTask {
+    /// The deciding vote on a joint decision.
+    JointVote,
+    /// The review of a team's payment.
+    Payment,
+}
+
+/// Internal. A visitor's request to do a task again.
+#[derive(Debug)]
+pub struct DemoRepeat {
+    /// Identifies the visitor.
+    pub wallet: String,
+    /// The task that needs a new proposal.
+    pub task: DemoTask,
+    /// Reports that the visitor's [`DemoTasks`] have the new proposal.
+    pub reply_to: oneshot::Sender<Result<(), String>>,
+}
 
 #[derive(Default)]
 pub(crate) struct DemoTour {
@@ -36,7 +53,7 @@ impl DemoTour {
 }
 
 impl Pages {
-    /// Internal. Receives the visitors who want to review another payment. Only the first caller receives them.
+    /// Internal. Receives the visitors who want to repeat a task. Only the first caller receives them.
     #[doc(hidden)]
     pub fn receive_demo_repeats(&self) -> mpsc::Receiver<DemoRepeat> {
         let (sender, repeats) = mpsc::channel(1);

@@ -188,10 +188,9 @@ impl<'h> Garden<'h> {
 
     pub(super) async fn run(&mut self, job: Job) {
         match job {
-            Job::Repeat((wallet, reply_to)) => {
-                let result = self.repeat(&wallet).await;
-                // The visitor may have stopped waiting for the response.
-                drop(reply_to.send(result.map_err(|error| error.to_string())));
+            Job::Repeat(request) => {
+                let result = self.repeat(&request.wallet).await;
+                reply(request, result);
             }
             // If this fails, the veto stays open without their votes, which the visitor can see.
             Job::SupportVetoes if self.has_visitors => drop(self.support_vetoes().await),
@@ -226,6 +225,12 @@ impl<'h> Garden<'h> {
         }
         Ok(())
     }
+}
+
+pub(super) fn reply(request: DemoRepeat, result: StoryResult<()>) {
+    let result = result.map_err(|error| error.to_string());
+    // The visitor may have stopped waiting for the response.
+    drop(request.reply_to.send(result));
 }
 
 /// More than half of all members decide.

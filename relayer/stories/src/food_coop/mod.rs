@@ -11,14 +11,14 @@ pub(crate) mod narration;
 pub(crate) mod script;
 pub(crate) mod site;
 
-use folkmoot_pages::{DemoVisits, Pages};
-use folkmoot_rules::{Seconds, Status};
+use folkmoot_pages::{DemoTask, DemoVisits, Pages};
+use folkmoot_rules::{ProposalId, Seconds, Status};
 use folkmoot_services::books::{self, PaymentRequest};
 use futures::future::try_join3;
 
 use self::coop::described;
 use self::founding::Valley;
-use self::garden::Garden;
+use self::garden::{Garden, Job, reply};
 use self::script::{
     BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, FITTERS, GUESTS, HISTORY, JOINT, Motion,
     OwnMotion, Payee, RIVERSIDE_VOTES, TREASURER,
@@ -109,9 +109,33 @@ impl<'h> FoodCoop<'h> {
                     // The visitor may have stopped waiting for the response.
                     drop(visit.send(key));
                 }
-                job = self.garden.next_job() => self.garden.run(job).await,
+                job = self.garden.next_job() => self.run(job).await,
             }
         }
+    }
+
+    async fn run(&mut self, job: Job) {
+        match job {
+            Job::Repeat(request) if request.task == DemoTask::JointVote => {
+                let result = self.renew_joint_vote(&request.wallet).await;
+                reply(request, result);
+            }
+            job => self.garden.run(job).await,
+        }
+    }
+
+    /// Gives a visitor another joint decision, if hers has closed.
+    async fn renew_joint_vote(&mut self, wallet: &str) -> StoryResult<()> {
+        let Some(mut tasks) = self.site.0.demo_tasks(wallet) else {
+            return Ok(());
+        };
+        let riverside = &self.valley.riverside.group;
+        let current = (tasks.joint_vote.as_ref()).map(|(_, id)| riverside.proposal(*id));
+        if !is_open(current.as_ref()).await? {
+            tasks.joint_vote = Some(self.take_joint_vote().await?);
+            self.site.0.set_demo_tasks(wallet, tasks);
+        }
+        Ok(())
     }
 
     /// Makes sure that a payment and a joint decision are waiting for the next guest, and returns that guest's key.
@@ -124,6 +148,14 @@ impl<'h> FoodCoop<'h> {
             self.discuss(&payment, COOLER.motion.discussion).await?;
             self.payment = Some(payment);
         }
+        let joint_vote = self.take_joint_vote().await?;
+        let visitor = self.visitors;
+        self.visitors += 1;
+        self.garden.welcome(visitor, Some(joint_vote)).await
+    }
+
+    /// Returns Riverside's vote on an open joint decision that no other visitor has been given.
+    async fn take_joint_vote(&mut self) -> StoryResult<(String, ProposalId)> {
         let mirror = match self.mirror.take() {
             Some(mirror) if is_open(Some(&mirror)).await? => mirror,
             _ => {
@@ -132,10 +164,7 @@ impl<'h> FoodCoop<'h> {
                 mirror
             }
         };
-        let joint_vote = (mirror.group.address, mirror.id);
-        let visitor = self.visitors;
-        self.visitors += 1;
-        self.garden.welcome(visitor, Some(joint_vote)).await
+        Ok((mirror.group.address, mirror.id))
     }
 
     fn next_joint(&self) -> &'static Motion {

@@ -27,8 +27,12 @@ impl<'a> NewArchive<'a> {
             let path = path.display();
             return Err(CliError::refused(format!("{path} already exists")));
         }
-        let partial =
-            NamedTempFile::new_in(private_files::parent(path)).map_err(CliError::file(path))?;
+        let folder = private_files::parent(path);
+        if !folder.is_dir() {
+            let folder = folder.display();
+            return Err(CliError::refused(format!("there is no folder {folder}")));
+        }
+        let partial = NamedTempFile::new_in(folder).map_err(CliError::file(path))?;
         Ok(Self { path, partial })
     }
 

@@ -6,6 +6,7 @@ use harness::http;
 
 use super::harness::{Daemon, Net, assert_has};
 use super::relay::{command, prepared, run};
+use super::serve::site::Site;
 
 #[test]
 fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
@@ -70,4 +71,14 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
         &["vote", &group, "2", "yes", "--key", "bob", "--relayer", api],
     )
     .text();
+}
+
+#[test]
+fn an_exported_chain_verifies_and_replaces_no_file() {
+    let site = Site::start();
+    let export = |file| site.run(&["site", "export", file]);
+    export("chain.gz").text();
+    assert_has(&site.text(&["verify", "chain.gz"]), &["Replayed chain"]);
+    assert_has(&export("chain.gz").error(), &["chain.gz already exists"]);
+    assert_has(&export("usb/chain.gz").error(), &["there is no folder usb"]);
 }

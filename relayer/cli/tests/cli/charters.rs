@@ -3,7 +3,10 @@
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+use super::barbecue::clubs::{Club, text};
+use super::barbecue::terminal_for;
 use super::harness::{CommandOutput, Net, assert_has, program};
+use super::serve::site::Site;
 
 fn run(folder: &TempDir, line: &str) -> CommandOutput {
     let mut command = program(folder.path());
@@ -151,6 +154,20 @@ fn a_groups_charter_is_explained_in_figures_for_its_seats() {
     }
 }
 
+/// Returns the action that lets a group's directors pay 500 of a denomination's smallest unit at a time.
+fn empower_board(charter: &Value, denom: &str) -> String {
+    let mut round = charter["upstream"]["round"].clone();
+    round["rule"]["threshold"]["quorum"] = json!({"numerator": 1, "denominator": 2});
+    let coin = |amount: &str| json!({"denom": denom, "amount": amount});
+    let pay = json!({"pay": {"each": coin("500"), "total": {"amount": coin("2000"), "period": 2_592_000}}});
+    let rules = json!({"rules": [
+        {"name": "recall", "topics": ["recall"], "round": round},
+        {"name": "directors", "office": "directors", "topics": [pay], "round": round},
+    ]});
+    let change = json!({"special_rules": {"from": {}, "to": rules}});
+    json!({"change_rules": {"version": 1, "changes": [change]}}).to_string()
+}
+
 /// Returns a group whose board may pay 500 at a time.
 fn group_with_board(net: &Net) -> String {
     let shown = net.json(0, &["charter", "show", "--preset", "association"]);
@@ -164,16 +181,7 @@ fn group_with_board(net: &Net) -> String {
     let member = format!("Ann={}", net.address(1));
     let group = net.create_group("Shop", &[member], &["--file", "group.json"]);
 
-    let mut round = charter["upstream"]["round"].clone();
-    round["rule"]["threshold"]["quorum"] = json!({"numerator": 1, "denominator": 2});
-    let coin = |amount: &str| json!({"denom": "ustake", "amount": amount});
-    let pay = json!({"pay": {"each": coin("500"), "total": {"amount": coin("2000"), "period": 2_592_000}}});
-    let rules = json!({"rules": [
-        {"name": "recall", "topics": ["recall"], "round": round},
-        {"name": "directors", "office": "directors", "topics": [pay], "round": round},
-    ]});
-    let change = json!({"special_rules": {"from": {}, "to": rules}});
-    let action = json!({"change_rules": {"version": 1, "changes": [change]}}).to_string();
+    let action = empower_board(&charter, "ustake");
     net.json(
         1,
         &["propose", &group, "--title", "A board", "--action", &action],
@@ -208,4 +216,34 @@ fn every_description_of_a_groups_rules_names_a_board_that_can_spend() {
     let propose = ["propose", &group, "--title", "Flour", "--spend", &spend];
     assert_has(&net.text(1, &propose), &POWER);
     assert!(!net.text(1, &propose[..4]).contains("directors"));
+}
+
+#[test]
+fn a_request_for_a_payment_from_the_books_names_a_board_that_could_decide_it() {
+    let site = Site::start();
+    let terminal = terminal_for(&site);
+    terminal.json("hana", "keys new hana --work-factor 10");
+    let mut charter = terminal.json("hana", "charter show --preset majority")["charter"].take();
+    charter["roles"] = json!([{"name": "directors", "places": 3, "filling": "decision"}]);
+    let folder = terminal.folder.path();
+    let rules = json!({"charter": charter}).to_string();
+    std::fs::write(folder.join("rules.json"), rules).unwrap();
+    std::fs::write(folder.join("club.csv"), "Name,Email\nHana,hana@example.org").unwrap();
+    let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
+    let create = format!(
+        "group create --name Shop --members-file club.csv --me hana@example.org --currency USD \
+         --file rules.json --link {link}"
+    );
+    let address = text(&terminal.json("hana", &create)["address"]);
+    let club = Club::existing(&terminal, &address, &["hana"]);
+    let request = "books request CLUB 2 USD Flour";
+    let preview = format!("{request} --dry-run");
+    assert!(!club.text(&preview).contains("directors"));
+
+    let action = empower_board(&charter, "books~USD");
+    club.json(&format!("propose CLUB --title Board --action '{action}'"));
+    club.decide();
+    for line in [&preview, request] {
+        assert_has(&club.text(line), &["directors", "at a time"]);
+    }
 }

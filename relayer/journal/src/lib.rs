@@ -58,6 +58,8 @@ pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
 #[doc(hidden)]
 pub use model::remote::{Proxy, ProxyRequest, Remote, home_number};
+#[doc(hidden)]
+pub use model::routine::RoutineChanges;
 pub use model::seats::{Departure, SeatSet, Seats};
 pub use model::state::{About, Notice, Proposal, State, Treasury};
 pub use model::succession::Succession;

@@ -22,12 +22,12 @@ pub(crate) mod private;
 pub(crate) mod private_texts;
 pub(crate) mod remote;
 mod reserved;
+pub(crate) mod routine;
 pub(crate) mod seat_keys;
 pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;
 mod terms;
-mod voters;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! Collects the groups in which members have sent a form or a REST request since the last round of mail.
+//! Collects the groups and members that forms and REST requests have affected since the last round of mail.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -12,19 +12,31 @@ use folkmoot_services::{Context, Error};
 use serde::{Deserialize, Serialize};
 
 #[derive(Default)]
-pub struct EditedGroups(Mutex<BTreeSet<String>>);
+pub struct EditedGroups(Mutex<Edits>);
 
-/// The groups that were edited through a process that doesn't send mail.
-#[derive(Serialize, Deserialize)]
-struct Shared(BTreeSet<String>);
+/// A process that doesn't send mail passes these on through the database.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Edits {
+    /// The groups in which anybody's notices may have changed.
+    pub(crate) groups: BTreeSet<String>,
+    /// The keys of single members whose notices may have.
+    pub(crate) wallets: BTreeSet<String>,
+}
 
-impl Expiring for Shared {
+impl Expiring for Edits {
     const KIND: &'static str = "edited-groups";
     const LIFETIME: Seconds = Seconds::days(1);
 }
 
+impl Edits {
+    fn add(&mut self, other: Self) {
+        self.groups.extend(other.groups);
+        self.wallets.extend(other.wallets);
+    }
+}
+
 impl EditedGroups {
-    fn addresses(&self) -> MutexGuard<'_, BTreeSet<String>> {
+    fn edits(&self) -> MutexGuard<'_, Edits> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -33,8 +45,14 @@ impl EditedGroups {
         let Some(wallet) = cx.caller.wallet() else {
             return;
         };
-        if let Some(group) = cx.model.group(group) {
-            self.addresses().insert(group.address().to_owned());
+        if let Some(others) = cx.next_deadline.others() {
+            let seats = cx.chain.seats_of(wallet);
+            let own_keys = seats.flat_map(|(_, seat)| seat.holder.keys());
+            let mut edits = self.edits();
+            edits.wallets.extend(own_keys.map(str::to_owned));
+            edits.wallets.extend(others);
+        } else if let Some(group) = cx.model.group(group) {
+            self.note_address(group.address());
         } else {
             self.note_groups_of(cx.chain, wallet);
         }
@@ -42,37 +60,37 @@ impl EditedGroups {
 
     /// For a change by somebody who isn't signed in.
     pub fn note_address(&self, group: &str) {
-        self.addresses().insert(group.to_owned());
+        self.edits().groups.insert(group.to_owned());
     }
 
     /// Includes the groups that the wallet has left, which may still owe it money.
-    pub(crate) fn note_groups_of(&self, chain: &Model, wallet: &str) {
+    fn note_groups_of(&self, chain: &Model, wallet: &str) {
         let addresses = chain
             .seats_of(wallet)
             .map(|(group, _)| group.address().to_owned());
-        self.addresses().extend(addresses);
+        self.edits().groups.extend(addresses);
     }
 
-    /// Returns and forgets the edited groups of all processes.
-    pub(crate) async fn take(&self, db: &Database, clock: u64) -> Result<BTreeSet<String>, Error> {
+    /// Returns and forgets the edits of all processes.
+    pub(crate) async fn take(&self, db: &Database, clock: u64) -> Result<Edits, Error> {
         let tokens = TokenStore::new(db.clone());
-        for (id, Shared(groups)) in tokens.all::<Shared>(clock).await? {
-            self.addresses().extend(groups);
+        for (id, shared) in tokens.all::<Edits>(clock).await? {
+            self.edits().add(shared);
             tokens.remove(&id).await?;
         }
-        Ok(std::mem::take(&mut *self.addresses()))
+        Ok(std::mem::take(&mut *self.edits()))
     }
 
-    /// Passes the edited groups to the process that sends mail. If that fails, they are kept for the next call.
+    /// Passes the edits to the process that sends mail. If that fails, they are kept for the next call.
     pub(crate) async fn share(&self, db: &Database, clock: u64) {
-        let shared = Shared(std::mem::take(&mut *self.addresses()));
-        if shared.0.is_empty() {
+        let shared = std::mem::take(&mut *self.edits());
+        if shared.groups.is_empty() && shared.wallets.is_empty() {
             return;
         }
         let tokens = TokenStore::new(db.clone());
         let stored = tokens.put(&random_token(), &shared, None, clock).await;
         if stored.is_err() {
-            self.addresses().extend(shared.0);
+            self.edits().add(shared);
         }
     }
 }

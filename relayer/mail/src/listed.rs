@@ -106,6 +106,7 @@ impl Sender<'_> {
         let cx = self.view.reader().cx;
         let (written, calendar) = match message.content {
             Content::Written(written) => (written, None),
+            Content::Bill(bill) => (letters::about_dues(cx, self.group, &bill), None),
             Content::Notice { group, id } => {
                 let notice = self.view.meeting(group, id).await?;
                 (

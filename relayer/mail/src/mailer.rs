@@ -19,7 +19,7 @@ use tokio::sync::Mutex;
 use crate::edits::EditedGroups;
 use crate::round::Round;
 use crate::site::Site;
-use crate::up_to_date::{UpToDate, Visit};
+use crate::up_to_date::{Checked, UpToDate, Visit};
 use crate::{absent, joined, list_changes, listed, recovery, writing};
 
 /// A long round looks for new recoveries this often.
@@ -31,6 +31,7 @@ pub struct Mailer {
     /// Locked for a whole round, so that rounds never overlap.
     up_to_date: Mutex<UpToDate>,
     visits: AtomicU64,
+    list_visits: AtomicU64,
 }
 
 /// A step that fails must not keep other members from their mail. The next round tries it again.
@@ -53,6 +54,11 @@ impl Mailer {
     /// Returns how often the rounds so far have worked out a subscriber's notices.
     pub fn visits(&self) -> u64 {
         self.visits.load(Ordering::Relaxed)
+    }
+
+    /// Returns how often the rounds so far have checked a group for mail to people who haven't signed in.
+    pub fn list_visits(&self) -> u64 {
+        self.list_visits.load(Ordering::Relaxed)
     }
 
     /// Sends all mail that is due. Errors are logged.
@@ -86,15 +92,14 @@ impl Mailer {
                 warned_at = Instant::now();
             }
             self.visits.fetch_add(1, Ordering::Relaxed);
-            if let Some(Visit::Done { next_deadline }) = logged(visit(&site, &to, &mut round).await)
-            {
-                up_to_date.insert(to, next_deadline);
+            if let Some(checked) = logged(visit(&site, &to, &mut round).await).flatten() {
+                up_to_date.insert(to.wallet, checked);
             }
         }
-        mail_absent(&site, &mut up_to_date, &mut round).await;
-        // The secretary hears of a rejected address.
+        let lists = mail_absent(&site, &mut up_to_date, &mut round).await;
+        self.list_visits.fetch_add(lists, Ordering::Relaxed);
         for wallet in &round.rejected {
-            self.edited_groups.note_groups_of(&chain, wallet);
+            up_to_date.follow_rejection(&chain, wallet);
         }
         round.finish();
         // The round may have deleted addresses.
@@ -119,8 +124,8 @@ impl Mailer {
         let view = Arc::clone(site).visitors_view(&Words::default());
         let cx = view.reader().cx;
         let snapshot = Snapshot::take(cx).await?;
-        let edited = self.edited_groups.take(cx.db, cx.clock).await?;
-        up_to_date.follow_groups(snapshot, &edited);
+        let edits = self.edited_groups.take(cx.db, cx.clock).await?;
+        up_to_date.follow_groups(cx, snapshot, &edits).await?;
         up_to_date.follow_commons(&**site);
         Ok(())
     }
@@ -145,17 +150,24 @@ async fn warn_host(
     }
     let outcome = visit(site, &to, round).await?;
     // A warning that ended during the visit may not have been mailed.
-    if matches!(outcome, Visit::Done { .. }) && site.host_warnings() == warnings {
+    if outcome.is_some() && site.host_warnings() == warnings {
         up_to_date.insert_warnings(to, warnings);
     }
     Ok(())
 }
 
-async fn mail_absent(site: &Arc<dyn Site>, up_to_date: &mut UpToDate, round: &mut Round<'_>) {
+/// Returns the number of groups that it has checked.
+async fn mail_absent(
+    site: &Arc<dyn Site>,
+    up_to_date: &mut UpToDate,
+    round: &mut Round<'_>,
+) -> u64 {
     // The model must be at least as new as the changes that `up_to_date` has followed.
     let chain = Arc::clone(&site.chain().borrow());
     let now = chain.now.at;
+    let mut count = 0;
     for address in up_to_date.groups_due(now) {
+        count += 1;
         let outcome = match chain.group(&address) {
             Some(group) => {
                 let news = logged(absent::send_news(site, group, now, round).await);
@@ -170,20 +182,22 @@ async fn mail_absent(site: &Arc<dyn Site>, up_to_date: &mut UpToDate, round: &mu
             up_to_date.insert_group(address, next_deadline);
         }
     }
+    count
 }
 
+/// Returns `None` if the next round must visit the subscriber again.
 async fn visit(
     site: &Arc<dyn Site>,
     to: &Subscription,
     round: &mut Round<'_>,
-) -> Result<Visit, Problem> {
+) -> Result<Option<Checked>, Problem> {
     let view = Arc::clone(site)
         .members_view(&to.wallet, &to.words())
         .await?;
     let cx = view.reader().cx;
     // This uses the same model as the notices below, which would report that the mail has stopped.
     if devices::pass_on(cx, to).await? {
-        return Ok(Visit::Retry);
+        return Ok(None);
     }
     let now = cx.now();
     let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
@@ -200,7 +214,7 @@ async fn visit(
         if !round.admits(&to.address)
             || mail::of_wallet(cx.db, &to.wallet).await?.as_ref() != Some(to)
         {
-            return Ok(Visit::Retry);
+            return Ok(None);
         }
         let Some(letter) = logged(writing::write(&*view, &site.outbox().origin, to, mail).await)
         else {
@@ -209,11 +223,11 @@ async fn visit(
         };
         let sending = round.send_and_record(cx.db, &letter, &to.wallet, &mail.keys, now);
         if !sending.await? {
-            return Ok(Visit::Retry);
+            return Ok(None);
         }
     }
     if !is_done {
-        return Ok(Visit::Retry);
+        return Ok(None);
     }
     earlier.prune(cx.db, &to.wallet, &notices, now).await?;
     if to.has_left(cx.chain) && !cx.is_host().await? {
@@ -230,7 +244,9 @@ async fn visit(
         Some(now)
     };
     cx.note_deadline(mailed_at.map(|at| RETENTION.after(at) + 1));
-    Ok(Visit::Done {
+    Ok(Some(Checked {
+        groups: to.groups.clone(),
         next_deadline: cx.next_deadline.get(),
-    })
+        has_duties: cx.next_deadline.has_duties(),
+    }))
 }

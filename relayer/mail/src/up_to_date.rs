@@ -1,13 +1,18 @@
 //! Remembers who has had all their mail, so that a round can skip them until something changes.
+//!
+//! Only a change for a whole group goes through all subscribers. Any other round costs as much as the members it visits.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use folkmoot_journal::{Group, Model};
 use folkmoot_rules::Seconds;
-use folkmoot_services::Error;
 use folkmoot_services::database::Database;
-use folkmoot_services::notices::changes::Snapshot;
-use folkmoot_services::subscriptions::mail::{self, Fingerprint, Subscription};
+use folkmoot_services::notices::changes::{Affected, Snapshot};
+use folkmoot_services::subscriptions::Coverage;
+use folkmoot_services::subscriptions::mail::{self, Subscription};
+use folkmoot_services::{Context, Error};
 
+use crate::edits::Edits;
 use crate::site::Site;
 
 pub(crate) enum Visit {
@@ -34,12 +39,26 @@ impl Visit {
     }
 }
 
+/// The outcome of a subscriber's complete visit.
+pub(crate) struct Checked {
+    pub(crate) groups: Coverage,
+    /// A block time.
+    pub(crate) next_deadline: Option<u64>,
+    pub(crate) has_duties: bool,
+}
+
 #[derive(Default)]
 pub(crate) struct UpToDate {
-    /// Each with the block time of its next deadline. A subscription that has been changed is no longer found here.
-    subscriptions: HashMap<Subscription, Option<u64>>,
-    /// The state of the confirmed subscriptions when they were last listed, and their number.
-    listed: Option<(Fingerprint, usize)>,
+    /// By wallet. It can include subscriptions that have ended.
+    checked: HashMap<String, Checked>,
+    /// Indexes `checked` by deadline.
+    deadlines: BTreeSet<(u64, String)>,
+    /// Indexes the wallets in `checked` that have duties.
+    with_duties: BTreeSet<String>,
+    /// The wallets to visit, if they have a subscription.
+    due: BTreeSet<String>,
+    /// False until `due` and `checked` together have every subscriber.
+    has_listed_all: bool,
     /// The groups that may have news for their absent invitees, each from a block time.
     waiting_groups: BTreeMap<String, u64>,
     /// The host's subscription, and the keys of the warnings that it was last mailed.
@@ -56,72 +75,127 @@ impl UpToDate {
         std::mem::replace(&mut self.day, day) != day
     }
 
-    /// Forgets new voters, and the members of the groups that have changed, including former members and replaced keys.
-    pub(crate) fn follow_groups(&mut self, snapshot: Snapshot, edited: &BTreeSet<String>) {
-        match &self.snapshot {
+    /// Forgets the members whose notices may have changed since the last call.
+    pub(crate) async fn follow_groups(
+        &mut self,
+        cx: Context<'_>,
+        snapshot: Snapshot,
+        edits: &Edits,
+    ) -> Result<(), Error> {
+        match self.snapshot.take() {
             Some(earlier) => {
-                let affected = snapshot.affected_since(earlier, edited);
-                for (group, voters) in affected.voters {
-                    self.subscriptions.retain(|to, _| {
-                        let own = group.state.seats.last_of(&to.wallet);
-                        own.is_none_or(|own| !voters.contains(&own.seat))
-                    });
-                }
-                for group in affected.groups {
-                    self.waiting_groups.insert(group.address().to_owned(), 0);
-                    let seats = &group.state.seats;
-                    self.subscriptions.retain(|to, _| {
-                        seats.last_of(&to.wallet).is_none() && !to.groups.includes(group.address())
-                    });
-                }
+                let affected = snapshot.affected_since(cx, &earlier, &edits.groups).await?;
+                self.forget_affected(&affected);
             }
             None => {
-                self.subscriptions.clear();
                 self.waiting_groups = snapshot
                     .addresses()
                     .map(|address| (address.clone(), 0))
                     .collect();
             }
         }
+        for wallet in &edits.wallets {
+            self.forget(wallet);
+        }
         self.snapshot = Some(snapshot);
+        Ok(())
+    }
+
+    /// A group's members include its former members and replaced keys.
+    fn forget_affected(&mut self, affected: &Affected<'_>) {
+        for wallet in &affected.wallets {
+            self.forget(wallet);
+        }
+        for group in &affected.duties {
+            self.forget_duties(group);
+        }
+        for group in affected.groups.iter().chain(&affected.lists) {
+            self.waiting_groups.insert(group.address().to_owned(), 0);
+        }
+        for group in &affected.groups {
+            self.forget_if(|wallet, checked| {
+                group.state.seats.last_of(wallet).is_some()
+                    || checked.groups.includes(group.address())
+            });
+        }
+    }
+
+    /// A rejected address is reported to its member and to the secretary.
+    pub(crate) fn follow_rejection(&mut self, chain: &Model, wallet: &str) {
+        self.forget(wallet);
+        for (group, _) in chain.seats_of(wallet) {
+            self.forget_duties(group);
+        }
     }
 
     /// Forgets the members who share resources, if anything has happened there.
     pub(crate) fn follow_commons(&mut self, site: &dyn Site) {
         let position = site.commons_position();
         if std::mem::replace(&mut self.commons_position, position) != position {
-            self.subscriptions
-                .retain(|to, _| !site.shares_resources(&to.wallet));
+            self.forget_if(|wallet, _| site.shares_resources(wallet));
         }
     }
 
-    /// Returns the confirmed subscriptions that may have mail due at the block time `now`.
+    fn forget_duties(&mut self, group: &Group) {
+        let all = self.with_duties.iter();
+        let members = all.filter(|wallet| group.state.seats.last_of(wallet).is_some());
+        for wallet in Vec::from_iter(members.cloned()) {
+            self.forget(&wallet);
+        }
+    }
+
+    fn forget_if(&mut self, is_affected: impl Fn(&str, &Checked) -> bool) {
+        let all = self.checked.iter();
+        let affected = all.filter(|(wallet, checked)| is_affected(wallet, checked));
+        for wallet in Vec::from_iter(affected.map(|(wallet, _)| wallet.clone())) {
+            self.forget(&wallet);
+        }
+    }
+
+    fn forget(&mut self, wallet: &str) {
+        let Some((wallet, checked)) = self.checked.remove_entry(wallet) else {
+            return;
+        };
+        if let Some(at) = checked.next_deadline {
+            self.deadlines.remove(&(at, wallet.clone()));
+        }
+        self.with_duties.remove(&wallet);
+        self.due.insert(wallet);
+    }
+
+    /// Returns the confirmed subscriptions that may have mail due at the block time `now`. Each stays due until it is
+    /// [inserted](Self::insert).
     pub(crate) async fn others(
         &mut self,
         db: &Database,
         now: u64,
     ) -> Result<Vec<Subscription>, Error> {
-        self.subscriptions
-            .retain(|_, next_deadline| next_deadline.is_none_or(|at| now < at));
-        let fingerprint = mail::fingerprint(db).await?;
-        let mut others = Vec::new();
-        if self.listed == Some((fingerprint, self.subscriptions.len())) {
-            return Ok(others);
+        let passed = self.deadlines.iter().take_while(|(at, _)| *at <= now);
+        for wallet in Vec::from_iter(passed.map(|(_, wallet)| wallet.clone())) {
+            self.forget(&wallet);
         }
-        let all = mail::confirmed(db).await?;
-        self.listed = Some((fingerprint, all.len()));
-        let earlier = std::mem::take(&mut self.subscriptions);
-        for to in all {
-            match earlier.get(&to) {
-                Some(next_deadline) => self.insert(to, *next_deadline),
-                None => others.push(to),
-            }
+        for wallet in mail::take_changed(db).await? {
+            self.forget(&wallet);
+            self.due.insert(wallet);
         }
+        let others = match self.has_listed_all {
+            true => mail::confirmed_among(db, &self.due).await?,
+            false => mail::confirmed(db).await?,
+        };
+        self.has_listed_all = true;
+        self.due = others.iter().map(|to| to.wallet.clone()).collect();
         Ok(others)
     }
 
-    pub(crate) fn insert(&mut self, to: Subscription, next_deadline: Option<u64>) {
-        self.subscriptions.insert(to, next_deadline);
+    pub(crate) fn insert(&mut self, wallet: String, checked: Checked) {
+        self.due.remove(&wallet);
+        if let Some(at) = checked.next_deadline {
+            self.deadlines.insert((at, wallet.clone()));
+        }
+        if checked.has_duties {
+            self.with_duties.insert(wallet.clone());
+        }
+        self.checked.insert(wallet, checked);
     }
 
     /// Returns the groups whose absent invitees may have mail due at the block time `now`.

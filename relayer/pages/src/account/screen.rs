@@ -55,6 +55,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let Some(wallet) = &req.wallet else {
         return Ok(Answer::redirect(paths::wallet(PATH)));
     };
+    if matches!(req.form_value("form"), "forget" | "sign-out-device") {
+        req.services().next_deadline.only_caller();
+    }
     if req.form_value("form") == "forget" {
         return signing::sign_out(req).await;
     }

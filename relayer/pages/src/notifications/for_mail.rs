@@ -33,6 +33,12 @@ impl Pages {
         self.0.mailer.visits()
     }
 
+    /// Internal. Returns how often [`Self::send_mail`] has checked a group for mail to people who haven't signed in.
+    #[doc(hidden)]
+    pub fn mail_list_visits(&self) -> u64 {
+        self.0.mailer.list_visits()
+    }
+
     /// Internal. A process that doesn't lead calls this instead of [`Self::send_mail`].
     #[doc(hidden)]
     pub async fn leave_mail_to_leader(&self) {

@@ -59,6 +59,10 @@ impl RequestContext {
 }
 
 pub(crate) async fn settings(req: &RequestContext) -> Reply {
+    // A further group's secretary hears of a rejected address.
+    if !req.form_value("form").starts_with("tell-too") {
+        req.services().next_deadline.only_caller();
+    }
     let mut page = Page::named(req, "notifications");
     let feed = |wallet| Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom")));
     let mut settings = None;
@@ -228,6 +232,7 @@ pub(crate) async fn confirm(req: &RequestContext) -> Reply {
         FormScreen::new(form).show_on(&mut page);
         return page.finish();
     }
+    req.services().next_deadline.only_caller();
     mail::confirm(req.services(), req.segment("token")).await?;
     page.success(req.t("mail-confirmed"));
     page.finish()
@@ -240,6 +245,7 @@ pub(crate) async fn stop(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "notifications");
     let form = Form::new(req, "stop-mail");
     if form.is_sent() {
+        req.services().next_deadline.only_caller();
         mail::unsubscribe(&req.site.db, req.segment("token")).await?;
         page.success(req.t("mail-stopped"));
     } else {

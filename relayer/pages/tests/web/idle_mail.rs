@@ -1,5 +1,9 @@
-//! A round of mail skips the host and absent invitees until something changes. Each test deletes the record of a mail,
-//! so that any round that looked would send the mail again.
+//! A round of mail skips subscribers, the host and absent invitees until something changes. The tests in this file delete
+//! the record of a mail, so that any round that looked would send the mail again.
+
+pub(super) mod rowers;
+mod statements;
+mod visits;
 
 use super::coop::Coop;
 use super::first_officers::{mail_invitations, site};

@@ -45,7 +45,8 @@ pub fn schema() -> Schema {
                 "0029_added_devices.sql",
                 "0030_account_lines.sql",
                 "0031_member_list.sql",
-                "0032_partner_balances.sql"
+                "0032_partner_balances.sql",
+                "0033_mail_rounds.sql"
             ]
         ),
         postgres: postgres_migrations(),
@@ -85,7 +86,8 @@ fn postgres_migrations() -> Migrator {
             "0022_added_devices.sql",
             "0023_account_lines.sql",
             "0024_member_list.sql",
-            "0025_partner_balances.sql"
+            "0025_partner_balances.sql",
+            "0026_mail_rounds.sql"
         ]
     )
 }

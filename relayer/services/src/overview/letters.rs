@@ -13,7 +13,7 @@ use crate::base::membership::all_memberships;
 use crate::base::notices::notice::RECENT;
 use crate::base::permissions::{Office, Operation};
 use crate::base::register::members::MemberList;
-use crate::books::accounts::bills;
+use crate::books::accounts::{Bill, bills};
 use crate::forum::discussion::read_post;
 use crate::forum::meetings::{self, Meeting};
 use crate::forum::subscriptions::listed::{ListMail, Progress};
@@ -39,6 +39,8 @@ pub enum Content<'a> {
         id: i64,
     },
     Written(Written),
+    /// [`about_dues`] words it.
+    Bill(Bill),
 }
 
 #[derive(Clone)]
@@ -102,11 +104,10 @@ pub async fn current<'a>(cx: Context<'a>, home: &Group) -> Result<Vec<Message<'a
         }
     }
     for bill in bills(cx, home).await? {
-        let content = Content::Written(about_dues(cx, bill.text));
         all.push(Message {
-            key: bill.key,
+            key: bill.key.clone(),
             account: Some(bill.account),
-            content,
+            content: Content::Bill(bill),
         });
     }
     Ok(all)
@@ -158,10 +159,10 @@ pub fn about_results(cx: Context<'_>, meeting: &Meeting, lines: &[String]) -> Wr
     }
 }
 
-fn about_dues(cx: Context<'_>, text: String) -> Written {
+pub fn about_dues(cx: Context<'_>, group: &Group, bill: &Bill) -> Written {
     Written {
         heading: say!(cx.words, "letter-dues-heading"),
-        text,
+        text: bill.text(cx, group),
     }
 }
 
@@ -180,7 +181,7 @@ pub async fn for_debtors(
         Some((
             bill.account,
             mail.progress(&bill.key, &entry),
-            about_dues(cx, bill.text),
+            about_dues(cx, group, &bill),
         ))
     });
     Ok(letters.collect())

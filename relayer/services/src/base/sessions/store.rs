@@ -251,10 +251,14 @@ impl TokenStore {
 
     /// Deletes the values that have expired.
     pub async fn prune(&self, now: u64) -> Result<(), Error> {
-        sqlx::query("DELETE FROM tokens WHERE abs($1 - started_at) >= expires_at - started_at")
-            .bind(now.cast_signed())
-            .execute(self.db.writer())
-            .await?;
+        // Unlike the condition in `FIND`, each half of this one can use an index.
+        sqlx::query(
+            "DELETE FROM tokens WHERE expires_at <= $1 \
+             OR (started_at > $1 AND started_at - $1 >= expires_at - started_at)",
+        )
+        .bind(now.cast_signed())
+        .execute(self.db.writer())
+        .await?;
         Ok(())
     }
 }

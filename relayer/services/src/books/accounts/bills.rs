@@ -1,5 +1,7 @@
 //! Tells the members who haven't signed in what they owe, and how to pay.
 
+use std::sync::Arc;
+
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -17,11 +19,28 @@ use crate::base::register::members::MemberList;
 use crate::base::secret::id_of;
 use crate::books::bank_account;
 
-pub(crate) struct Bill {
+pub struct Bill {
     pub(crate) account: SeatId,
     /// Changes with each charge, correction or returned payment, and once the group has a bank account.
     pub(crate) key: String,
-    pub(crate) text: String,
+    /// The member's payments that are waiting for a second member.
+    recorded: i64,
+    ledger: Arc<Ledger>,
+    how_to_pay: Arc<str>,
+}
+
+impl Bill {
+    /// Most bills have been mailed already, so they are worded only when needed.
+    pub(crate) fn text(&self, cx: Context<'_>, group: &Group) -> String {
+        let reference = self.ledger.reference(group, self.account);
+        let paragraphs = [
+            describe_debt(cx, group, &self.ledger, self.account, self.recorded),
+            self.how_to_pay.to_string(),
+            say!(cx.words, "letter-reference", reference = reference),
+            say!(cx.words, "letter-paid-already"),
+        ];
+        paragraphs.join("\n\n")
+    }
 }
 
 /// Leaves out a debt that a recorded payment will settle once it is confirmed. It checks no permission.
@@ -43,6 +62,7 @@ pub(crate) async fn bills(cx: Context<'_>, group: &Group) -> Result<Vec<Bill>, E
         details => vec![say!(cx.words, "letter-pay-to"), details.to_owned()],
     };
     how_to_pay.extend(warning);
+    let how_to_pay = Arc::<str>::from(how_to_pay.join("\n"));
     let recorded = unconfirmed::by_account(cx, group);
     for &account in ledger.behind.range(invited::FIRST..) {
         let balance = ledger.balance(account);
@@ -59,20 +79,12 @@ pub(crate) async fn bills(cx: Context<'_>, group: &Group) -> Result<Vec<Bill>, E
             balance.due,
             bank_details.is_empty()
         ));
-        let paragraphs = [
-            describe_debt(cx, group, &ledger, account, recorded),
-            how_to_pay.join("\n"),
-            say!(
-                cx.words,
-                "letter-reference",
-                reference = ledger.reference(group, account)
-            ),
-            say!(cx.words, "letter-paid-already"),
-        ];
         all.push(Bill {
             account,
             key: format!("dues/{}", &state[..12]),
-            text: paragraphs.join("\n\n"),
+            recorded,
+            ledger: Arc::clone(&ledger),
+            how_to_pay: Arc::clone(&how_to_pay),
         });
     }
     Ok(all)

@@ -50,7 +50,7 @@ mod views;
 mod waiting;
 mod wording;
 
-pub(crate) use bills::{bills, last_charge_on_paper};
+pub(crate) use bills::{Bill, bills, last_charge_on_paper};
 pub(crate) use cache::AccountsCache;
 pub(super) use corrections::{ImportState, import, import_state};
 pub use corrections::{answer_correction, correct};
@@ -68,7 +68,7 @@ pub use listed_differences::{Difference, differences, draft_differences};
 pub(super) use listed_rates::set_listed_rates;
 pub(crate) use next_charge::note_next_charges;
 pub(crate) use notices::{after_leaving, updates};
-pub(super) use notices::{review_tasks, why_import_was_discarded};
+pub(super) use notices::{credited_since, review_tasks, why_import_was_discarded};
 pub(super) use obligations::{account_in, payable_dues, take_back, visible_dues};
 pub use period_report::dues;
 pub(crate) use personal::{erase_reasons, export_lines};

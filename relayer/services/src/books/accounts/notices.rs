@@ -146,6 +146,19 @@ pub(in crate::books) async fn why_import_was_discarded(
     Ok(reason.map(|reason| format!("{title}: {reason}")))
 }
 
+/// Returns the accounts that the movements from this index on have credited. It checks no permission.
+pub(in crate::books) async fn credited_since(
+    cx: Context<'_>,
+    group: &Group,
+    first: usize,
+) -> Result<Vec<SeatId>, Error> {
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let latest = ledger.items.iter().rev();
+    let new = latest.take_while(|item| item.position.0 >= first);
+    let parts = new.flat_map(|item| ledger.parts(item));
+    Ok(parts.map(|part| part.account).collect())
+}
+
 /// Leads a former member to each account that still has a balance.
 pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();

@@ -10,6 +10,9 @@ use crate::base::database::Database;
 use crate::base::file_store::receipts::Body;
 use crate::base::register::Reference;
 
+/// Every member's notices need these small settings, so one statement reads them all.
+const FOR_NOTICES: [&str; 3] = ["account", "dues", "founding"];
+
 /// Returns a receipt. Until it is signed, only the `wallet` that uploaded it gets it.
 pub(crate) async fn receipt(
     db: &Database,
@@ -131,6 +134,17 @@ pub(crate) async fn setting(
     group: &str,
     name: &str,
 ) -> sqlx::Result<Option<String>> {
+    if FOR_NOTICES.contains(&name) {
+        let query = sqlx::query_as::<_, (String, String)>(
+            "SELECT name, value FROM books_settings WHERE grp = $1 AND name IN ($2, $3, $4)",
+        );
+        let [first, second, third] = FOR_NOTICES;
+        let query = query.bind(group).bind(first).bind(second).bind(third);
+        let read = Box::pin(query.fetch_all(db.readers()));
+        let rows = db.cached(format!("settings/{group}"), read).await?;
+        let found = rows.into_iter().find(|(stored, _)| stored == name);
+        return Ok(found.map(|(_, value)| value));
+    }
     let read = Box::pin(read_setting(db.readers(), group, name));
     db.cached(format!("setting/{group}/{name}"), read).await
 }

@@ -40,6 +40,29 @@ pub(crate) async fn load(
     Ok(saved)
 }
 
+/// Returns the Unix time at which a member's announced details take effect. A round of mail reads the group's few
+/// announcements once.
+pub(crate) async fn announced_change(
+    cx: Context<'_>,
+    group: &Group,
+    seat: &SeatView,
+) -> Result<Option<u64>, Error> {
+    let (address, now) = (group.address(), cx.now());
+    let select = sqlx::query_scalar::<_, i64>(
+        "SELECT seat FROM bank_details WHERE grp = $1 AND holds_from > $2",
+    );
+    let select = select.bind(address).bind(now.cast_signed());
+    let key = format!("bank-details/{address}/{now}");
+    let seats = cx
+        .db
+        .cached(key, Box::pin(select.fetch_all(cx.db.readers())))
+        .await?;
+    match seats.contains(&i64::from(seat.seat.0)) {
+        true => Ok(load(cx, group, seat).await?.changes_at),
+        false => Ok(None),
+    }
+}
+
 /// Returns the seat whose details apply. A committee's member who has given it none is repaid as a member of its parent.
 pub(crate) async fn seat_to_repay<'a>(
     cx: Context<'a>,

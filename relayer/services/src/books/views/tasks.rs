@@ -67,7 +67,7 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
         let path = paths::below(home.address(), "books");
         all.push(Notice::need(cx, home, "check-figures", "", warning, path));
     }
-    if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
+    if let Some(from) = bank_details::announced_change(cx, home, seat).await? {
         let about = say!(words, "backup-from", at = words.moment(from, cx.now()));
         let path = paths::below(home.address(), "bank-details");
         all.push(Notice::need(

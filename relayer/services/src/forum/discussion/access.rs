@@ -14,6 +14,10 @@ use crate::base::permissions::Operation;
 use crate::base::posts::anchors;
 use crate::base::posts::post::{Author, Kind, Post};
 
+/// The thread that holds a group's sharing rounds and drafts.
+pub(super) const TOPICS: &str = "topics";
+/// The thread that holds a group's polls.
+pub(super) const POLLS: &str = "polls";
 pub(crate) const LOGO_THREAD: &str = "logo";
 
 /// Checks the caller's permission, and returns the membership through which they take part. The last partners of a
@@ -96,6 +100,18 @@ pub async fn read_thread(cx: Context<'_>, group: &Group, thread: &str) -> Result
     let mut posts = Posts(cx.db).thread(group, thread).await?;
     posts.retain(|post| is_readable(cx, group, post));
     Ok(posts)
+}
+
+/// Like [`read_thread`], for the topics and the polls. A member's notices need both, and share the statement.
+pub(super) async fn read_topics_and_polls(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<(Vec<Post>, Vec<Post>), Error> {
+    participant(cx, group, Operation::ReadDiscussion)?;
+    let (mut topics, mut polls) = Posts(cx.db).two_threads(group, [TOPICS, POLLS]).await?;
+    topics.retain(|post| is_readable(cx, group, post));
+    polls.retain(|post| is_readable(cx, group, post));
+    Ok((topics, polls))
 }
 
 pub async fn read_post(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {

@@ -7,6 +7,7 @@ use serde_json::json;
 
 use super::access::{new_post, read_post, read_thread};
 use super::authors::PartnerAuthors;
+use super::recent::possible_addressees;
 use super::routes::{Comment, Comments, NewComment, PostedComment};
 use super::sharing::sharing_groups;
 use super::store::Posts;
@@ -157,6 +158,9 @@ pub async fn add_to_thread(
             _ => return Err(invalid(format!("this discussion has no comment {id}"))),
         };
         post.details = json!({ "reply_to": parent.reply_to().unwrap_or(id) }).to_string();
+    }
+    if let Some(seats) = Box::pin(possible_addressees(cx, group, &post)).await {
+        cx.next_deadline.only_caller_and(seats);
     }
     Posts(cx.db).add(&post).await
 }

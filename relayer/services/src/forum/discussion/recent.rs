@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use folkmoot_api::msg::Origin;
+use folkmoot_api::msg::{Origin, SeatView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Seconds;
 
@@ -13,10 +13,10 @@ use super::store::Posts;
 use super::threads::{THREADS, Thread};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::membership::Membership;
+use crate::base::membership::{Membership, group_in_seat};
 use crate::base::permissions::Operation;
 use crate::base::posts::anchors;
-use crate::base::posts::post::{Author, Post};
+use crate::base::posts::post::{Author, Kind, Post};
 use crate::base::query::Query;
 
 /// How long a comment stays on the home page.
@@ -27,6 +27,9 @@ const MAX_RECENT: i64 = 500;
 const MAX_LATEST: usize = 10;
 /// The most comments of one group that a search returns.
 const MAX_FOUND: usize = 5_000;
+
+/// The ways to write the `@` of a mention in Markdown.
+const MENTION_MARKS: [&str; 3] = ["@", "&#", "&commat;"];
 
 /// What a comment is about.
 pub enum Subject<'g> {
@@ -82,6 +85,53 @@ pub async fn addressed_to_caller<'g>(
         is_latest && !is_own
     });
     with_names(cx, comments).await
+}
+
+/// Returns every seat for which [`addressed_to_caller`] could return a new comment, or `None` if they aren't known.
+pub(super) async fn possible_addressees<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    post: &Post,
+) -> Option<Vec<&'a SeatView>> {
+    if post.kind != Kind::Remark || group.remote().is_some() {
+        return None;
+    }
+    let mut seats = Vec::new();
+    let mut earlier_posts = Vec::from_iter(post.reply_to());
+    match anchors::proposal_of(&post.thread) {
+        Some(id) => seats.extend(proposers(cx, group, group.proposal(id)?)),
+        None => earlier_posts.push(post.thread.parse().ok()?),
+    }
+    for id in earlier_posts {
+        let author = Posts(cx.db).get(id).await.ok()?.author();
+        let home = author.home_group(cx.chain, group);
+        seats.extend(home.and_then(|home| home.state.seats.get(author.seat)));
+    }
+    if MENTION_MARKS.iter().any(|mark| post.text.contains(mark)) {
+        // The caller can't read the names of other groups' members.
+        let has_partners = group.state.seats.of_groups().next().is_some();
+        if has_partners || !group.state.about.houses.is_empty() {
+            return None;
+        }
+        let members = group.state.seats.held();
+        seats.extend(members.filter(|member| post.text.contains(&member.name)));
+    }
+    Some(seats)
+}
+
+/// Returns the seats for which [`is_proposer`] holds.
+fn proposers<'a>(cx: Context<'a>, group: &'a Group, proposal: &Proposal) -> Vec<&'a SeatView> {
+    let Origin::Own { seat } = proposal.view.origin else {
+        return Vec::new();
+    };
+    let proposer = group.state.seats.get(seat);
+    let Some(partner) = proposer.and_then(|proposer| group_in_seat(cx.chain, proposer)) else {
+        return Vec::from_iter(proposer);
+    };
+    let representatives = partner.state.about.representatives.iter();
+    representatives
+        .filter_map(|seat| partner.state.seats.get(*seat))
+        .collect()
 }
 
 /// A partner's representatives stand for it as the proposer.

@@ -9,7 +9,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 
-use super::access::{add_post, is_own, participant, read_post, read_thread};
+use super::access::{
+    TOPICS, add_post, is_own, participant, read_post, read_thread, read_topics_and_polls,
+};
 use super::text;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -18,8 +20,6 @@ use crate::base::permissions::Operation;
 use crate::base::posts::post::{Kind, Post};
 use crate::base::register::unsigned::Prepared;
 
-/// The thread that holds a group's sharing rounds and drafts.
-const TOPICS: &str = "topics";
 /// The largest draft in bytes, including its saved form.
 const MAX_DRAFT: usize = 64_000;
 
@@ -59,7 +59,7 @@ pub async fn started_by_others(
     group: &Group,
     since: u64,
 ) -> Result<Vec<Post>, Error> {
-    let mut topics = read_thread(cx, group, TOPICS).await?;
+    let (mut topics, _) = read_topics_and_polls(cx, group).await?;
     topics.retain(|topic| topic.at >= since && !topic.text.is_empty() && !is_own(cx, topic));
     Ok(topics)
 }

@@ -96,19 +96,28 @@ pub async fn uncovered(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
 pub async fn cover(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     cx.member_of(group)?;
     let wallet = cx.wallet()?;
-    extend(cx.db, "subscriptions", wallet, group.address()).await?;
-    extend(cx.db, "calendars", wallet, group.address()).await
+    extend(cx.db, Table::Subscriptions, wallet, group.address()).await?;
+    extend(cx.db, Table::Calendars, wallet, group.address()).await
+}
+
+pub(super) enum Table {
+    Subscriptions,
+    Calendars,
 }
 
 /// Adds a group to a wallet's row, unless it is there already.
 pub(super) async fn extend(
     db: &Database,
-    table: &'static str,
+    table: Table,
     wallet: &str,
     group: &str,
 ) -> Result<(), Error> {
+    let start = match table {
+        Table::Subscriptions => "UPDATE subscriptions SET needs_check = 1,",
+        Table::Calendars => "UPDATE calendars SET",
+    };
     let update = format!(
-        "UPDATE {table} SET groups = groups || ' ' || $1 WHERE wallet = $2 AND ' ' || groups || ' ' NOT LIKE $3"
+        "{start} groups = groups || ' ' || $1 WHERE wallet = $2 AND ' ' || groups || ' ' NOT LIKE $3"
     );
     sqlx::query(sqlx::AssertSqlSafe(update))
         .bind(group)

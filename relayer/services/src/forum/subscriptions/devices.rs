@@ -94,7 +94,7 @@ async fn move_group(cx: Context<'_>, from: &str, to: &str, group: &str) -> Resul
         sqlx::query(
             "INSERT INTO subscriptions (token, wallet, groups, address, language, zone, is_digest, has_details, since) \
              SELECT $1, $2, $3, address, language, zone, is_digest, has_details, since FROM subscriptions WHERE wallet = $4 \
-             ON CONFLICT (wallet) DO UPDATE SET groups = subscriptions.groups || ' ' || $3 \
+             ON CONFLICT (wallet) DO UPDATE SET groups = subscriptions.groups || ' ' || $3, needs_check = 1 \
              WHERE subscriptions.groups NOT LIKE '%' || $3 || '%'",
         ).bind(&old.token).bind(to).bind(group).bind(from),
     ];

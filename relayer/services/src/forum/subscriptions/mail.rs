@@ -1,11 +1,15 @@
 //! Mail subscriptions. A wallet has at most one, and it gets no mail until its address is confirmed.
 
+use std::collections::BTreeSet;
+
 use folkmoot_database::internal::from_row;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Language, TimeZone, Words};
+use serde_json::json;
+use sqlx::AssertSqlSafe;
 
-use super::coverage::{self, Coverage, subscriber};
+use super::coverage::{self, Coverage, Table, subscriber};
 use super::{address_change, mailed};
 use crate::base::context::Context;
 use crate::base::database::{Database, Flag};
@@ -16,7 +20,7 @@ use crate::base::secret::random_token;
 /// The most confirmation mails that one wallet can request per day.
 const MAX_CONFIRMATIONS: u32 = 3;
 
-#[derive(PartialEq, Eq, Hash)]
+#[derive(PartialEq, Eq)]
 pub struct Subscription {
     /// Confirms and ends the subscription. Only the mailed address may learn it, or the member could confirm somebody
     /// else's address.
@@ -122,7 +126,7 @@ impl Subscription {
     /// Returns false unless the wallet has a confirmed subscription.
     async fn store_as_new_address(&self, db: &Database) -> Result<bool, Error> {
         let updated = sqlx::query(
-        "UPDATE subscriptions SET new_address = $1, new_token = $2, is_digest = $3, has_details = $4 \
+        "UPDATE subscriptions SET new_address = $1, new_token = $2, is_digest = $3, has_details = $4, needs_check = 1 \
              WHERE wallet = $5 AND since IS NOT NULL",
     )
     .bind(&self.address).bind(&self.token).bind(i64::from(self.is_digest)).bind(i64::from(self.has_details)).bind(&self.wallet)
@@ -135,7 +139,7 @@ impl Subscription {
     pub async fn update_choices(&self, db: &Database) -> Result<bool, Error> {
         let updated = sqlx::query(
             "UPDATE subscriptions SET language = $1, zone = $2, is_digest = $3, has_details = $4, \
-             new_address = NULL, new_token = NULL \
+             new_address = NULL, new_token = NULL, needs_check = 1 \
              WHERE wallet = $5 AND address = $6 AND since IS NOT NULL",
         )
         .bind(&self.language)
@@ -154,7 +158,7 @@ impl Subscription {
     pub(crate) async fn move_to(&self, db: &Database, wallet: &str) -> Result<(), Error> {
         let mut transaction = db.begin_write().await?;
         let update = sqlx::query(
-            "UPDATE subscriptions SET wallet = $1 WHERE wallet = $2 \
+            "UPDATE subscriptions SET wallet = $1, needs_check = 1 WHERE wallet = $2 \
              AND NOT EXISTS (SELECT 1 FROM subscriptions WHERE wallet = $1)",
         );
         let update = update.bind(wallet).bind(&self.wallet);
@@ -187,8 +191,8 @@ impl Subscription {
         sqlx::query(
             "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, since, has_details) \
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (wallet) DO UPDATE \
-             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = $8, has_details = $9 \
-             WHERE subscriptions.since IS NULL",
+             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = $8, has_details = $9, \
+             needs_check = 1 WHERE subscriptions.since IS NULL",
         )
         .bind(&self.token)
         .bind(&self.wallet)
@@ -213,7 +217,7 @@ pub async fn of_wallet(db: &Database, wallet: &str) -> Result<Option<Subscriptio
 
 /// Adds a group to a wallet's subscription, which keeps its address and settings.
 pub async fn extend(db: &Database, wallet: &str, group: &str) -> Result<(), Error> {
-    coverage::extend(db, "subscriptions", wallet, group).await
+    coverage::extend(db, Table::Subscriptions, wallet, group).await
 }
 
 /// Subscribes the caller to a group that they have joined. `address` needs no confirmation, because it has received
@@ -231,17 +235,37 @@ pub async fn subscribe_invitee(cx: Context<'_>, address: &str, group: &str) -> R
     extend(cx.db, wallet, group).await
 }
 
-/// Totals of the confirmed subscriptions. They change when one starts, ends, gains a group or changes its timing or
-/// address, and are much cheaper to read than the list.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Fingerprint((i64, i64, Option<i64>, Option<i64>));
+/// Returns the wallets whose subscriptions have begun or changed since the last call. Read their rows afterwards, so that
+/// no change is missed.
+pub async fn take_changed(db: &Database) -> Result<Vec<String>, Error> {
+    let select = sqlx::query_scalar("SELECT wallet FROM subscriptions WHERE needs_check = 1");
+    let wallets: Vec<String> = select.fetch_all(db.readers()).await?;
+    if !wallets.is_empty() {
+        let update = format!(
+            "UPDATE subscriptions SET needs_check = 0 WHERE wallet IN (SELECT value FROM {})",
+            db.dialect().json_strings(1)
+        );
+        let update = sqlx::query(AssertSqlSafe(update)).bind(json!(wallets).to_string());
+        update.execute(db.writer()).await?;
+    }
+    Ok(wallets)
+}
 
-pub async fn fingerprint(db: &Database) -> Result<Fingerprint, Error> {
-    let select = sqlx::query_as(
-        "SELECT count(*), count(new_token), CAST(sum(since) AS BIGINT), CAST(sum(length(groups) + is_digest) AS BIGINT) \
-         FROM subscriptions WHERE since IS NOT NULL",
+/// Like [`confirmed`], for some wallets.
+pub async fn confirmed_among(
+    db: &Database,
+    wallets: &BTreeSet<String>,
+) -> Result<Vec<Subscription>, Error> {
+    if wallets.is_empty() {
+        return Ok(Vec::new());
+    }
+    let select = format!(
+        "SELECT * FROM subscriptions WHERE since IS NOT NULL AND wallet IN (SELECT value FROM {}) ORDER BY {}",
+        db.dialect().json_strings(1),
+        db.dialect().pick("subscriptions.rowid", "since")
     );
-    Ok(Fingerprint(select.fetch_one(db.readers()).await?))
+    let select = sqlx::query_as(AssertSqlSafe(select)).bind(json!(wallets).to_string());
+    Ok(select.fetch_all(db.readers()).await?)
 }
 
 pub async fn confirmed(db: &Database) -> Result<Vec<Subscription>, Error> {
@@ -272,12 +296,13 @@ pub async fn confirm(cx: Context<'_>, token: &str) -> Result<(), Error> {
         return Err(Error::try_later());
     }
     address_change::confirm(cx.db, token).await?;
-    let updated =
-        sqlx::query("UPDATE subscriptions SET since = coalesce(since, $1) WHERE token = $2")
-            .bind(cx.now().cast_signed())
-            .bind(token)
-            .execute(cx.db.writer())
-            .await?;
+    let updated = sqlx::query(
+        "UPDATE subscriptions SET since = coalesce(since, $1), needs_check = 1 WHERE token = $2",
+    )
+    .bind(cx.now().cast_signed())
+    .bind(token)
+    .execute(cx.db.writer())
+    .await?;
     match updated.rows_affected() {
         0 => Err(Error::missing("no-such-path")),
         _ => Ok(()),

@@ -1,6 +1,7 @@
 //! Finds the members whom mail hasn't reached, so that an officer can inform them in another way.
 
 use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
 
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
@@ -222,32 +223,35 @@ pub async fn of_announcement(
     Ok(Some(found))
 }
 
+/// A subscriber's wallet, groups and token, and the Unix time at which the mail server rejected their address.
+type Rejection = (String, String, String, i64);
+
+/// Returns the whole site's recent rejections, oldest first. They are few, and a round of mail reads them once.
+async fn recent_rejections(cx: Context<'_>) -> sqlx::Result<Arc<Vec<Rejection>>> {
+    let since = cx.now().saturating_sub(RECENT.0);
+    // Confirming another address deletes the rejections, which ends the notice. It also changes the token.
+    let select = sqlx::query_as(
+        "SELECT s.wallet, s.groups, s.token, m.at FROM mailed m CROSS JOIN subscriptions s \
+         WHERE m.what LIKE 'rejected/%' AND m.at > $1 AND s.wallet = m.wallet AND m.at >= s.since ORDER BY m.at",
+    );
+    let select = select.bind(since.cast_signed());
+    let read = async move { select.fetch_all(cx.db.readers()).await.map(Arc::new) };
+    let key = format!("rejections/{since}");
+    cx.db.cached(key, Box::pin(read)).await
+}
+
 /// Reports a rejected address to its member and to the secretary. It never says what the mail was about.
 pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let own = cx.member_of(group)?.seat;
-    let wallets = match acts_as_secretary(cx, group, own) {
-        true => wallets_of(group),
-        false => json!([cx.wallet()?]).to_string(),
-    };
-    // Confirming another address deletes the rejections, which ends the notice. It also changes the token.
-    let select = format!(
-        "SELECT s.wallet, s.groups, s.token, max(m.at) FROM subscriptions s JOIN mailed m ON m.wallet = s.wallet \
-         WHERE s.wallet IN (SELECT value FROM {}) AND m.what LIKE 'rejected/%' AND m.at >= s.since AND m.at > $2 \
-         GROUP BY s.wallet, s.groups, s.token",
-        cx.db.dialect().json_strings(1)
-    );
-    let rows: Vec<(String, String, String, i64)> = sqlx::query_as(AssertSqlSafe(select))
-        .bind(wallets)
-        .bind(cx.now().saturating_sub(RECENT.0).cast_signed())
-        .fetch_all(cx.db.readers())
-        .await?;
+    let is_secretary = acts_as_secretary(cx, group, own);
     let address = group.address();
     let mut by_member = BTreeMap::new();
-    for (wallet, groups, token, at) in rows {
-        if let Some(member) = group.state.seats.of(&wallet)
-            && Coverage::from(groups).covers(cx.chain, address)
+    for (wallet, groups, token, at) in recent_rejections(cx).await?.iter() {
+        if (is_secretary || cx.caller.wallet() == Some(wallet))
+            && let Some(member) = group.state.seats.of(wallet)
+            && Coverage::from(groups.clone()).covers(cx.chain, address)
         {
-            by_member.insert(member.seat, (id_of(&token), at.cast_unsigned()));
+            by_member.insert(member.seat, (id_of(token), at.cast_unsigned()));
         }
     }
     let notices = by_member.into_iter().map(|(seat, (id, at))| {

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 
 use folkmoot_journal::{Group, Model};
-use folkmoot_rules::SeatId;
 
+use super::routine;
 use super::silence::silent_since;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -15,29 +15,44 @@ use crate::base::notices::notice::RECENT;
 /// The state of every group at one time, as far as it can change without a member's request to this site.
 pub struct Snapshot {
     chain: Arc<Model>,
-    /// Pairs of a group's address and a text that is only compared, such as the ID of a request to join.
+    /// Pairs of a group's address and a text that is only compared, such as the version of its list.
     facts: HashSet<(String, String)>,
+    /// The group and the ID of each request to join.
+    join_requests: HashSet<(String, String)>,
     /// The groups in each current plan for a venture or for oversight. The chain doesn't link them yet.
     plans: BTreeMap<String, Vec<String>>,
 }
 
 /// The members who may have other notices than at an earlier [`Snapshot`].
+#[derive(Default)]
 pub struct Affected<'a> {
     /// Any of these groups' own members may.
     pub groups: Vec<&'a Group>,
-    /// The seats that have a new ballot, in groups where the chain shows no other change.
-    pub voters: Vec<(&'a Group, BTreeSet<SeatId>)>,
+    /// In these groups, the members with duties may.
+    pub duties: Vec<&'a Group>,
+    /// In these groups, the members who haven't signed in may be due a letter.
+    pub lists: Vec<&'a Group>,
+    /// The keys of single members, such as those who have voted.
+    pub wallets: Vec<&'a str>,
 }
 
 impl Snapshot {
     /// The result doesn't depend on the caller.
     pub async fn take(cx: Context<'_>) -> Result<Self, Error> {
         let select = sqlx::query_as(
-            "SELECT proxy, last_cursor FROM link_cursors UNION ALL SELECT grp, id FROM join_requests \
-             UNION ALL SELECT grp, CAST(list_version AS TEXT) FROM registers \
-             UNION ALL SELECT grp, cause FROM suspended_groups",
+            "SELECT proxy, last_cursor, CAST(0 AS BIGINT) FROM link_cursors UNION ALL SELECT grp, id, 1 FROM join_requests \
+             UNION ALL SELECT grp, CAST(list_version AS TEXT), 0 FROM registers \
+             UNION ALL SELECT grp, cause, 0 FROM suspended_groups",
         );
-        let mut facts: Vec<(String, String)> = select.fetch_all(cx.db.readers()).await?;
+        let rows: Vec<(String, String, i64)> = select.fetch_all(cx.db.readers()).await?;
+        let mut facts = HashSet::new();
+        let mut join_requests = HashSet::new();
+        for (address, text, is_request) in rows {
+            match is_request {
+                0 => facts.insert((address, text)),
+                _ => join_requests.insert((address, text)),
+            };
+        }
         let select = sqlx::query_as(
             "SELECT id, grp, body FROM venture_plans JOIN venture_partners ON plan = id \
              WHERE deadline >= $1 AND grp != ''",
@@ -46,17 +61,18 @@ impl Snapshot {
         let partners: Vec<(String, String, String)> = select.fetch_all(cx.db.readers()).await?;
         let mut plans = BTreeMap::<String, Vec<String>>::new();
         for (plan, group, body) in partners {
-            facts.push((group.clone(), body));
+            facts.insert((group.clone(), body));
             plans.entry(plan).or_default().push(group);
         }
         for (address, group) in &cx.chain.groups {
             for fault in link_faults(cx, group) {
-                facts.push((address.clone(), fault));
+                facts.insert((address.clone(), fault));
             }
         }
         Ok(Self {
             chain: Arc::clone(cx.chain),
-            facts: facts.into_iter().collect(),
+            facts,
+            join_requests,
             plans,
         })
     }
@@ -65,24 +81,56 @@ impl Snapshot {
         self.chain.groups.keys()
     }
 
-    /// `edited` has the addresses of the groups whose private data members have changed since `earlier`.
-    pub fn affected_since(&self, earlier: &Self, edited: &BTreeSet<String>) -> Affected<'_> {
+    /// `edited` has the addresses of the groups whose private data members have changed since `earlier`. `cx` must be the
+    /// context of this snapshot.
+    pub async fn affected_since(
+        &self,
+        cx: Context<'_>,
+        earlier: &Self,
+        edited: &BTreeSet<String>,
+    ) -> Result<Affected<'_>, Error> {
         let chain: &Model = &self.chain;
+        let mut affected = Affected::default();
         let mut changed = BTreeSet::from_iter(edited);
         let facts = self.facts.symmetric_difference(&earlier.facts);
         changed.extend(facts.map(|(address, _)| address));
-        let mut voters = Vec::new();
+        for (address, _) in self
+            .join_requests
+            .symmetric_difference(&earlier.join_requests)
+        {
+            affected.duties.extend(chain.group(address));
+        }
         for (address, group) in &chain.groups {
-            let before = earlier.chain.groups.get(address);
-            if before.is_some_and(|before| Arc::ptr_eq(before, group)) {
-                continue;
-            }
-            if let Some(seats) = before.and_then(|before| only_voters(before, group)) {
-                voters.push((&**group, seats));
-            } else {
+            let concerned = match earlier.chain.groups.get(address) {
+                Some(before) if Arc::ptr_eq(before, group) => continue,
+                Some(before) if !changed.contains(address) => {
+                    routine::concerned(cx, before, group).await?
+                }
+                _ => None,
+            };
+            let Some(concerned) = concerned else {
                 changed.insert(address);
+                continue;
+            };
+            for seat in concerned.seats {
+                if let Some(member) = group.state.seats.get(seat) {
+                    affected.wallets.extend(member.holder.keys());
+                }
+            }
+            if concerned.includes_duties {
+                affected.duties.push(group);
+            }
+            if concerned.includes_list {
+                affected.lists.push(group);
             }
         }
+        affected.groups = self.with_dependents(&changed);
+        Ok(affected)
+    }
+
+    /// Returns the groups with these addresses, and those whose notices depend on them.
+    fn with_dependents(&self, changed: &BTreeSet<&String>) -> Vec<&Group> {
+        let chain: &Model = &self.chain;
         let mut waiting = Vec::new();
         for group in changed.iter().filter_map(|address| chain.group(address)) {
             waiting.push(group);
@@ -103,22 +151,8 @@ impl Snapshot {
                 waiting.extend(seats.filter_map(|seat| group_in_seat(chain, seat)));
             }
         }
-        Affected {
-            groups: affected.into_values().collect(),
-            voters,
-        }
+        affected.into_values().collect()
     }
-}
-
-/// Returns the seats that have voted, if nobody else's notices can have changed.
-///
-/// No notice may depend on the tally of an open proposal, or on another person's ballot. A partner's vote is different,
-/// because the other partners' members are told whom a joint decision still waits for.
-fn only_voters(before: &Group, group: &Group) -> Option<BTreeSet<SeatId>> {
-    let voters = group.voters_since(before)?;
-    let mut partners = group.state.seats.of_groups();
-    let has_partner = partners.any(|partner| voters.contains(&partner.seat));
-    (!voters.is_empty() && !has_partner).then_some(voters)
 }
 
 /// Returns the groups, other than its partners, whose notices depend on a group.

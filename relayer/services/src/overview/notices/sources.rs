@@ -6,8 +6,8 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::{
-    admissions, appeals, committees, decisions, discussion, funding, letters, low_shares, offers,
-    oversight, plans, representatives, silence, terms,
+    admissions, appeals, committees, decisions, discussion, duties, funding, letters, low_shares,
+    offers, oversight, plans, representatives, silence, terms,
 };
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -76,6 +76,7 @@ async fn of_membership(
 /// Returns the notices that come with the caller's own seat in a group.
 async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let seat = cx.member_of(group)?;
+    duties::note(cx, group, seat.seat);
     let mut all = terms::notices(cx, group, seat);
     all.extend(representatives::vacancy(cx, group, seat));
     all.extend(money(cx, funding::notices(cx, group, seat)));

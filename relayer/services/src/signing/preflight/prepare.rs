@@ -54,6 +54,9 @@ pub async fn check(
     mode: Mode,
 ) -> Result<Checked, Problem> {
     let mut act: GroupMsg = act.into();
+    if matches!(act.base(), Some(ExecuteMsg::Delegate { .. })) {
+        cx.next_deadline.only_caller();
+    }
     crate::links::special_rules::require_readable_act(cx, group, &act)?;
     let texts = conceal(cx, group, &mut act);
     let checked = check_sealed(cx, relayer, group, wallet, act).await?;

@@ -17,11 +17,9 @@ use crate::base::membership::with_partners_at;
 use crate::base::permissions::Operation;
 use crate::base::posts::anchors;
 use crate::base::posts::post::{Author, Kind, Post};
+pub(super) use crate::forum::discussion::access::POLLS;
 use crate::forum::discussion::access::{participant, read_post, read_thread};
 use crate::forum::discussion::store::{PollAnswer, Posts};
-
-/// The thread that holds a group's polls.
-pub(super) const POLLS: &str = "polls";
 
 /// A poll's settings, stored as JSON in its post. The post's text is the question.
 #[derive(Serialize, Deserialize)]
@@ -120,7 +118,7 @@ fn reported_people(group: &Group) -> usize {
 
 impl Listed {
     /// Returns `None` if the post isn't a poll, or was deleted.
-    fn of(post: Post) -> Option<Self> {
+    pub(super) fn of(post: Post) -> Option<Self> {
         let details = Details::of(&post).filter(|_| post.kind == Kind::Poll)?;
         Some(Self { post, details })
     }

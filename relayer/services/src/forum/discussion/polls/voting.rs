@@ -3,11 +3,11 @@
 use folkmoot_journal::Group;
 use serde_json::json;
 
-use super::poll::{Details, Listed, list};
+use super::poll::{Details, Listed};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
-use crate::forum::discussion::access::{participant, require_own};
+use crate::forum::discussion::access::{participant, read_topics_and_polls, require_own};
 use crate::forum::discussion::store::Posts;
 use crate::forum::discussion::text::malformed;
 
@@ -23,6 +23,7 @@ pub async fn answer_with(
     poll: i64,
     choices: &[usize],
 ) -> Result<(), Error> {
+    cx.next_deadline.only_caller();
     let member = participant(cx, group, Operation::AskOrAnswerPoll)?;
     let details = Listed::read(cx, group, poll).await?.details;
     require_open(cx, &details)?;
@@ -70,7 +71,8 @@ pub async fn close(cx: Context<'_>, group: &Group, poll: i64) -> Result<(), Erro
 pub async fn unanswered(cx: Context<'_>, group: &Group) -> Result<Vec<Listed>, Error> {
     let member = participant(cx, group, Operation::ReadDiscussion)?;
     let mut found = Vec::new();
-    for poll in list(cx, group).await?.into_iter().rev() {
+    let (_, polls) = read_topics_and_polls(cx, group).await?;
+    for poll in polls.into_iter().filter_map(Listed::of) {
         if poll.details.is_open(cx.now())
             && !Posts(cx.db).has_answered(&member, poll.post.id).await?
         {

@@ -52,6 +52,13 @@ pub(crate) async fn notices(
     };
     for held in &meetings {
         for follow_up in &held.follow_ups {
+            if follow_up
+                .steps
+                .iter()
+                .any(|step| matches!(step, Step::SignIn(_)))
+            {
+                cx.next_deadline.note_duties();
+            }
             let steps = follow_up.steps.iter();
             all.extend(steps.filter_map(|step| task(cx, group, held, follow_up, step)));
         }

@@ -293,8 +293,11 @@ impl Columns {
             }
             _ => name.join(" "),
         };
-        let mut addresses = self.meanings.all(Meaning::Email);
-        let email = addresses.find_map(|column| details::filled(row, column));
+        let email = self
+            .meanings
+            .all(Meaning::Email)
+            .filter_map(|column| details::filled(row, column))
+            .find(|cell| values::is_meant_as_email(cell));
         Ok(Member {
             line: row.line,
             name,

@@ -86,6 +86,14 @@ pub fn has_email(name: &str) -> bool {
     has_full_email(name) || parts.any(|(user, host)| is_lower_case(user) && is_lower_case(host))
 }
 
+/// Whether a cell of an email column is meant as an address, even a mistyped one such as `ann.example.org`. A note such as
+/// `by post` isn't.
+pub fn is_meant_as_email(cell: &str) -> bool {
+    let starts_with_letters =
+        |rest: &str| rest.chars().take_while(char::is_ascii_alphabetic).count() >= 2;
+    cell.contains(['@', '＠']) || is_error(cell) || cell.split('.').skip(1).any(starts_with_letters)
+}
+
 /// Whether a cell is a spreadsheet's error value, such as `#REF!`, `#¿NOMBRE?` or `#N/A`.
 pub fn is_error(cell: &str) -> bool {
     let is_code = |code: &str| code.ends_with(['!', '?']) || ["N/A", "N/D", "NV"].contains(&code);

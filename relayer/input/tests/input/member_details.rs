@@ -204,11 +204,20 @@ fn a_choice_overrules_every_guess() {
 fn people_need_no_address() {
     for text in [
         "Name,Email,Share\nSuma Rao,none,5\nAl,-,5",
+        "Nombre;Correo\nSuma Rao;no tiene\nAl;Por carta. Tel. 600.112.233",
         "Members\nName;Share\nSuma Rao;5\nAl;5",
         "Name\nSuma Rao\nAl",
     ] {
         let on_paper = guessed(text).take_without_email();
         let names = Vec::from_iter(on_paper.iter().map(|person| person.name.as_str()));
         assert_eq!(names, ["Suma Rao", "Al"], "{text}");
+    }
+}
+
+#[test]
+fn a_mistyped_address_is_kept_so_that_it_can_be_reported() {
+    for cell in ["al.example.org", "al(at)example.org", "al@example", "#REF!"] {
+        let members = rows(&format!("Name;Email\nBo;bo@example.org\nAl;{cell}"));
+        assert_eq!(members[1].email.as_deref(), Some(cell));
     }
 }

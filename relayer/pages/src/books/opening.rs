@@ -10,6 +10,7 @@ use folkmoot_services::books::accounts::{
 };
 use folkmoot_services::books::opening::{self, OpeningChanges, OpeningMoney};
 use folkmoot_services::books::{MAX_DETAILS, date_of, iban_fault};
+use folkmoot_services::query::simplified;
 use folkmoot_words::say;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -225,7 +226,7 @@ fn table(
             .insert(part.fund, part.amount);
     }
     let mut rows = Vec::from_iter(by_account);
-    rows.sort_by_cached_key(|(account, _)| directory.plain_name(*account));
+    rows.sort_by_cached_key(|(account, _)| simplified(directory.plain_name(*account)));
     page.table(
         "drafted-accounts",
         ["member", "drafted-share", "drafted-arrears"],

@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, visible};
 use folkmoot_services::meetings::listed_name;
 use folkmoot_services::member_names;
+use folkmoot_services::query::simplified;
 use folkmoot_services::register::members::{Entry, MemberList};
 use folkmoot_words::say;
 
@@ -73,7 +74,7 @@ impl<'a> Choices<'a> {
                     list.members()
                         .filter_map(|entry| from_entry(&entry, may_be)),
                 );
-                all.sort_by_cached_key(|person| person.name.to_lowercase());
+                all.sort_by_cached_key(|person| simplified(person.name));
                 all
             }),
         }

@@ -1,9 +1,12 @@
 //! The page on which a secretary records a meeting, and the page on which members confirm its results.
 
+use harness::club::NewClub;
 use serde_json::json;
 
 use super::coop::{Coop, corner_shop};
+use super::first_officers::site;
 use super::meetings::{call, time};
+use super::venture::at;
 use super::{Browser, DAY, between};
 
 /// Enters a meeting that voted in the room an hour ago. Returns Eve on its page, and its number.
@@ -257,4 +260,35 @@ async fn a_script_records_and_adjourns_a_meeting() {
         eve.api_post(&withdrawal, &json!({ "key": key })).await.1["questions"],
         json!([])
     );
+}
+
+#[tokio::test]
+async fn accents_and_the_order_of_arrival_do_not_affect_the_order_of_names() {
+    let site = site().await;
+    let list = "Name;Email\nTom;tom@example.org\nÁgata;no tiene\nÓscar;";
+    let club = NewClub::new("Gardens", &["Eve"]).with(&[("members", list)]);
+    let (group, mut members) = site.gather(&club, &["Eve"]).await;
+    site.wait(folkmoot_api::founding::MEMBERS_WAIT.0).await;
+    let eve = &mut members[0];
+    let api = format!("/api/v1/groups/{group}");
+    let start = site.club.world.now().await - 600;
+    let new = json!({ "title": "Assembly", "at": start, "already_held": true, "in_room": true });
+    let (_, meeting) = eve.api_post(&format!("{api}/meetings"), &new).await;
+    let page = format!("meetings/{}", meeting["id"]);
+    eve.open(&at(&group, &page)).await;
+    let form = between(&eve.html, "id=\"form-attendance\"", "</form>");
+    let positions = ["Ágata", "Eve", "Óscar", "Tom"].map(|name| form.find(name).unwrap());
+    assert!(positions.is_sorted(), "{form}");
+
+    let (_, entries) = eve.api_get(&format!("{api}/people")).await;
+    let entries = entries["items"].as_array().unwrap();
+    let present = Vec::from_iter(entries.iter().map(|entry| &entry["number"]));
+    eve.api_post(
+        &format!("{api}/{page}/attendance"),
+        &json!({ "present": present }),
+    )
+    .await;
+    eve.open(&at(&group, &page))
+        .await
+        .shows(200, "Ágata, Eve, Óscar, Tom");
 }

@@ -15,6 +15,7 @@ use crate::base::error::Error;
 use crate::base::membership::memberships;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::Author;
+use crate::base::query::simplified;
 use crate::base::register::members::MemberList;
 use crate::forum::discussion::{PartnerAuthors, SHARED_MEETINGS, as_overseer, attendee};
 
@@ -39,7 +40,8 @@ pub async fn signer_names(
     Ok(names)
 }
 
-/// Returns the first `limit` people who were present, with their names, ready for display.
+/// Returns the first `limit` people who were present, with their names, ready for display. Each group's people are in
+/// alphabetical order.
 pub async fn attendee_names(
     cx: Context<'_>,
     group: &Group,
@@ -63,6 +65,7 @@ pub async fn attendee_names(
             attendees.push((person.clone(), names.full_name(cx.words, group, person)));
         }
     }
+    attendees.sort_by_cached_key(|(person, name)| (person.home.clone(), simplified(name)));
     Ok(attendees)
 }
 

@@ -8,7 +8,9 @@ use folkmoot_services::books::accounts::AccountAmount;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::review_list;
 use folkmoot_services::invitations::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
-use folkmoot_services::register::members::{EntryChange, ListChange, ListedFigures, MemberList};
+use folkmoot_services::register::members::{
+    EntryChange, ListChange, ListKind, ListedFigures, MemberList,
+};
 use folkmoot_words::say;
 
 use super::amounts;
@@ -208,6 +210,9 @@ fn summarise(req: &RequestContext, found: &ListReview, notices: Vec<String>) -> 
         .into_iter()
         .take(MAX_NAMES)
         .map(|person| describe(req, person));
+    let is_register = !new.is_empty() && known.len() >= new.len();
+    let is_only_invited = req.form_value("list-kind") != ListKind::Members.as_str();
+    let reminder = (is_register && is_only_invited).then(|| req.t("review-only-invited"));
     Review {
         title: req.t("review-title"),
         counts: vec![
@@ -219,7 +224,7 @@ fn summarise(req: &RequestContext, found: &ListReview, notices: Vec<String>) -> 
                 with(&[Finding::Lapsed, Finding::LapsedMember]).len(),
             ),
         ],
-        notes: noted.chain(notices).collect(),
+        notes: reminder.into_iter().chain(noted).chain(notices).collect(),
         sections: sections.collect(),
     }
 }

@@ -99,3 +99,28 @@ async fn only_new_people_and_ticked_rows_are_invited() {
         .shows(422, "has an email address but no name")
         .lacks("Names are public");
 }
+
+#[tokio::test]
+async fn a_whole_register_gets_a_warning_if_its_new_people_would_be_only_invited() {
+    const WARNING: &str = "This looks like your list of members";
+    let (mut coop, _) = Coop::with_members("members").await;
+    let page = coop.at("invitations");
+    let register = "Name;Email\nAda Quill;ada@example.org\nDi Park;di@example.org";
+    coop.eve
+        .send_to(
+            &page,
+            "invite",
+            &[("members", register), ("list-kind", "invited")],
+        )
+        .await
+        .shows(200, WARNING);
+    coop.eve
+        .send_to(
+            &page,
+            "invite",
+            &[("members", register), ("list-kind", "members")],
+        )
+        .await
+        .shows(200, "New (1)")
+        .lacks(WARNING);
+}

@@ -28,6 +28,7 @@ list-continues = { $count ->
    *[other] { $count } people are on the list already, and keep their accounts.
     }
 review-without-seat = Already a member, but hasn't signed in. An invitation keeps their account.
+review-only-invited = This looks like your list of members, but its new people would be only invited. They would owe no dues and get no notices until they sign in. If they are members, choose “Members already” below.
 review-figures = New people keep their dates, and their amounts go to the treasurer as a draft once the list is approved. An officer can also draft corrections to the amounts of members.
 review-draft-email = Change the email address of { $name } to { $details }.
 review-draft-name = Rename { $name } to { $details }.

@@ -28,6 +28,7 @@ list-continues = { $count ->
    *[other] { $count } personas ya están en la lista y conservan sus cuentas.
     }
 review-without-seat = Ya es miembro, pero no ha iniciado sesión. Si recibe una invitación, conserva su cuenta.
+review-only-invited = Esto parece vuestra lista de miembros, pero las personas nuevas solo quedarían invitadas. No pagarían cuotas ni recibirían avisos hasta iniciar sesión. Si son miembros, elige «Ya son miembros» más abajo.
 review-figures = Las personas nuevas conservan sus fechas, y tesorería recibirá sus importes como borrador cuando se apruebe la lista. Quien tenga un cargo también puede preparar correcciones de los importes de los miembros.
 review-draft-email = Cambiar la dirección de correo de { $name } a { $details }.
 review-draft-name = Cambiar el nombre de { $name } a { $details }.

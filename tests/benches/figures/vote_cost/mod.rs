@@ -1,8 +1,9 @@
-//! Measures what a default site uses while it is idle, for one member's vote with and without mail subscribers, and
-//! while many people vote at once.
+//! Measures what a default site with subscribers and dues uses while it is idle, for one member's vote with and without
+//! a round of mail, and while many people vote at once.
 //!
 //! If `FOLKMOOT_BASELINE` names a second binary, that runs beside the first, and the report compares the two.
 
+mod group;
 mod report;
 mod run;
 mod voter;
@@ -23,9 +24,9 @@ const REST: Duration = Duration::from_secs(12);
 /// A size of 0 skips that part.
 #[derive(Clone, Copy)]
 pub struct Sizes {
-    /// Votes that are cast one after another.
+    /// Votes that are cast one after another, in a group without subscribers.
     pub votes: usize,
-    /// People who vote at once.
+    /// People who vote at once. Each hundred has a group, which also gives one sample of a vote with mail.
     pub crowd: usize,
     pub idle_seconds: u64,
 }
@@ -62,18 +63,24 @@ pub async fn measure(sizes: Sizes) -> Result<(), Failure> {
     }
     if sizes.votes > 0 {
         say("phase: votes");
-        try_join_all(runs.iter_mut().map(|run| run.vote_in_turn(sizes.votes))).await?;
-    }
-    if sizes.crowd > 0 {
-        // This part is timed by the clock, so the sites mustn't compete.
-        for run in &mut runs {
-            say(&format!("phase: crowd, {}", run.name));
-            run.vote_at_once().await?;
-        }
-    }
-    if sizes.votes > 0 {
+        try_join_all(
+            runs.iter_mut()
+                .map(|run| run.vote_without_mail(sizes.votes)),
+        )
+        .await?;
         say("phase: mail");
         try_join_all(runs.iter_mut().map(Run::vote_with_mail)).await?;
+    }
+    if sizes.crowd > 0 {
+        // This part is timed by the clock, so the sites mustn't compete. Their rounds of mail have just ended.
+        let mut pending = Vec::new();
+        for run in &mut runs {
+            say(&format!("phase: crowd, {}", run.name));
+            pending.push(run.vote_at_once().await?);
+        }
+        say("phase: the crowd's mail");
+        let rounds = runs.iter_mut().zip(pending);
+        try_join_all(rounds.map(|(run, pending)| run.await_crowds_mail(pending))).await?;
     }
     say("phase: done");
     report::print(&runs, sizes);

@@ -1,9 +1,7 @@
 //! Prints the samples as a Markdown table, with ratios if there is a baseline.
 
-use std::time::Duration;
-
 use super::Sizes;
-use super::run::Run;
+use super::run::{Run, Votes};
 use crate::common::say;
 
 const SECONDS_A_DAY: f64 = 86_400.0;
@@ -13,47 +11,64 @@ pub fn print(runs: &[Run], sizes: Sizes) {
         [_] => "\n| Measurement | Current |\n|---|--:|",
         _ => "\n| Measurement | Current | Baseline | Ratio | Goal |\n|---|--:|--:|--:|---|",
     });
-    print_votes(runs, sizes.votes);
+    print_votes(runs);
     print_mail(runs);
     print_crowd(runs, sizes.crowd);
-    row(runs, "Idle, MB written a day", Some(0.1), |run| {
+    row(runs, "Idle, MB written a day", None, |run| {
         let idle = run.idle?;
         Some(idle.written as f64 / 1e6 / idle.elapsed.as_secs_f64() * SECONDS_A_DAY)
     });
-    row(runs, "Idle, CPU ms a second", None, |run| {
+    row(runs, "Idle, CPU ms a second", Some(0.4), |run| {
         let idle = run.idle?;
         Some(1e3 * idle.cpu.div_duration_f64(idle.elapsed))
     });
 }
 
-fn print_votes(runs: &[Run], votes: usize) {
-    let mean_ms = |total: Duration| 1e3 * total.as_secs_f64() / votes as f64;
-    let third = Some(1.0 / 3.0);
+/// Returns a vote's CPU time in milliseconds, less that of the idle site if it was measured.
+fn cpu_per_vote(run: &Run, votes: Option<&Votes>) -> Option<f64> {
+    let votes = votes?;
+    let usage = run.idle.map_or(votes.usage, |idle| votes.usage.above(idle));
+    Some(1e3 * usage.cpu.as_secs_f64() / votes.count as f64)
+}
+
+fn cpu_without_mail(run: &Run) -> Option<f64> {
+    cpu_per_vote(run, run.without_mail.as_ref())
+}
+
+fn cpu_with_mail(run: &Run) -> Option<f64> {
+    cpu_per_vote(run, run.with_mail.as_ref())
+}
+
+fn print_votes(runs: &[Run]) {
     row(
         runs,
-        &format!("One vote (mean of {votes}), CPU ms"),
-        third,
-        |run| Some(mean_ms(run.votes.as_ref()?.usage.cpu)),
+        "One vote without mail, CPU ms",
+        None,
+        cpu_without_mail,
     );
-    row(runs, "The same, less an idle site's CPU", third, |run| {
-        Some(mean_ms(run.votes.as_ref()?.usage.above(run.idle?).cpu))
-    });
-    row(runs, "One vote, kB written", third, |run| {
-        Some(run.votes.as_ref()?.usage.written as f64 / 1e3 / votes as f64)
+    row(runs, "One vote, kB written", None, |run| {
+        let votes = run.without_mail.as_ref()?;
+        Some(votes.usage.written as f64 / 1e3 / votes.count as f64)
     });
     row(runs, "One vote, ms until the updated page", None, |run| {
-        Some(mean_ms(run.votes.as_ref()?.waited))
+        let votes = run.without_mail.as_ref()?;
+        Some(1e3 * votes.waited.as_secs_f64() / votes.count as f64)
     });
 }
 
 fn print_mail(runs: &[Run]) {
-    let label = "One vote and the minute after it, with a round of mail, CPU ms";
-    row(runs, label, None, |run| {
-        Some(1e3 * run.with_mail?.cpu.as_secs_f64())
-    });
-    row(runs, "The same, less an idle site's CPU", None, |run| {
-        Some(1e3 * run.with_mail?.above(run.idle?).cpu.as_secs_f64())
-    });
+    row(
+        runs,
+        "One vote with its round of mail, CPU ms",
+        None,
+        cpu_with_mail,
+    );
+    if let [current, baseline] = runs
+        && let Some((current, baseline)) = cpu_with_mail(current).zip(cpu_without_mail(baseline))
+    {
+        let label = "The same, against the baseline without mail";
+        compare(label, current, baseline, Some(0.6));
+    }
 }
 
 fn print_crowd(runs: &[Run], people: usize) {
@@ -64,6 +79,20 @@ fn print_crowd(runs: &[Run], people: usize) {
     row(runs, &label("the site's CPU s"), None, |run| {
         Some(run.crowd.as_ref()?.usage.cpu.as_secs_f64())
     });
+    row(
+        runs,
+        &label("the same with the round of mail"),
+        None,
+        |run| {
+            let usage = run.crowd.as_ref()?.with_mail;
+            Some(
+                run.idle
+                    .map_or(usage, |idle| usage.above(idle))
+                    .cpu
+                    .as_secs_f64(),
+            )
+        },
+    );
     row(runs, &label("the clients' CPU s"), None, |run| {
         Some(run.crowd.as_ref()?.client_cpu.as_secs_f64())
     });
@@ -79,17 +108,19 @@ fn print_crowd(runs: &[Run], people: usize) {
 fn row(runs: &[Run], label: &str, max_ratio: Option<f64>, figure: impl Fn(&Run) -> Option<f64>) {
     match Vec::from_iter(runs.iter().filter_map(figure))[..] {
         [current] => say(&format!("| {label} | {current:.2} |")),
-        [current, baseline] => {
-            let ratio = current / baseline;
-            let goal = match max_ratio {
-                None => String::new(),
-                Some(limit) if ratio <= limit => format!("{limit:.2}"),
-                Some(limit) => format!("{limit:.2}, **missed**"),
-            };
-            say(&format!(
-                "| {label} | {current:.2} | {baseline:.2} | {ratio:.2} | {goal} |"
-            ));
-        }
+        [current, baseline] => compare(label, current, baseline, max_ratio),
         _ => {}
     }
+}
+
+fn compare(label: &str, current: f64, baseline: f64, max_ratio: Option<f64>) {
+    let ratio = current / baseline;
+    let goal = match max_ratio {
+        None => String::new(),
+        Some(limit) if ratio <= limit => format!("{limit:.2}"),
+        Some(limit) => format!("{limit:.2}, **missed**"),
+    };
+    say(&format!(
+        "| {label} | {current:.2} | {baseline:.2} | {ratio:.2} | {goal} |"
+    ));
 }

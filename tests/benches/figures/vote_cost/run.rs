@@ -1,40 +1,42 @@
 //! Sets up one site, and takes its samples.
 
 use std::path::Path;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use folkmoot_group::msg::{ProposalId, ProposalView, QueryMsg};
+use folkmoot_group::msg::ProposalId;
 use harness::mailbox::Mailbox;
 use tokio::task::JoinSet;
 
 use super::Sizes;
+use super::group::{self, MAX_VOTERS};
 use super::voter::{self, Voter};
 use crate::common::{Failure, say};
 use crate::group_size::bulk::Bulk;
-use crate::group_size::site::{Site, Usage, total_cpu};
-use crate::group_size::{member, setup};
-use crate::subscribers::{self, Club, ROUND};
+use crate::group_size::mail_round::Marker;
+use crate::group_size::setup;
+use crate::group_size::site::{Reading, Site, Usage, total_cpu};
+use crate::subscribers::{self, Club};
 
-/// The voters in the group whose members vote in turn. Further votes go to further proposals.
-const VOTERS_IN_TURN: usize = 100;
-/// The voters in each of the crowd's groups.
-const VOTERS_AT_ONCE: usize = 50;
 /// Keeps one vote from sharing its background work with the next.
-const PAUSE: Duration = Duration::from_millis(300);
-/// How often the vote form's script asks for a pending receipt.
-const SCRIPT_POLL: Duration = Duration::from_secs(1);
-/// As in the `pages` benchmark.
-const CROWD_POLL: Duration = Duration::from_secs(2);
+const PAUSE: Duration = Duration::from_millis(200);
+/// The proposals of each group with subscribers.
+const FOR_LONE_VOTE: ProposalId = ProposalId(1);
+const FOR_CROWD: ProposalId = ProposalId(2);
 
-/// The totals for the votes that were cast in turn.
+/// The totals for votes that were cast in turn.
 pub struct Votes {
+    pub count: usize,
     pub usage: Usage,
     /// From the form to the updated page.
     pub waited: Duration,
 }
 
 pub struct Crowd {
+    /// Until the site is quiet again.
     pub usage: Usage,
+    /// Until the next round of mail has ended.
+    pub with_mail: Usage,
     pub until_counted: Duration,
     /// The benchmark's own CPU time, which competes with the site's.
     pub client_cpu: Duration,
@@ -45,16 +47,16 @@ pub struct Crowd {
 pub struct Run {
     pub name: &'static str,
     pub idle: Option<Usage>,
-    pub votes: Option<Votes>,
+    pub without_mail: Option<Votes>,
+    /// One vote in each group with subscribers, and the round of mail after them.
+    pub with_mail: Option<Votes>,
     pub crowd: Option<Crowd>,
-    /// A lone vote in a group of subscribers, and the minute after it.
-    pub with_mail: Option<Usage>,
     site: Site,
     mailbox: Mailbox,
-    voters_in_turn: Vec<Voter>,
-    voters_at_once: Vec<Voter>,
-    /// The members of the first one vote in turn.
+    /// The members of the first have no subscriptions, and those of the others all have one.
     clubs: Vec<Club>,
+    /// The members who have signed in, for each of `clubs`.
+    voters: Vec<Vec<Arc<Voter>>>,
     ballots: usize,
 }
 
@@ -74,69 +76,39 @@ impl Run {
         ));
         let template = setup::template(&site).await;
         let mut bulk = Bulk::connect(&site).await?;
-        let mut run = Self {
+        // Each group's number of proposals and of voters.
+        let mut plans = vec![(sizes.votes.div_ceil(MAX_VOTERS), sizes.votes)];
+        for first in (0..sizes.crowd.max(1)).step_by(MAX_VOTERS) {
+            plans.push((2, sizes.crowd - first));
+        }
+        let mut clubs = Vec::new();
+        let mut to_sign_in = Vec::new();
+        for (proposals, count) in plans {
+            let (club, members) = group::found(&site, &mut bulk, &template, proposals).await?;
+            clubs.push(club);
+            to_sign_in.push((members, count));
+        }
+        let mut voters = Vec::new();
+        let signing_in = async {
+            for (members, count) in to_sign_in {
+                voters.push(group::sign_in(&site, members, count).await?);
+            }
+            Ok::<(), Failure>(())
+        };
+        tokio::try_join!(subscribers::subscribe(&site, &clubs[1..]), signing_in)?;
+        site.settle().await?;
+        Ok(Self {
             name,
             idle: None,
-            votes: None,
-            crowd: None,
+            without_mail: None,
             with_mail: None,
+            crowd: None,
             site,
             mailbox,
-            voters_in_turn: Vec::new(),
-            voters_at_once: Vec::new(),
-            clubs: Vec::new(),
+            clubs,
+            voters,
             ballots: 0,
-        };
-        // The last proposal is for the vote with mail.
-        let proposals = sizes.votes.div_ceil(VOTERS_IN_TURN) + 1;
-        run.voters_in_turn = run
-            .add_group(&mut bulk, &template, VOTERS_IN_TURN, proposals)
-            .await?;
-        run.voters_in_turn.truncate(sizes.votes);
-        while run.voters_at_once.len() < sizes.crowd {
-            let voters = run
-                .add_group(&mut bulk, &template, VOTERS_AT_ONCE, 1)
-                .await?;
-            run.voters_at_once.extend(voters);
-        }
-        run.voters_at_once.truncate(sizes.crowd);
-        run.site.catch_up().await?;
-        let mut browser = member::visitor(&run.site, 0).await;
-        for voter in run.voters_in_turn.iter_mut().chain(&mut run.voters_at_once) {
-            voter.sign_in(&mut browser).await?;
-        }
-        run.site.settle().await?;
-        Ok(run)
-    }
-
-    /// Creates a group with open proposals. Only half of its members vote, so that no proposal is decided early.
-    async fn add_group(
-        &mut self,
-        bulk: &mut Bulk,
-        template: &str,
-        voters: usize,
-        proposals: usize,
-    ) -> Result<Vec<Voter>, Failure> {
-        bulk.instantiate(template, |_| {}).await?;
-        let members = (1..=2 * voters).map(|seat| Voter::new(&self.site, &bulk.group, seat));
-        let mut members = Vec::from_iter(members);
-        bulk.found_with_wallets(template, members.iter().map(Voter::wallet).collect())
-            .await?;
-        let keys = members
-            .iter()
-            .map(|member| member.wallet().key().to_owned());
-        let mut club = Club {
-            address: bulk.group.clone(),
-            keys: keys.collect(),
-            proposals: Vec::new(),
-        };
-        for _ in 0..proposals {
-            club.proposals
-                .push(bulk.propose(vec![Vec::new()], 0).await?);
-        }
-        self.clubs.push(club);
-        // The first members also have accounts.
-        Ok(members.split_off(voters))
+        })
     }
 
     pub async fn stay_idle(&mut self, time: Duration) -> Result<(), Failure> {
@@ -146,39 +118,80 @@ impl Run {
         Ok(())
     }
 
-    pub async fn vote_in_turn(&mut self, votes: usize) -> Result<(), Failure> {
+    pub async fn vote_without_mail(&mut self, count: usize) -> Result<(), Failure> {
+        let vote = |nth: usize| {
+            let proposal = ProposalId(1 + (nth / MAX_VOTERS) as u64);
+            (&*self.voters[0][nth % MAX_VOTERS], proposal)
+        };
+        let votes = Vec::from_iter((0..count).map(vote));
+        self.without_mail = Some(self.vote_in_turn(&votes, None).await?);
+        self.check_tallies(count).await
+    }
+
+    /// Votes in one group would share the cost of their round of mail, so this casts only one in each.
+    pub async fn vote_with_mail(&mut self) -> Result<(), Failure> {
+        self.mailbox.new_mail();
+        let groups = self.voters[1..].iter();
+        let votes = Vec::from_iter(groups.map(|voters| (&*voters[0], FOR_LONE_VOTE)));
+        let (last, _) = votes.last().ok_or("no voter")?;
+        let marker = Marker::on(&self.site, &last.key()).await?;
+        let count = votes.len();
+        self.with_mail = Some(self.vote_in_turn(&votes, Some(marker)).await?);
+        if !self.mailbox.new_mail().is_empty() {
+            return Err("a vote that decided nothing caused mail".into());
+        }
+        self.check_tallies(count).await
+    }
+
+    /// Includes the background work that follows, and the round of mail if there is a marker.
+    async fn vote_in_turn(
+        &self,
+        votes: &[(&Voter, ProposalId)],
+        marker: Option<Marker>,
+    ) -> Result<Votes, Failure> {
         let http = voter::http_client()?;
         let mut waited = Duration::ZERO;
         let before = self.site.read()?;
-        for nth in 0..votes {
-            let voter = &self.voters_in_turn[nth % VOTERS_IN_TURN];
-            let proposal = ProposalId(1 + (nth / VOTERS_IN_TURN) as u64);
+        for &(voter, proposal) in votes {
             let started = Instant::now();
-            let receipt = voter.vote(&http, proposal, SCRIPT_POLL).await?;
-            voter.see_own_vote(&http, proposal, &receipt).await?;
+            let receipt = voter.vote(&http, proposal).await?;
+            voter.open_updated_page(&http, proposal, &receipt).await?;
             waited += started.elapsed();
             tokio::time::sleep(PAUSE).await;
         }
         self.site.settle().await?;
-        let usage = self.site.since(&before)?;
-        self.votes = Some(Votes { usage, waited });
-        self.ballots += votes;
-        self.check_tallies().await
+        let mut usage = self.site.since(&before)?;
+        // The wait for the round is left out, because an idle site's noise would hide a vote.
+        if let Some(marker) = marker {
+            let round = marker.wait(&self.site).await?;
+            usage.elapsed += round.elapsed;
+            usage.cpu += round.cpu;
+            usage.written += round.written;
+        }
+        let &(voter, proposal) = votes.last().ok_or("no vote")?;
+        voter.check_own_vote(&http, proposal).await?;
+        Ok(Votes {
+            count: votes.len(),
+            usage,
+            waited,
+        })
     }
 
-    pub async fn vote_at_once(&mut self) -> Result<(), Failure> {
+    /// Returns once all are counted and the site is quiet. [`Self::await_crowds_mail`] completes the figures.
+    pub async fn vote_at_once(&mut self) -> Result<(Reading, Marker), Failure> {
         let http = voter::http_client()?;
+        let voters = self.voters[1..].concat();
+        let marker = Marker::on(&self.site, &voters.last().ok_or("no voter")?.key()).await?;
         let before = self.site.read()?;
         let client_before = total_cpu(std::process::id())?;
         let started = Instant::now();
         let mut voting = JoinSet::new();
-        for voter in self.voters_at_once.drain(..) {
-            let http = http.clone();
-            voting.spawn(async move { voter.vote(&http, ProposalId(1), CROWD_POLL).await });
+        for voter in &voters {
+            let (voter, http) = (Arc::clone(voter), http.clone());
+            voting.spawn(async move { voter.vote(&http, FOR_CROWD).await });
         }
         while let Some(receipt) = voting.join_next().await {
             receipt??;
-            self.ballots += 1;
         }
         let until_counted = started.elapsed();
         let client_cpu = total_cpu(std::process::id())? - client_before;
@@ -186,46 +199,30 @@ impl Run {
         let usage = self.site.since(&before)?;
         self.crowd = Some(Crowd {
             usage,
+            with_mail: usage,
             until_counted,
             client_cpu,
             peak_memory: self.site.peak_memory()?,
         });
-        self.check_tallies().await
+        self.check_tallies(voters.len()).await?;
+        Ok((before, marker))
     }
 
-    /// Votes that share a round of mail also share its cost, so this casts only one.
-    pub async fn vote_with_mail(&mut self) -> Result<(), Failure> {
-        subscribers::subscribe(&self.site, &self.clubs[..1]).await?;
-        self.mailbox.new_mail();
-        let http = voter::http_client()?;
-        let voter = &self.voters_in_turn[0];
-        let proposal = *self.clubs[0].proposals.last().ok_or("no proposal")?;
-        let before = self.site.read()?;
-        let receipt = voter.vote(&http, proposal, SCRIPT_POLL).await?;
-        voter.see_own_vote(&http, proposal, &receipt).await?;
-        tokio::time::sleep(ROUND).await;
-        self.site.settle().await?;
-        self.with_mail = Some(self.site.since(&before)?);
-        if !self.mailbox.new_mail().is_empty() {
-            return Err("a vote that decided nothing caused mail".into());
-        }
-        self.ballots += 1;
-        self.check_tallies().await
+    pub async fn await_crowds_mail(
+        &mut self,
+        (before, marker): (Reading, Marker),
+    ) -> Result<(), Failure> {
+        marker.wait(&self.site).await?;
+        self.crowd.as_mut().ok_or("no crowd")?.with_mail = self.site.since(&before)?;
+        Ok(())
     }
 
-    /// Fails unless the chain has counted as many ballots as were cast.
-    async fn check_tallies(&self) -> Result<(), Failure> {
-        let client = self.site.client().await?;
+    /// Fails unless the chain has counted the ballots that were just cast, and all earlier ones.
+    async fn check_tallies(&mut self, added: usize) -> Result<(), Failure> {
+        self.ballots += added;
         let mut counted = 0;
         for club in &self.clubs {
-            for proposal in &club.proposals {
-                let query = QueryMsg::ProposalView {
-                    proposal: *proposal,
-                };
-                let view: ProposalView = client.smart(&club.address, &query).await?;
-                let seats = view.tally.seats;
-                counted += seats.yes + seats.no + seats.abstain;
-            }
+            counted += group::counted_ballots(&self.site, club).await?;
         }
         if counted != self.ballots as u128 {
             return Err(format!("the chain counted {counted} of {} ballots", self.ballots).into());

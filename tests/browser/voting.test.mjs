@@ -132,7 +132,7 @@ for (const [payee, title, to] of [['a member', 'Repay Joe for the shelves', joe.
     await look();
     await pat.press('See my receipt');
     await look();
-    await othersVote(site, path, [joe.wallet, tony]);
+    await othersVote(site, path, [tony]);
     await pat.finds(path, 'Decision record');
     await pat.sees('Passed');
     await look();

@@ -16,7 +16,8 @@
 //! - `files [SMALL_MB LARGE_MB]`: adding, exporting, importing, backing up and migrating receipts, on `FOLKMOOT`.
 //! - `vote-cost [VOTES CROWD IDLE_SECONDS]`: the cost of a member's vote, of many votes at once and of an idle site, on
 //!   that binary and on the one that `FOLKMOOT_BASELINE` names, if any. A size of 0 skips its part.
-//! - `subscribers [GROUPS MEMBERS]`: the CPU time that mail subscribers add to an idle site, on `FOLKMOOT`.
+//! - `subscribers [SMALL LARGE ROUNDS]`: a vote with its round of mail in a small and a large group, and the check of all
+//!   subscribers after a restart, on `FOLKMOOT` and `FOLKMOOT_BASELINE`.
 //! - `sites-delay [ROUNDS]`, `sites [SITES VOTERS]`, `sites-cost [SMALL LARGE]`: joint decisions between sites, on
 //!   `FOLKMOOT` too.
 //! - `commons [EVENTS]`, `memory [EVENTS]`, `search [RESOURCES]`: the commons' event store, memory and search.
@@ -65,7 +66,7 @@ const BENCHMARKS: [(&str, &str); 22] = [
     ("statements", ""),
     ("files", "[SMALL_MB LARGE_MB]"),
     ("vote-cost", "[VOTES CROWD IDLE_SECONDS]"),
-    ("subscribers", "[GROUPS MEMBERS]"),
+    ("subscribers", "[SMALL LARGE ROUNDS]"),
     ("sites-delay", "[ROUNDS]"),
     ("sites", "[SITES VOTERS]"),
     ("sites-cost", "[SMALL LARGE]"),
@@ -157,8 +158,12 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
             };
             vote_cost::measure(sizes).await
         }
-        ["subscribers"] => subscribers::measure(scale.choose(100, 1), scale.choose(200, 30)).await,
-        ["subscribers", groups, size] => subscribers::measure(groups.parse()?, size.parse()?).await,
+        ["subscribers"] => {
+            subscribers::measure(scale.choose([200, 20_000], [30, 40]), scale.choose(2, 1)).await
+        }
+        ["subscribers", small, large, rounds] => {
+            subscribers::measure([small.parse()?, large.parse()?], rounds.parse()?).await
+        }
         ["sites-delay"] => sites::measure_delay(scale.choose(sites::ROUNDS, 2)).await,
         ["sites-delay", rounds] => sites::measure_delay(rounds.parse()?).await,
         ["sites"] => sites::measure_federation(scale.choose(10, 3), scale.choose(5_000, 5)).await,

@@ -1,14 +1,17 @@
 //! A members-only club whose treasurer keeps the books through the REST API, month after month.
 
 use std::num::NonZeroU32;
+use std::path::Path;
 
 use folkmoot_daemon::config::Site;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::{ExecuteMsg, GroupView, ProposalId, QueryMsg};
+use folkmoot_pages::Mail;
 use folkmoot_rules::Choice;
 use harness::browser::Browser;
 use harness::club::NewClub;
 use harness::keys::key_of;
+use harness::mailbox::Mailbox;
 use harness::world::{DAY, World};
 use jiff::Timestamp;
 use jiff::civil::Date;
@@ -16,7 +19,8 @@ use jiff::tz::TimeZone;
 use serde_json::{Value, json};
 
 use crate::common::{Failure, pick};
-use crate::group_size::data;
+use crate::group_size::site::mail_server;
+use crate::group_size::{data, default_site};
 
 const MEMBERS: usize = 60;
 /// In each month.
@@ -54,6 +58,10 @@ impl Club {
         config.pages = Some(Site {
             code_id: Some(1),
             founders: vec![key_of(TREASURER)],
+            mail: Some(Mail::new(
+                &mail_server(&Mailbox::open()),
+                "club@example.org",
+            )?),
             ..Site::default()
         });
         let relay = world.relay_from(&config, &[]).await;
@@ -100,7 +108,27 @@ impl Club {
             balance: 0,
         };
         club.set_dues().await?;
+        club.subscribe(config.pages_database()?.name()).await?;
         Ok(club)
+    }
+
+    async fn subscribe(&self, database: &Path) -> Result<(), Failure> {
+        let mut keys = vec![key_of(TREASURER), self.world.address(SECOND)];
+        keys.extend((2..MEMBERS).map(|nth| key_of(&data::key_name(nth))));
+        let club = default_site::Club {
+            address: self.group.clone(),
+            keys,
+            proposals: Vec::new(),
+        };
+        default_site::subscribe(database, &club, self.world.now().await).await?;
+        self.send_mail().await;
+        Ok(())
+    }
+
+    /// The relayer's clock stands still, so it starts no round by itself.
+    pub async fn send_mail(&self) {
+        let pages = self.relay.pages().expect("the relayer serves the web app");
+        pages.send_mail().await;
     }
 
     async fn set_dues(&mut self) -> Result<(), Failure> {

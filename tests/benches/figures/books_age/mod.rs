@@ -24,6 +24,7 @@ const LATER_VIEWS: usize = 3;
 struct Samples {
     after_change: Vec<f64>,
     later: Vec<f64>,
+    mail: Vec<f64>,
 }
 
 pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
@@ -34,6 +35,7 @@ pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
             Box::pin(club.live_month(month)).await?;
         }
         say(&format!("after {count} months: {}", club.check().await?));
+        club.send_mail().await;
         clubs.push(club);
     }
     for (place, (label, page)) in PAGES.into_iter().enumerate() {
@@ -45,6 +47,7 @@ pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
                 for _ in 0..LATER_VIEWS {
                     samples.later.push(view(club, page).await?);
                 }
+                samples.mail.push(cpu_time(club.send_mail()).await?);
             }
         }
         let [young, old] = samples;
@@ -53,6 +56,7 @@ pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
             "  its first view after an entry",
             [young.after_change, old.after_change],
         );
+        compare_medians("  the round of mail after that", [young.mail, old.mail]);
     }
     Ok(())
 }

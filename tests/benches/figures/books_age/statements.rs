@@ -13,15 +13,19 @@ use crate::common::{Failure, compare_medians, say};
 pub async fn measure(dues: [usize; 2], most_rows: usize) -> Result<(), Failure> {
     let mut clubs = Vec::new();
     let mut recording = [Vec::new(), Vec::new()];
-    for (count, samples) in dues.into_iter().zip(&mut recording) {
+    let mut mailing = recording.clone();
+    for (place, count) in dues.into_iter().enumerate() {
         let mut club = Box::pin(Club::found()).await?;
         let mut result = Ok(());
-        samples.push(cpu_time(async { result = Box::pin(club.collect_dues(count)).await }).await?);
+        recording[place]
+            .push(cpu_time(async { result = Box::pin(club.collect_dues(count)).await }).await?);
         result?;
+        mailing[place].push(cpu_time(club.send_mail()).await?);
         say(&format!("after {count} dues: {}", club.check().await?));
         clubs.push(club);
     }
     compare_medians("Importing and recording, once", recording);
+    compare_medians("  its round of mail", mailing);
     for (label, page) in PAGES {
         let mut samples = [Vec::new(), Vec::new()];
         for _ in 0..ROUNDS {

@@ -11,7 +11,7 @@ use self::home::Home;
 use crate::common::{Failure, say};
 use crate::group_size::bulk::Bulk;
 use crate::group_size::site::Site;
-use crate::group_size::{binary, data, member, setup};
+use crate::group_size::{binary, data, default_site, member, setup};
 
 const MEMBERS: usize = 60;
 const MEGABYTE: u64 = 1_000_000;
@@ -66,6 +66,7 @@ impl Club {
         let site = home.start().await?;
         let mut bulk = Bulk::found(&site, &setup::template(&site).await, MEMBERS).await?;
         bulk.add_entries(10).await?;
+        default_site::complete(&site, &mut bulk, &[]).await?;
         let group = bulk.group.clone();
         let secretary = bulk.operator_address()?;
         drop(bulk);

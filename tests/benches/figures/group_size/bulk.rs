@@ -1,6 +1,6 @@
 //! Puts a group's bulk data on the chain in batched transactions, and its private texts straight into the register.
 
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 
 use cosmwasm_std::{coin, coins};
 use folkmoot_chain::keystore::{Keystore, passphrase_of_file};
@@ -15,7 +15,7 @@ use folkmoot_group::msg::{
 };
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_protocol::reference::Reference;
-use folkmoot_rules::{Choice, Ratio, Rule, Seconds};
+use folkmoot_rules::{Choice, Ratio, Rule, Seconds, Status};
 use harness::builders::{account, ethereum};
 use serde_json::{Value, json};
 use sqlx::{Connection, SqliteConnection};
@@ -38,7 +38,8 @@ type Row = (String, &'static str, String, String, usize);
 pub struct Bulk {
     pub client: Client,
     pub group: String,
-    members: usize,
+    /// Each member's first key, in the order of their seats.
+    pub keys: Vec<String>,
     /// The site's operator, whose account also acts for member 1.
     operator: LocalSigner,
     database: SqliteConnection,
@@ -50,7 +51,7 @@ fn clerk(member: usize) -> LocalSigner {
     account(&data::key_name(member))
 }
 
-fn now() -> Result<u64, Failure> {
+pub fn now() -> Result<u64, Failure> {
     Ok(SystemTime::UNIX_EPOCH.elapsed()?.as_secs())
 }
 
@@ -79,13 +80,12 @@ impl Bulk {
     pub async fn connect(site: &Site) -> Result<Self, Failure> {
         let passphrase = passphrase_of_file(&site.home.join("passphrase"))?;
         let keystore = Keystore::open(&site.home.join("keys"), passphrase)?;
-        let database = site.home.join("folkmoot.pages.sqlite");
         Ok(Self {
             client: site.client().await?,
             group: String::new(),
-            members: 0,
+            keys: Vec::new(),
             operator: keystore.load(&"operator".parse()?)?,
-            database: SqliteConnection::connect(&format!("sqlite:{}", database.display())).await?,
+            database: site.connect().await?,
             unsaved: Vec::new(),
             sealed: 0,
         })
@@ -97,7 +97,10 @@ impl Bulk {
         template: &str,
         wallets: Vec<Wallet>,
     ) -> Result<(), Failure> {
-        self.members = wallets.len();
+        self.keys = wallets
+            .iter()
+            .map(|wallet| wallet.key().to_owned())
+            .collect();
         let mut seats = Vec::new();
         for (member, wallet) in (1..).zip(wallets) {
             seats.push(self.seat(member, wallet)?);
@@ -252,7 +255,7 @@ impl Bulk {
         let item = json!({
             "date": format!("2025-{:02}-{:02}", 1 + pick(nth, 11, 12), 1 + pick(nth, 12, 28)),
             "amount": amount,
-            "payer": 1 + pick(nth, 13, self.members),
+            "payer": 1 + pick(nth, 13, self.keys.len()),
             "description": data::title(nth),
         });
         let record = json!({"items": [item], "reverses": null});
@@ -266,7 +269,7 @@ impl Bulk {
     /// Returns an action that repays a member.
     pub fn payment(&mut self, nth: usize) -> Result<Action, Failure> {
         let record = json!({
-            "payee": {"member": 1 + pick(nth, 14, self.members)},
+            "payee": {"member": 1 + pick(nth, 14, self.keys.len())},
             "description": data::title(nth),
             "bank_details": "",
             "receipt": null,
@@ -309,12 +312,27 @@ impl Bulk {
         Ok(ProposalId(*numbers.end()))
     }
 
+    pub async fn wait_until_executed(&self, proposal: ProposalId) -> Result<(), Failure> {
+        let query = QueryMsg::ProposalView { proposal };
+        loop {
+            let view: ProposalView = self.client.smart(&self.group, &query).await?;
+            match view.status {
+                Status::Executed => return Ok(()),
+                status if status.is_final() => return Err(format!("not executed: {view:?}").into()),
+                _ => tokio::time::sleep(Duration::from_secs(1)).await,
+            }
+        }
+    }
+
     /// The voters are from the first half of the members, after the clerks. Half of them always vote yes.
     async fn ballots(
         &mut self,
         proposal: ProposalId,
         voters: usize,
     ) -> Result<Vec<ExecuteMsg>, Failure> {
+        if voters == 0 {
+            return Ok(Vec::new());
+        }
         let query = QueryMsg::ProposalView { proposal };
         let view: ProposalView = self.client.smart(&self.group, &query).await?;
         let first = 2
@@ -322,7 +340,7 @@ impl Bulk {
             + pick(
                 proposal.0 as usize,
                 16,
-                self.members / 2 - voters - CLERKS - 1,
+                self.keys.len() / 2 - voters - CLERKS - 1,
             );
         let mut ballots = Vec::new();
         for member in first..first + voters {

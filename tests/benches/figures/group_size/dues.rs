@@ -7,7 +7,7 @@ use harness::browser::Browser;
 use super::bulk::Bulk;
 use super::report::percentile;
 use super::site::Site;
-use super::{member, setup};
+use super::{default_site, member, setup};
 use crate::common::{Failure, compare_medians, say};
 
 /// Each view replaces `NEW` with another number, so that no cache has its report.
@@ -38,9 +38,9 @@ impl Run {
         let site = Site::start(binary, home).await?;
         let mut bulk = Bulk::found(&site, &setup::template(&site).await, members).await?;
         bulk.add_entries(100 + members / 10).await?;
-        site.catch_up().await?;
-        let mut officer = member::signed_in(&site, setup::INVITER).await;
-        setup::set_dues(&mut officer, &bulk.group).await;
+        default_site::complete(&site, &mut bulk, &[]).await?;
+        default_site::await_first_round(&site, members).await?;
+        let officer = member::signed_in(&site, setup::INVITER).await;
         Ok(Self {
             site,
             bulk,

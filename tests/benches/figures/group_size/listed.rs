@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::bulk::Bulk;
 use super::site::Site;
-use super::{data, member, setup};
+use super::{data, default_site, member, setup};
 use crate::common::{Failure, compare_medians};
 
 const SIGNED_IN: usize = 100;
@@ -41,7 +41,7 @@ impl Run {
         let mut bulk = Bulk::found(&site, &setup::template(&site).await, SIGNED_IN).await?;
         site.catch_up().await?;
         let group = bulk.group.clone();
-        let mut officer = member::signed_in(&site, setup::INVITER).await;
+        let officer = member::signed_in(&site, setup::INVITER).await;
         let people = Vec::from_iter((SIGNED_IN..members).map(|nth| {
             json!({ "name": data::name(setup::FIRST_INVITEE + nth), "email": format!("person{nth}@example.org") })
         }));
@@ -65,7 +65,7 @@ impl Run {
         if counts["members"] != members {
             return Err(format!("expected {members} members, but found {counts}").into());
         }
-        setup::set_dues(&mut officer, &group).await;
+        default_site::complete(&site, &mut bulk, &[]).await?;
         let meeting = hold_meeting(&officer, &api).await?;
         Ok(Self {
             site,

@@ -4,11 +4,13 @@
 
 pub mod bulk;
 pub mod data;
+pub mod default_site;
 pub mod dues;
 pub mod listed;
+pub mod mail_round;
 pub mod member;
 mod pages;
-mod report;
+pub mod report;
 mod run;
 pub mod setup;
 pub mod site;
@@ -18,7 +20,7 @@ use std::process::Command;
 
 use test_support::program::{self, BINARY};
 
-use self::run::{Run, Work};
+use self::run::{Mail, Run, Work};
 use crate::common::Failure;
 
 /// The environment variable with a folder in which the sites are kept, so that later runs needn't set them up.
@@ -49,7 +51,14 @@ pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
     let mut large = start(&binary, &kept, &scratch.path().join("large"), sizes[1]).await?;
     for round in 0..rounds {
         for work in Work::ALL {
-            tokio::try_join!(small.work(work, round), large.work(work, round))?;
+            let mail = match work {
+                // A single round only checks that the benchmark works.
+                _ if rounds == 1 => Mail::Ignore,
+                _ if round == 0 => Mail::Measure,
+                Work::Proposal => Mail::Await,
+                _ => Mail::Ignore,
+            };
+            tokio::try_join!(small.work(work, round, mail), large.work(work, round, mail))?;
         }
         for view in 0..=LATER_VIEWS {
             for page in 0..small.pages.len() {

@@ -74,7 +74,7 @@ pub fn all(group: &Group) -> Vec<(&'static str, Viewer, String)> {
             Viewer::Member,
             group.at(&format!("{past}/record")),
         ),
-        // Only officers may read it. While nobody holds a role, that is the first member.
+        // Only officers may read it.
         (
             "Dues, a report",
             Viewer::Inviter,

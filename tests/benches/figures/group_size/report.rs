@@ -26,7 +26,7 @@ fn milliseconds(time: Duration) -> f64 {
     time.as_secs_f64() * 1_000.0
 }
 
-pub(super) fn percentile(values: impl Iterator<Item = f64>, percent: usize) -> f64 {
+pub fn percentile(values: impl Iterator<Item = f64>, percent: usize) -> f64 {
     let mut values = Vec::from_iter(values);
     values.sort_by(f64::total_cmp);
     values[(values.len() * percent).div_ceil(100) - 1]
@@ -61,7 +61,7 @@ fn row(label: &str, [small, large]: [f64; 2], goal: Goal) {
     ));
 }
 
-pub fn print(runs: [&Run; 2]) -> Result<(), Failure> {
+pub(super) fn print(runs: [&Run; 2]) -> Result<(), Failure> {
     print_pages(runs);
     let [small, large] = runs.map(|run| run.group.members);
     say(&format!(
@@ -83,6 +83,10 @@ pub fn print(runs: [&Run; 2]) -> Result<(), Failure> {
             cpu,
             Goal::Ratio(MAX_WORK_RATIO),
         );
+        if let [Some(small), Some(large)] = runs.map(|run| run.mail[work as usize]) {
+            let cpu = [small, large].map(|round| milliseconds(round.cpu));
+            row("  its round of mail, once", cpu, Goal::None);
+        }
     }
     print_worst_page(runs, "CPU ms", |page| median_cpu(&page.later));
     print_worst_page(runs, "CPU ms after a change", |page| {

@@ -3,12 +3,14 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use folkmoot_group::msg::{GroupView, ProposalId, QueryMsg};
 use harness::browser::Browser;
 
+use super::mail_round::Marker;
 use super::pages::{self, Viewer};
 use super::setup::{FIRST_INVITEE, Group, INVITER, JOINED};
 use super::site::{Site, Usage};
-use super::{data, member};
+use super::{data, default_site, member};
 use crate::common::Failure;
 
 /// Two of the chain's empty blocks.
@@ -47,6 +49,15 @@ impl Work {
     }
 }
 
+/// What to do about the round of mail that follows a piece of work.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Mail {
+    Measure,
+    /// Lets the site check all subscribers but mail none, so that it disturbs no later measurement.
+    Await,
+    Ignore,
+}
+
 #[derive(Default)]
 pub struct PageSamples {
     /// The first view after each round of changes to the group.
@@ -62,6 +73,8 @@ pub struct Run {
     pub idle: Usage,
     /// In the order of [`Work::ALL`].
     pub work: [Vec<Usage>; 5],
+    /// The round of mail after each kind of work, in the same order.
+    pub mail: [Option<Usage>; 5],
     /// In the order of [`pages::all`].
     pub pages: Vec<PageSamples>,
     reader: Browser,
@@ -80,6 +93,7 @@ impl Run {
             visitor: member::visitor(&site, 0).await,
             idle: Usage::default(),
             work: Default::default(),
+            mail: Default::default(),
             pages: pages::all(&group)
                 .iter()
                 .map(|_| PageSamples::default())
@@ -87,6 +101,7 @@ impl Run {
             site,
             group,
         };
+        default_site::await_first_round(&run.site, run.group.members).await?;
         run.site.settle().await?;
         let before = run.site.read()?;
         tokio::time::sleep(IDLE_TIME).await;
@@ -94,8 +109,36 @@ impl Run {
         Ok(run)
     }
 
+    pub async fn work(&mut self, work: Work, round: usize, mail: Mail) -> Result<(), Failure> {
+        match mail {
+            // The work then follows a round at once, so that no round interrupts it or has other work to do.
+            Mail::Measure if matches!(work, Work::Vote) => _ = self.round_of_mail().await?,
+            Mail::Await => {
+                let client = self.site.client().await?;
+                let view: GroupView = client
+                    .smart(&self.group.address, &QueryMsg::Group {})
+                    .await?;
+                let next = ProposalId(view.proposals + 1);
+                default_site::skip_mail(&self.site, &self.group.address, next).await?;
+            }
+            Mail::Measure | Mail::Ignore => {}
+        }
+        self.act(work, round).await?;
+        match mail {
+            Mail::Measure => self.mail[work as usize] = Some(self.round_of_mail().await?),
+            Mail::Await => _ = self.round_of_mail().await?,
+            Mail::Ignore => {}
+        }
+        Ok(())
+    }
+
+    async fn round_of_mail(&self) -> Result<Usage, Failure> {
+        let usage = Marker::on_last(&self.site).await?.wait(&self.site).await?;
+        Ok(usage.above(self.idle))
+    }
+
     /// Does one piece of work, and counts everything until the site is quiet again. Signing in counts only for joining.
-    pub async fn work(&mut self, work: Work, round: usize) -> Result<(), Failure> {
+    async fn act(&mut self, work: Work, round: usize) -> Result<(), Failure> {
         let number = self.group.members - round * Work::ALL.len() - work as usize;
         let mut browser = match work {
             Work::Joining => member::visitor(&self.site, FIRST_INVITEE + JOINED + round).await,
@@ -122,7 +165,7 @@ impl Run {
             }
             Work::Entry => {
                 let books = self.group.at("books");
-                member::record_income(&mut browser, &mut self.reader, &books, round).await;
+                member::record_income(&mut self.inviter, &mut self.reader, &books, round).await;
             }
             Work::Joining => member::join(&mut browser, &self.group.links[round]).await?,
         }

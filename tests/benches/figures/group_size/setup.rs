@@ -2,12 +2,12 @@
 
 use std::fs;
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use folkmoot_group::action::Action;
 use folkmoot_group::invitation::BatchSpec;
 use folkmoot_group::limits::MAX_INVITATIONS;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, QueryMsg};
+use folkmoot_group::msg::{ExecuteMsg, ProposalId};
 use folkmoot_protocol::site::{DraftInvitations, StoredList};
 use harness::browser::{Browser, between};
 use harness::club::{HIKERS, NewClub};
@@ -15,11 +15,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::bulk::Bulk;
+pub use super::default_site::set_dues;
 use super::site::Site;
-use super::{data, member};
+use super::{data, default_site, member};
 use crate::common::{Failure, say};
 
-/// The member who invites, and who records entries.
+/// The member who invites. She is also the treasurer and the secretary.
 pub const INVITER: usize = 1;
 /// Invited people are numbered from here, so that their keys are no member's.
 pub const FIRST_INVITEE: usize = 1_000_000;
@@ -104,8 +105,9 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
         member::join(&mut member::visitor(site, FIRST_INVITEE + nth).await, &link).await?;
     }
     mark_paid(&inviter, &group).await?;
-    set_dues(&mut inviter, &group.address).await;
     group.meeting = discuss(site, &mut inviter, &group).await?;
+    default_site::complete(site, &mut bulk, &[open]).await?;
+    default_site::await_first_round(site, members).await?;
     Ok(group)
 }
 
@@ -163,14 +165,7 @@ pub async fn approve(site: &Site, bulk: &mut Bulk, batch: BatchSpec) -> Result<(
     let proposal = bulk
         .propose(vec![vec![Action::Invite(batch)]], PAST_BALLOTS)
         .await?;
-    let query = QueryMsg::ProposalView { proposal };
-    loop {
-        let view: ProposalView = bulk.client.smart(&bulk.group, &query).await?;
-        if view.status.is_final() {
-            break;
-        }
-        tokio::time::sleep(Duration::from_secs(1)).await;
-    }
+    bulk.wait_until_executed(proposal).await?;
     site.catch_up().await
 }
 
@@ -227,18 +222,4 @@ async fn discuss(site: &Site, organiser: &mut Browser, group: &Group) -> Result<
         "\"",
     );
     Ok(group.at(&format!("meetings/{id}")))
-}
-
-pub async fn set_dues(officer: &mut Browser, group: &str) {
-    let dues = [
-        ("dues-amount", "30"),
-        ("dues-every", "year"),
-        ("dues-from", "2025-01-01"),
-    ];
-    officer
-        .open(&format!("/groups/{group}/dues"))
-        .await
-        .send("set-dues", &dues)
-        .await
-        .shows(200, "are up to date");
 }

@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::Client;
+use harness::mailbox::Mailbox;
 use harness::server::Server;
+use sqlx::{Connection, SqliteConnection};
 
 use crate::common::Failure;
 
@@ -64,10 +66,31 @@ impl Site {
 
     /// Like [`Self::start`], with more lines in `relay.toml`.
     pub async fn start_with(binary: &Path, home: &Path, settings: &str) -> Result<Self, Failure> {
+        // The server outlives its mailbox, and then discards all mail.
+        let server = mail_server(&Mailbox::open());
+        Self::launch(binary, home, &server, settings).await
+    }
+
+    /// Like [`Self::start`], and keeps the site's mail.
+    pub async fn start_with_mailbox(
+        binary: &Path,
+        home: &Path,
+        mailbox: &Mailbox,
+    ) -> Result<Self, Failure> {
+        Self::launch(binary, home, &mail_server(mailbox), "").await
+    }
+
+    async fn launch(
+        binary: &Path,
+        home: &Path,
+        mail_server: &str,
+        settings: &str,
+    ) -> Result<Self, Failure> {
         fs::create_dir_all(home)?;
+        let mail = format!("mail_server = {mail_server:?}\nmail_from = \"club@example.org\"");
         fs::write(
             home.join("relay.toml"),
-            format!("founders = [\"anybody\"]\n{settings}"),
+            format!("founders = [\"anybody\"]\n{mail}\n{settings}"),
         )?;
         let site = Self {
             server: Server::start(binary, home),
@@ -80,6 +103,15 @@ impl Site {
     /// Stops the site as its host would, so that it saves its state.
     pub fn stop(self) {
         self.server.stop();
+    }
+
+    /// Returns the web app's database.
+    pub fn database(&self) -> PathBuf {
+        self.home.join("folkmoot.pages.sqlite")
+    }
+
+    pub async fn connect(&self) -> Result<SqliteConnection, Failure> {
+        connect(&self.database()).await
     }
 
     pub fn pid(&self) -> u32 {
@@ -158,6 +190,21 @@ impl Site {
         let number = rest.and_then(|rest| rest.split_whitespace().next());
         Ok(number.ok_or_else(|| format!("no {name}"))?.parse()?)
     }
+}
+
+/// Returns the setting for a mailbox, with a rate limit that holds up no mail.
+pub fn mail_server(mailbox: &Mailbox) -> String {
+    format!("{}?per_minute=100000", mailbox.url)
+}
+
+pub async fn connect(database: &Path) -> Result<SqliteConnection, Failure> {
+    let mut connection =
+        SqliteConnection::connect(&format!("sqlite:{}", database.display())).await?;
+    // A site can hold the lock for long while it bills a large group.
+    sqlx::query("PRAGMA busy_timeout = 60000")
+        .execute(&mut connection)
+        .await?;
+    Ok(connection)
 }
 
 /// Returns a process's user and system time, including that of threads that have ended.

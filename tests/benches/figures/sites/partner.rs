@@ -14,7 +14,7 @@ use super::wait::eventually;
 use crate::common::{Failure, ballot};
 use crate::group_size::bulk::Bulk;
 use crate::group_size::site::Site;
-use crate::group_size::{data, setup};
+use crate::group_size::{data, default_site, setup};
 
 /// One member's vote joins the venture after this time, so that setting up needs no other ballots.
 const SHORT_VOTE: Seconds = Seconds(15);
@@ -48,8 +48,9 @@ impl Partner {
     pub async fn start(binary: &Path, home: &Path, members: usize) -> Result<Self, Failure> {
         let site = Site::start_with(binary, home, SETTINGS).await?;
         let template = setup::template(&site).await;
-        let bulk = Bulk::found_with(&site, &template, members, adjust_rules).await?;
-        site.catch_up().await?;
+        let mut bulk = Bulk::found_with(&site, &template, members, adjust_rules).await?;
+        default_site::complete(&site, &mut bulk, &[]).await?;
+        default_site::await_first_round(&site, members).await?;
         Ok(Self {
             site,
             bulk,

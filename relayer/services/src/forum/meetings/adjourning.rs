@@ -1,16 +1,18 @@
 //! Continues a meeting on another day, with its undecided items.
 
+use std::collections::HashSet;
+
 use folkmoot_api::msg::{ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
-use super::agenda::{AgendaEntry, Subject};
+use super::agenda::{AgendaEntry, Subject, topic_key};
 use super::calling::require_notice;
 use super::editing::require_minutes_editor;
 use super::meeting::{Meeting, list};
 use super::record::{Entry, MeetingRecord};
 use super::roll::Roll;
-use super::room::counting::decide;
+use super::room::counting::{amended, decide};
 use super::room::types::{Outcome, RoomItem};
 use super::routes::{Adjournment, NewMeeting};
 use super::scheduling::{announce, save};
@@ -50,7 +52,8 @@ pub async fn adjourn(
     if meeting.is_entered_afterwards() && !already_held && meeting.office().is_none() {
         require_notice(cx, group, next.at)?;
     }
-    let undecided = undecided_items(cx, group, &meeting, &record);
+    let mut undecided = undecided_items(cx, group, &meeting, &record);
+    apply_amendments(&mut undecided);
     let topics = undecided.iter().map(|entry| match &entry.subject {
         Subject::Topic(title) => title.clone(),
         Subject::Proposal(proposal) => proposal.view.title.clone(),
@@ -103,6 +106,22 @@ fn undecided_items<'g>(
     agenda
 }
 
+/// Gives each question the wording that the room left it with. It keeps its first title if another item has the new one.
+fn apply_amendments(entries: &mut [AgendaEntry<'_>]) {
+    let mut keys: HashSet<String> = entries.iter().map(AgendaEntry::key).collect();
+    for entry in entries {
+        let Some(item) = &mut entry.room else {
+            continue;
+        };
+        let mut question = amended(&item.question, &item.result);
+        if !keys.insert(topic_key(&question.title)) {
+            question.title.clone_from(&item.question.title);
+        }
+        entry.subject = Subject::Topic(question.title.clone());
+        item.question = question;
+    }
+}
+
 async fn copy_questions(
     cx: Context<'_>,
     group: &Group,
@@ -123,7 +142,7 @@ async fn copy_questions(
         for item in items {
             sheet
                 .candidates
-                .insert(item.key.clone(), item.candidates.clone());
+                .insert(topic_key(&item.question.title), item.candidates.clone());
         }
     });
     saved.await

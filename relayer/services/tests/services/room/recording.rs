@@ -9,7 +9,7 @@ use folkmoot_services::notices::{Delivery, Kind};
 use folkmoot_services::rules::Edit;
 use serde_json::json;
 
-use super::hall::{DAY, Hall, Sitting, name, spec};
+use super::hall::{DAY, Hall, Sitting, board_of, name, spec};
 use crate::default_site::input;
 
 #[tokio::test]
@@ -88,6 +88,44 @@ async fn figures_that_contradict_the_rules_get_a_warning_and_stand() {
         assert_eq!(shown.warnings.is_empty(), warning.is_empty(), "{shown:?}");
         assert!(shown.warnings.concat().contains(warning), "{shown:?}");
     }
+}
+
+#[tokio::test]
+async fn a_casting_vote_gets_a_warning_where_a_simple_majority_is_too_little() {
+    let hall = Hall::new().await;
+    let sitting = hall.meet().await;
+    sitting.attend(1..=20).await;
+    let change = hall.rule_change(&[board_of(5)]).await.unwrap();
+    let key = sitting.add(change.into()).await;
+    for (outcome, warnings) in [("passed", 1), ("lost", 0)] {
+        let result = json!({ "method": "casting_vote", "yes": 10, "no": 10, "outcome": outcome });
+        sitting.enter(&key, result).await.unwrap();
+        assert_eq!(sitting.show().await.warnings.len(), warnings, "{outcome}");
+    }
+}
+
+#[tokio::test]
+async fn an_adjourned_motion_keeps_its_amendments() {
+    let hall = Hall::new().await;
+    let sitting = hall.meet().await;
+    let key = sitting
+        .add(hall.payment("Freezer", 4_000).await.into())
+        .await;
+    let amount = json!({ "denom": hall.denom().await, "amount": "250000" });
+    let amendment =
+        json!({ "title": "Used freezer", "text": "At most five years old", "amount": amount });
+    sitting.enter(&key, amendment).await.unwrap();
+    let amended = sitting.show().await.questions.remove(0).decision.decided;
+    let next = input(json!({ "at": hall.now().await + 7 * DAY }));
+    let id = hall
+        .act(1, async |cx, group| {
+            meetings::adjourn(cx, group, sitting.id, next).await
+        })
+        .await
+        .unwrap();
+    let continued = Sitting { hall: &hall, id }.show().await;
+    assert_eq!(continued.questions[0].decision.item.question, amended);
+    assert_eq!(amended.title, "Used freezer");
 }
 
 #[tokio::test]

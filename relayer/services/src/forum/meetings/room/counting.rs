@@ -41,7 +41,7 @@ pub fn decide(group: &Group, meeting: &Meeting, roll: &Roll, item: &RoomItem) ->
     }
 }
 
-fn amended(question: &Question, result: &RoomResult) -> Question {
+pub(crate) fn amended(question: &Question, result: &RoomResult) -> Question {
     let mut question = question.clone();
     if let Some(title) = &result.title {
         question.title.clone_from(title);
@@ -157,7 +157,16 @@ fn motion_problem(rule: Rule, roll: &Roll, decision: &Decision) -> Option<&'stat
     match result.method {
         Method::Count if is_open && has_count => Some("room-warn-half-count"),
         Method::CastingVote | Method::Lot if is_open => Some("room-warn-no-outcome"),
-        Method::CastingVote | Method::Lot if result.yes == result.no => None,
+        Method::CastingVote | Method::Lot if result.yes == result.no => {
+            // Breaking a tie gives a simple majority, which isn't enough for every rule.
+            let with_deciding_vote = RoomResult {
+                yes: Some(result.yes?.saturating_add(1)),
+                no: result.no,
+                ..RoomResult::default()
+            };
+            let falls_short = by_count(rule, roll, &with_deciding_vote)? == Outcome::Lost;
+            (falls_short && decision.outcome == Outcome::Passed).then_some("room-warn-count")
+        }
         _ => (by_count(rule, roll, result)? != decision.outcome).then_some("room-warn-count"),
     }
 }

@@ -183,7 +183,7 @@ async fn invite_form<'a>(
     let invitable = Invitable::new(req.services(), group);
     let (people, pager) = page.paginate_lazily(
         "uninvited",
-        list.without_seats()
+        list.without_open_places(req.services().now())
             .filter(|entry| invitable.includes(entry)),
     );
     let options = Vec::from_iter(people.iter().map(|entry| {

@@ -38,6 +38,8 @@ pub(crate) struct ListIndex {
     pub(super) counts: Counts,
     /// The entries without seats, in the order of their names.
     pub(crate) members: Vec<SeatId>,
+    /// For each of `members`, the position of the batch with her latest place.
+    pub(super) latest_batches: Vec<Option<usize>>,
     pub(crate) former: Vec<SeatId>,
     /// The members without seats who have no address, or have stopped their mail.
     pub(crate) on_paper: Vec<SeatId>,
@@ -142,6 +144,8 @@ impl ListIndex {
                 if person.email.is_empty() || self.admitted.stored.without_mail.contains(&number) {
                     self.on_paper.push(number);
                 }
+                let latest = person.places.last().map(|place| place.position);
+                self.latest_batches.push(latest);
                 return self.members.push(number);
             }
             Status::Former => self.former.push(number),

@@ -1,5 +1,6 @@
 //! Reads a group's list.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 
 use folkmoot_journal::{Group, Model};
@@ -156,6 +157,23 @@ impl<'a> MemberList<'a> {
     /// Returns the current members who haven't signed in, by name.
     pub fn without_seats(&self) -> impl Iterator<Item = Entry<'_>> {
         self.entries(self.index.members.iter().copied())
+    }
+
+    /// Like [`Self::without_seats`], for those who have no invitation that they could still use. It doesn't read the
+    /// entries whose latest batch is open.
+    pub fn without_open_places(&self, now: u64) -> impl Iterator<Item = Entry<'_>> {
+        let group = self.group;
+        let batches = group.batches().iter();
+        let is_open = Vec::from_iter(batches.map(|batch| group.is_open(batch, now)));
+        // The wrong person has used their place.
+        let displaced = BTreeSet::from_iter(self.index.detached.values());
+        let members = self.index.members.iter().zip(&self.index.latest_batches);
+        let doubtful = members.filter(move |(number, batch)| {
+            let has_open_batch = batch.is_some_and(|position| is_open.get(position) == Some(&true));
+            !has_open_batch || displaced.contains(number)
+        });
+        self.entries(doubtful.map(|(number, _)| *number))
+            .filter(move |entry| entry.open_place(group, now).is_none())
     }
 
     /// Like [`Self::numbers`], for the former members.

@@ -2,6 +2,7 @@
 
 use folkmoot_rules::SeatId;
 use folkmoot_services::invitations::{self, ProposedList, requests};
+use folkmoot_services::register::members::MemberList;
 use folkmoot_services::{Error, books, personal_data};
 use serde_json::json;
 
@@ -14,6 +15,14 @@ impl Club {
         let visit = self.site.visit(self.voters[0]).await;
         let (cx, group) = visit.in_group(&self.address);
         invitations::invite_members(cx, group, &[number]).await
+    }
+
+    async fn uninvited(&self) -> Vec<String> {
+        let visit = self.site.visit(self.voters[0]).await;
+        let (cx, group) = visit.in_group(&self.address);
+        let list = MemberList::of(cx, group);
+        let entries = list.without_open_places(cx.now());
+        entries.map(|entry| entry.name.to_owned()).collect()
     }
 
     async fn apply(&self, name: &str, email: &str) {
@@ -76,11 +85,14 @@ async fn an_entry_has_at_most_one_seat_or_open_place() {
     assert!(club.invite_member(nora).await.is_err());
     club.apply("Nora", "nora@example.org").await;
     assert!(club.has_task("Hana", "has asked for a link").await);
+    assert!(club.uninvited().await.is_empty());
 
     club.forget_after_181_days().await;
+    assert_eq!(club.uninvited().await, ["Nora", "Walt"]);
     let first = club.invite_member(nora).await.unwrap();
     let second = club.invite_member(nora).await.unwrap();
     club.decide(json!({ "invite": first.spec })).await;
+    assert_eq!(club.uninvited().await, ["Walt"]);
     assert!(club.invite_member(nora).await.is_err());
     club.site.join_late("Hana", &club.address, "Nora").await;
     assert!(club.invite_member(nora).await.is_err());
@@ -106,6 +118,7 @@ async fn removing_the_wrong_person_only_detaches_the_seat() {
     club.ask("Hugo", SeatId(4), json!("detach")).await.unwrap();
     club.answer_list("Hana", true).await.unwrap();
     club.decide(json!({ "remove_seat": { "seat": 4 } })).await;
+    assert_eq!(club.uninvited().await, ["Nora"]);
 
     let visit = club.site.visit("Mallory").await;
     personal_data::erase(visit.context(), &club.address, None, None)

@@ -101,7 +101,10 @@ async fn a_lost_payment_gets_no_proposal_and_its_supporters_lack_a_quorum() {
         "{results:?}"
     );
 
-    let again = hall.propose(hall.payment("Freezer", 4_000).await).await;
+    hall.propose(hall.payment("Freezer", 40).await).await;
+    assert_eq!(sitting.steps(0).await, []);
+    let again = hall.payment("Cold storage", 4_000).await;
+    let again = hall.propose(again).await;
     assert_eq!(sitting.steps(0).await, [Step::Contradicted(again)]);
     hall.vote(again, 1..=4, Choice::Yes).await;
     hall.vote(again, 5..=6, Choice::No).await;

@@ -15,8 +15,8 @@ use super::types::{Decision, Matter, Outcome, Question};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
-use crate::books::Frequency;
 use crate::books::accounts::{latest_rate, rate_set_at};
+use crate::books::{Frequency, Payment};
 use crate::forum::discussion::attendee;
 use crate::forum::meetings::meeting::{Meeting, list};
 use crate::forum::meetings::motions::adopts_own_text;
@@ -130,10 +130,10 @@ async fn steps(
     Ok(match (decision.outcome, &question.matter) {
         (Outcome::NotReached, _) => Vec::new(),
         (Outcome::Lost, _) => {
-            // A payment that is requested again gets a new record, so its actions differ.
             let repeated = proposals.iter().find(|proposal| {
                 !has_failed(proposal)
-                    && (proposal.view.title == question.title || is_same(group, question, proposal))
+                    && (is_same(group, question, proposal)
+                        || is_same_payment(cx, group, question, proposal))
             });
             Vec::from_iter(repeated.map(|proposal| Step::Contradicted(proposal.view.proposal)))
         }
@@ -230,6 +230,22 @@ fn is_same(group: &Group, question: &Question, proposal: &Proposal) -> bool {
         }
         (own, other) => own == other,
     }
+}
+
+/// Compares payees and amounts, because a payment that is requested again gets a new record, and so another address.
+fn is_same_payment(
+    cx: Context<'_>,
+    group: &Group,
+    question: &Question,
+    proposal: &Proposal,
+) -> bool {
+    let payment = |actions: &[Action]| match actions {
+        [Action::Spend { to, amount, .. }] => {
+            Payment::find(cx, group, to).map(|payment| (payment.payee, amount.clone()))
+        }
+        _ => None,
+    };
+    payment(question.actions()).is_some_and(|own| Some(own) == payment(&proposal.content.actions))
 }
 
 /// The room's decision that a proposal confirms, failed to confirm, or contradicts.

@@ -3,7 +3,7 @@
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, SeatId};
 use folkmoot_services::books::{self, DebtStep};
-use folkmoot_services::{Error, ventures};
+use folkmoot_services::{Error, meetings, ventures};
 use harness::builders::DAY;
 use serde_json::json;
 
@@ -122,6 +122,26 @@ async fn a_joint_payment_needs_both_clubs_and_falls_to_the_account_holder() {
     let stranger = site.visit("Zed").await;
     let refused = stranger.context().group(&address).err();
     assert_eq!(refused, Some(Error::members_only()));
+}
+
+#[tokio::test]
+async fn a_joint_vote_opens_on_the_site_while_a_partner_meets_in_the_room() {
+    let Venture {
+        site,
+        hikers,
+        swimmers,
+        address,
+    } = Venture::funded().await;
+    let hana = site.visit("Hana").await;
+    let (cx, club) = hana.in_group(&hikers);
+    let meeting = json!({ "title": "Assembly", "at": cx.now() + 60, "in_room": true });
+    meetings::call(cx, club, input(meeting)).await.unwrap();
+    site.wait(120).await;
+
+    site.request_payment("Sam", &address, 50_000).await;
+    site.decide(&hikers, &HIKERS, Choice::Yes).await;
+    site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
+    assert_eq!(site.balance("Sol", &address).await, 10_000);
 }
 
 #[tokio::test]

@@ -182,3 +182,30 @@ async fn large_and_weighted_groups_get_a_bar_and_many_or_nested_groups_fold() {
         assert!(in_words.contains(name), "{name} is missing in {in_words}");
     }
 }
+
+/// Returns the address that the open page polls, and how often.
+#[track_caller]
+fn polling(reader: &Browser) -> (String, &str) {
+    let region = between(&reader.html, "<div id=\"live\"", ">");
+    assert!(region.contains("hx-get"), "no polling: {}", reader.main());
+    let address = between(region, "hx-get=\"", "\"").to_owned();
+    (address, between(region, "every ", ","))
+}
+
+#[tokio::test]
+async fn a_poll_removes_the_button_to_withdraw_a_decided_proposal() {
+    let (site, mut hikers, _) = Venture::clubs().await;
+    let page = site
+        .submit(&mut hikers[0], &site.hikers, "statement", &BARBECUE)
+        .await;
+    let hana = hikers[0].open(&page).await;
+    let (poll, _) = polling(hana.shows(200, "Withdraw my proposal"));
+    site.decide(&site.hikers, &mut hikers[1..], "yes").await;
+    let update = &hikers[0].open(&poll).await.html;
+    let buttons = between(
+        update,
+        "id=\"live-actions\" hx-swap-oob=\"innerHTML\">",
+        "</div>",
+    );
+    assert_eq!(buttons, "");
+}

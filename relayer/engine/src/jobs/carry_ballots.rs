@@ -43,13 +43,36 @@ pub(crate) struct Handover {
 
 impl Job for CarryBallots {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
-        let ballots = self.waiting(context).await?;
+        let mut ballots = self.waiting(context, self.handed_over()).await?;
+        loop {
+            match self.submit(context, key, &ballots).await {
+                // A transaction can't be recorded if a member has replaced one of its ballots since they were read.
+                Err(error @ JobError::Retry(Reason::Write(WriteError::Unannounced(_)))) => {
+                    let current = self.waiting(context, None).await?;
+                    if current.len() >= ballots.len() {
+                        return Err(error);
+                    }
+                    ballots = current;
+                }
+                ended => return ended,
+            }
+        }
+    }
+}
+
+impl CarryBallots {
+    async fn submit(
+        &self,
+        context: &Context,
+        key: &Key,
+        ballots: &[Ballot],
+    ) -> Result<Done, JobError> {
         if ballots.is_empty() {
             return context.already().await;
         }
-        let (included, ballots) = match self.carry_what_fits(context, key, &ballots).await {
+        let (included, ballots) = match self.carry_what_fits(context, key, ballots).await {
             Ok(carried) => carried,
-            Err(error) => return self.refused(context, &ballots, error).await,
+            Err(error) => return self.refused(context, ballots, error).await,
         };
         let hash = included.hash.to_string();
         let results = decode_results(&hash, &included.data, 0, ballots.len())?;
@@ -66,14 +89,20 @@ impl Job for CarryBallots {
             height: included.height,
         })
     }
-}
 
-impl CarryBallots {
     /// Returns the ballots that are still pending. One that was in an earlier transaction may be on chain by now.
-    async fn waiting(&self, context: &Context) -> Result<Vec<Ballot>, JobError> {
+    async fn waiting(
+        &self,
+        context: &Context,
+        known: Option<Vec<Ballot>>,
+    ) -> Result<Vec<Ballot>, JobError> {
+        let pending = match known {
+            Some(ballots) => ballots,
+            None => self.load(context).await?,
+        };
         let contract = context.contract(&self.group);
         let (mut waiting, mut carried) = (Vec::new(), Vec::new());
-        for ballot in self.load(context).await? {
+        for ballot in pending {
             match recorded_if_sent(context, contract, &ballot).await? {
                 Some(outcome) => carried.push((ballot.receipt, outcome)),
                 None => waiting.push(ballot),
@@ -86,9 +115,6 @@ impl CarryBallots {
     /// Reads this job's ballots that have no result yet. They are usually the oldest pending ones, so one query finds
     /// them.
     async fn load(&self, context: &Context) -> Result<Vec<Ballot>, JobError> {
-        if let Some(ballots) = self.handed_over() {
-            return Ok(ballots);
-        }
         let limit = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
         let mut store = context.store.read_latest().await?;
         let mut table = store.ballots();

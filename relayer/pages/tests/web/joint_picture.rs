@@ -1,11 +1,14 @@
 //! The picture of a joint decision, and the sentence that says when a member's vote decides it.
 
+use std::sync::Arc;
+
 use folkmoot_daemon::config::{Config, Site};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec};
-use folkmoot_group::msg::{SeatSpec, Standing};
+use folkmoot_group::msg::{ExecuteMsg, SeatSpec, Standing};
 use folkmoot_group::wallet::Holder;
-use folkmoot_rules::{Choice, Ratio, Rule, Seconds};
+use folkmoot_rules::{Choice, ProposalId, Ratio, Rule, Seconds};
+use harness::builders::account;
 
 use super::partners::BARBECUE;
 use super::remote_steps::save_page;
@@ -190,6 +193,61 @@ fn polling(reader: &Browser) -> (String, &str) {
     assert!(region.contains("hx-get"), "no polling: {}", reader.main());
     let address = between(region, "hx-get=\"", "\"").to_owned();
     (address, between(region, "every ", ","))
+}
+
+#[tokio::test]
+async fn a_page_polls_quickly_between_a_deciding_vote_and_the_joint_result() {
+    let relayers = ["Bakers's relayer", "Network's relayer"];
+    let world = World::with(&[&["founder", "carrier", "Ann"], &relayers[..]].concat()).await;
+    let bakers = vec![member("Ann"), signer("Eve")];
+    let bakers = world.create_group("Bakers", lenient(3), bakers).await;
+    let network = join(&world, "Network", 7, &[("Bakers", &bakers, 3)]).await;
+    world.advance(3 * DAY).await;
+    let proposal = ProposalId(1);
+    let execute = ExecuteMsg::Execute { proposal };
+    world.call("Ann", &bakers, &execute).await.unwrap();
+    let config = Config {
+        pages: Some(Site::default()),
+        ..world.config("relay.db")
+    };
+    // Without the Bakers' key, the relayer doesn't cast their vote early.
+    let relay = world.relay_from(&config, &[("Network", &network)]).await;
+    let catch_up = async || {
+        relay.settle().await.unwrap();
+        relay.refresh_pages().await.unwrap();
+    };
+    catch_up().await;
+    world.advance(1).await;
+    let joint = world.propose("Ann", &network, "A fair", Vec::new()).await;
+    world.vote("Ann", &network, joint, Choice::Yes).await;
+    catch_up().await;
+    let vote = ProposalId(2);
+    world.vote("Ann", &bakers, vote, Choice::Yes).await;
+    catch_up().await;
+    let page = format!("/groups/{bakers}/proposals/{vote}");
+    let mut eve = Browser::of(&relay, "Eve").await;
+    assert_eq!(polling(eve.open(&page).await).1, "20s");
+
+    world.cast(&relay, "Eve", &bakers, vote, Choice::Yes).await;
+    catch_up().await;
+    let (poll, interval) = polling(eve.open(&page).await);
+    assert_eq!(interval, "2s");
+    eve.lacks("Passed in Network");
+    eve.open(&poll).await.shows(204, "");
+
+    // If the relayer is stuck, the quick polls end.
+    world.advance(60).await;
+    catch_up().await;
+    assert_eq!(polling(eve.open(&page).await).1, "20s");
+
+    let key = Arc::new(account("Bakers's relayer"));
+    relay.operate(&bakers, key).await.unwrap();
+    world.advance(1).await;
+    catch_up().await;
+    eve.open(&poll).await;
+    assert!(card(&eve, "Network").contains("Passed"));
+    assert!(eve.html.contains("Passed in Network"));
+    assert!(!eve.html.contains("hx-get"));
 }
 
 #[tokio::test]

@@ -110,7 +110,8 @@ impl Group {
         if now.entries == before.entries {
             return Some(Vec::new());
         }
-        if now.entries.len() < before.entries.len() || !now.movements.starts_with(&before.movements) {
+        if now.entries.len() < before.entries.len() || !now.movements.starts_with(&before.movements)
+        {
             return None;
         }
         let mut changed = Vec::new();
@@ -118,7 +119,9 @@ impl Group {
             match before.entries.get(index) {
                 Some(earlier) if earlier == entry => {}
                 // Only a rollback replaces an entry, or makes it wait again.
-                Some(earlier) if earlier.entry != entry.entry || earlier.ended.is_some() => return None,
+                Some(earlier) if earlier.entry != entry.entry || earlier.ended.is_some() => {
+                    return None;
+                }
                 _ => changed.push(entry.clone()),
             }
         }

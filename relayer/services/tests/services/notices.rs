@@ -18,7 +18,9 @@ async fn snapshot(site: &DefaultSite) -> Snapshot {
 async fn affected(site: &DefaultSite, last: &mut Snapshot, edited: Option<&str>) -> Vec<String> {
     let earlier = std::mem::replace(last, snapshot(site).await);
     let edited = BTreeSet::from_iter(edited.map(str::to_owned));
-    let groups = last.affected_since(&earlier, &edited).groups;
+    let stranger = site.visit("Zed").await;
+    let affected = last.affected_since(stranger.context(), &earlier, &edited);
+    let groups = affected.await.unwrap().groups;
     let mut names = Vec::from_iter(groups.iter().map(|group| group.name().to_owned()));
     names.sort();
     names

@@ -55,6 +55,7 @@ impl Subscriber for StatementLog {
     fn exit(&self, _: &Id) {}
 }
 
+#[expect(clippy::print_stdout, reason = "a failure shows the statements")]
 async fn count(name: &str, mut work: impl AsyncFnMut()) -> usize {
     let mut runs = Vec::new();
     for _ in 0..REPEATS {

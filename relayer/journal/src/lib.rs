@@ -58,6 +58,7 @@ pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
 #[doc(hidden)]
 pub use model::remote::{Proxy, ProxyRequest, Remote, home_number};
+/// Internal: for the services, which decide whose mail to check.
 #[doc(hidden)]
 pub use model::routine::RoutineChanges;
 pub use model::seats::{Departure, SeatSet, Seats};

@@ -132,22 +132,26 @@ test("a house's year in twenty steps", async (t) => {
   assert.ok(offered.length > 0 && offered.every((url) => proposals.some((one) => one === url.split('?')[0])), `${offered}`);
   const forms = [...new Set([...offered, ...proposals])];
   const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';
+  // These open the editor of the rules, which shows its table again when its hidden fields are garbage. rules.test.mjs checks it.
+  const opensEditor = (url) => /\/propose\/(rule|role|bylaws|meeting-rules)$/.test(new URL(url).pathname);
   for (const url of [...forms, ...acts.split(' ').map((act) => `${site}${cell}/do/${act}`)]) {
     const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${ada.wallet.address}` };
     const names = [...(await (await fetch(url, { headers })).text()).matchAll(/ name="([\w-]+)"/g)].map(([, name]) => [name, '\u202e<']);
     const body = new URLSearchParams({ ...Object.fromEntries(names), csrf: 'token', form: 'review' });
     const answer = await fetch(url, { method: 'POST', headers: { ...headers, 'accept-language': 'es' }, body });
-    // These have nothing to type. The table of rules is shown again, and the other two find nothing to undo.
-    const withoutFields = { rule: 200, undelegate: 409, 'keep-pay-out': 409 };
-    assert.equal(answer.status, withoutFields[new URL(url).pathname.split('/').at(-1)] ?? 422, url);
+    // These have nothing to type, and find nothing to undo.
+    const withoutFields = { undelegate: 409, 'keep-pay-out': 409 };
+    const refusal = withoutFields[new URL(url).pathname.split('/').at(-1)] ?? 422;
+    assert.equal(answer.status, opensEditor(url) ? 200 : refusal, url);
   }
 
   // No page lists all that a seat can do, so the kinds are read from their table.
   const kinds = kindsIn('direct.rs', /^ {4}\("([\w-]+)", /gm);
   assert.ok(acts.split(' ').every((act) => kinds.includes(act)));
-  const others = ['propose/reword?amends=1', ...[...kinds, 'contribute', 'stake'].map((kind) => `do/${kind}`)];
+  // Adding a device has steps of its own, which devices.test.mjs checks.
+  const withForms = kinds.filter((kind) => kind !== 'add-wallet');
+  const others = ['propose/reword?amends=1', ...[...withForms, 'contribute', 'stake'].map((kind) => `do/${kind}`)];
   await ada.open(`${cell}/talk`);
-  // The table of rules has no form until something is changed. rules.test.mjs checks it.
-  const withFields = forms.filter((url) => !new URL(url).pathname.endsWith('/rule'));
+  const withFields = forms.filter((url) => !opensEditor(url));
   await t.test('every form passes axe', () => auditForms(ada, [...withFields, ...others.map((path) => `${site}${cell}/${path}`)]));
 });

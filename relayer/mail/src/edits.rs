@@ -14,25 +14,30 @@ use serde::{Deserialize, Serialize};
 #[derive(Default)]
 pub struct EditedGroups(Mutex<Edits>);
 
-/// A process that doesn't send mail passes these on through the database.
-#[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Edits {
+#[derive(Default)]
+pub struct Edits {
     /// The groups in which anybody's notices may have changed.
-    pub(crate) groups: BTreeSet<String>,
+    pub groups: BTreeSet<String>,
     /// The keys of single members whose notices may have.
-    pub(crate) wallets: BTreeSet<String>,
+    pub wallets: BTreeSet<String>,
 }
 
-impl Expiring for Edits {
+/// The groups that were edited through a process that doesn't send mail.
+#[derive(Serialize, Deserialize)]
+struct SharedGroups(BTreeSet<String>);
+
+impl Expiring for SharedGroups {
     const KIND: &'static str = "edited-groups";
     const LIFETIME: Seconds = Seconds::days(1);
 }
 
-impl Edits {
-    fn add(&mut self, other: Self) {
-        self.groups.extend(other.groups);
-        self.wallets.extend(other.wallets);
-    }
+/// The keys of the single members whom such a process affected.
+#[derive(Serialize, Deserialize)]
+struct SharedWallets(BTreeSet<String>);
+
+impl Expiring for SharedWallets {
+    const KIND: &'static str = "edited-wallets";
+    const LIFETIME: Seconds = Seconds::days(1);
 }
 
 impl EditedGroups {
@@ -72,25 +77,36 @@ impl EditedGroups {
     }
 
     /// Returns and forgets the edits of all processes.
-    pub(crate) async fn take(&self, db: &Database, clock: u64) -> Result<Edits, Error> {
+    pub async fn take(&self, db: &Database, clock: u64) -> Result<Edits, Error> {
         let tokens = TokenStore::new(db.clone());
-        for (id, shared) in tokens.all::<Edits>(clock).await? {
-            self.edits().add(shared);
+        for (id, SharedGroups(groups)) in tokens.all(clock).await? {
+            self.edits().groups.extend(groups);
+            tokens.remove(&id).await?;
+        }
+        for (id, SharedWallets(wallets)) in tokens.all(clock).await? {
+            self.edits().wallets.extend(wallets);
             tokens.remove(&id).await?;
         }
         Ok(std::mem::take(&mut *self.edits()))
     }
 
     /// Passes the edits to the process that sends mail. If that fails, they are kept for the next call.
-    pub(crate) async fn share(&self, db: &Database, clock: u64) {
-        let shared = std::mem::take(&mut *self.edits());
-        if shared.groups.is_empty() && shared.wallets.is_empty() {
-            return;
-        }
+    pub async fn share(&self, db: &Database, clock: u64) {
+        let Edits { groups, wallets } = std::mem::take(&mut *self.edits());
+        let groups = SharedGroups(groups);
+        let wallets = SharedWallets(wallets);
         let tokens = TokenStore::new(db.clone());
-        let stored = tokens.put(&random_token(), &shared, None, clock).await;
-        if stored.is_err() {
-            self.edits().add(shared);
+        if !groups.0.is_empty() {
+            let stored = tokens.put(&random_token(), &groups, None, clock).await;
+            if stored.is_err() {
+                self.edits().groups.extend(groups.0);
+            }
+        }
+        if !wallets.0.is_empty() {
+            let stored = tokens.put(&random_token(), &wallets, None, clock).await;
+            if stored.is_err() {
+                self.edits().wallets.extend(wallets.0);
+            }
         }
     }
 }

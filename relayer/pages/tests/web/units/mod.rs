@@ -8,6 +8,7 @@ mod client_queue;
 mod components;
 mod group_health;
 mod mail_address;
+mod mail_edits;
 mod mail_greeting;
 mod mail_subject;
 mod prose;

@@ -98,6 +98,7 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
         &[
             "challenge",
             "device-link",
+            "edited-wallets",
             "join-request",
             "recovery-request",
             "recovery-code",

@@ -38,7 +38,7 @@ pub struct Browser {
 struct PreparedVote {
     form: String,
     fields: Vec<(String, String)>,
-    /// What the second post must return to the site.
+    /// The second post must return this value to the site unchanged.
     prepared: Value,
 }
 

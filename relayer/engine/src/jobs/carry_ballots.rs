@@ -33,7 +33,7 @@ pub(super) struct CarryBallots {
     pub handover: Option<Handover>,
 }
 
-/// What the scheduler gives the job, so that a batch needs fewer queries and commits.
+/// Data that the scheduler passes to the job, so that a batch needs fewer queries and commits.
 pub(crate) struct Handover {
     pub record: Arc<JobRecord>,
     /// The proposal's oldest pending ballots, if the scheduler has just read them.

@@ -8,7 +8,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_store::{DutyState, FailedAttempt, NewDuty, Planned, Repository, StoreError};
 use tracing::warn;
 
-/// What a claimed row says about a job's earlier attempts.
+/// A job's earlier attempts, as its row recorded them when it was claimed.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Claim {
     /// The number of attempts, including this one.

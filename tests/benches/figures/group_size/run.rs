@@ -49,7 +49,7 @@ impl Work {
     }
 }
 
-/// What to do about the round of mail that follows a piece of work.
+/// How a benchmark treats the round of mail that follows a piece of work.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mail {
     Measure,

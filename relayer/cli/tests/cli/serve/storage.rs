@@ -1,4 +1,4 @@
-//! What a default site writes to its disk, and what a power cut leaves of it.
+//! Counts a default site's writes to its disk, and checks which of them survive a power cut.
 //!
 //! These tests load a library into the program with `LD_PRELOAD`, so they run only on Linux.
 

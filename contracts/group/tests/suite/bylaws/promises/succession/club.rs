@@ -23,7 +23,7 @@ pub(super) struct Club {
     pub rules: Rules,
     overseers: Option<Funders>,
     pub tale: RefCell<Tale<String>>,
-    /// What has happened, for the report of a failure.
+    /// The events so far, for the report of a failure.
     pub log: RefCell<Vec<String>>,
 }
 

@@ -1,4 +1,4 @@
-//! What happens to a board over the years. An event that the contract refuses is skipped.
+//! The events in a board's history. An event that the contract refuses is skipped.
 
 use folkmoot_api::bylaws::Method;
 use folkmoot_api::changes::RuleChange;

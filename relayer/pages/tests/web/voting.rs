@@ -43,6 +43,15 @@ async fn stored(coop: &Coop, kind: &str) -> Vec<String> {
     query.bind(kind).fetch_all(db.readers()).await.unwrap()
 }
 
+/// Returns when each hidden copy of [`REASON`] is deleted, in Unix seconds. 0 means never.
+async fn reason_expiries(coop: &Coop) -> Vec<i64> {
+    let source = coop.club.config.pages_database().unwrap();
+    let db = Database::open(source, &schema()).await.unwrap();
+    let query =
+        sqlx::query_scalar("SELECT keep_until FROM private_texts WHERE hidden = 1 AND body = $1");
+    query.bind(REASON).fetch_all(db.readers()).await.unwrap()
+}
+
 fn replace_field(post: &[(String, String)], name: &str, value: &str) -> Vec<(String, String)> {
     let mut post = post.to_vec();
     post.retain(|(field, _)| field != name);
@@ -94,6 +103,8 @@ async fn a_refused_second_post_is_explained_and_casts_nothing() {
     let (coop, mut ada, _) = open_proposal().await;
     let answer = ada.prepare("vote1", &NO).await.json().unwrap();
     let post = ada.signed_vote("Ada");
+    let expiries = reason_expiries(&coop).await;
+    assert!(matches!(expiries[..], [1..=i64::MAX]), "{expiries:?}");
     let mut altered = answer["prepared"].clone();
     altered["ballot"]["choice"] = Value::from("yes");
     let refused = [
@@ -124,6 +135,7 @@ async fn a_refused_second_post_is_explained_and_casts_nothing() {
     coop.wait(14 * DAY).await;
     ada.post_vote(&post).await.shows(409, "Voting has closed");
     assert!(adas_ballot(&coop).await.is_none());
+    assert_eq!(reason_expiries(&coop).await, expiries);
 }
 
 #[tokio::test]

@@ -34,7 +34,8 @@ const PREPARED_BALLOT: &str = "prepared-ballot";
 /// How long the second post waits for its ballot to be counted. After that, the script polls the receipt.
 const COUNT_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// What the browser holds while the member signs. The relayer derives the text again, so neither part is trusted.
+/// An unsigned ballot and its text to sign, which the browser holds between the two posts. The relayer derives the text
+/// again, so neither part is trusted.
 #[derive(Serialize, Deserialize)]
 struct PreparedBallot {
     /// Has the reference to the reason, if the group keeps reasons private.

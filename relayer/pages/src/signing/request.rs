@@ -140,11 +140,11 @@ impl SigningKind {
         let texts = self.texts(req).await?;
         texts.keep(&req.site.db).await?;
         let submitted = self.submit(req, group, signatures).await;
-        // The relayer doesn't hold an order that it has refused, and the order can be retried only until it expires.
+        // The relayer doesn't hold a message that it has refused, and the message can be retried only until it expires.
         let is_refused =
             (submitted.as_ref()).is_err_and(|refusal| refusal.status.is_client_error());
-        if is_refused && let Self::Order { order, .. } = self {
-            texts.expire_at(&req.site.db, order.expires).await?;
+        if is_refused && let Some(expires) = self.expires() {
+            texts.expire_at(&req.site.db, expires).await?;
         }
         let receipt = submitted?;
         // If this fails, the texts are published once the chain refers to them.

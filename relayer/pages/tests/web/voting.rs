@@ -1,5 +1,6 @@
 //! A passkey's vote, which the vote form's script casts with two posts.
 
+use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_group::msg::{BallotView, ProposalId, QueryMsg, SeatId};
 use folkmoot_services::database::{Database, schema};
 use serde_json::Value;
@@ -20,6 +21,26 @@ async fn open_proposal() -> (Coop, Browser, Browser) {
     ada.open(&page).await.shows(200, "id=\"form-vote\"");
     bo.open(&page).await;
     (coop, ada, bo)
+}
+
+/// Like [`open_proposal`], for Ada alone, on a site that reaches its node through a proxy.
+async fn open_proposal_with_proxy() -> (Coop, Browser, Proxy) {
+    let (mut coop, ada, _) = Box::pin(open_proposal()).await;
+    let node = coop.club.world.chain.rpc_url();
+    let proxy = Proxy::before(&node).await.unwrap();
+    coop.club.config.nodes = vec![proxy.url()];
+    coop.club = coop.club.restarted().await;
+    let mut ada = ada.copy_for(&coop.club.relay);
+    ada.open(&page(&coop).await)
+        .await
+        .shows(200, "id=\"form-vote\"");
+    (coop, ada, proxy)
+}
+
+/// Applies a fault to the queries about the co-op, after a new block has emptied the relayer's query cache.
+async fn disturb_queries(coop: &Coop, proxy: &Proxy, fault: Fault) {
+    coop.wait(1).await;
+    proxy.set(Rule::of(fault).only(&["abci_query"]).about(&coop.group));
 }
 
 async fn page(coop: &Coop) -> String {
@@ -136,6 +157,47 @@ async fn a_refused_second_post_is_explained_and_casts_nothing() {
     ada.post_vote(&post).await.shows(409, "Voting has closed");
     assert!(adas_ballot(&coop).await.is_none());
     assert_eq!(reason_expiries(&coop).await, expiries);
+}
+
+#[tokio::test]
+async fn a_reason_has_an_expiry_while_the_first_post_waits_for_a_slow_node() {
+    let (coop, mut ada, proxy) = Box::pin(open_proposal_with_proxy()).await;
+    let gate = Gate::default();
+    disturb_queries(&coop, &proxy, Fault::Held(gate.clone())).await;
+    let meanwhile = async {
+        gate.reached(1).await;
+        // A timeout or a closed tab would end the request here.
+        let expiries = reason_expiries(&coop).await;
+        gate.open();
+        expiries
+    };
+    let (_, expiries) = tokio::join!(ada.prepare("vote1", &NO), meanwhile);
+    assert!(matches!(expiries[..], [1..=i64::MAX]), "{expiries:?}");
+
+    coop.club.while_polling(ada.sign()).await;
+    assert_eq!(adas_ballot(&coop).await.unwrap().revision, 1);
+}
+
+#[tokio::test]
+async fn a_second_post_casts_nothing_while_the_node_is_stopped_and_can_be_repeated() {
+    let (coop, mut ada, proxy) = Box::pin(open_proposal_with_proxy()).await;
+    let post = ada.prepare("vote1", &NO).await.signed_vote("Ada");
+    let expiries = reason_expiries(&coop).await;
+    disturb_queries(&coop, &proxy, Fault::Gone).await;
+    ada.post_vote(&post)
+        .await
+        .shows(503, "Try again in a minute")
+        .shows(503, "role=\"alert\"");
+    assert!(adas_ballot(&coop).await.is_none());
+    assert_eq!(reason_expiries(&coop).await, expiries);
+
+    proxy.clear();
+    coop.club.while_polling(ada.post_vote(&post)).await;
+    assert!(reason_expiries(&coop).await.is_empty());
+    ada.open(&page(&coop).await)
+        .await
+        .shows(200, "You voted no")
+        .shows(200, REASON);
 }
 
 #[tokio::test]

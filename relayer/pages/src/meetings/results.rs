@@ -168,7 +168,7 @@ impl<'a> StepView<'a> {
         };
         let approval = yes.submitted(Some((Choice::Yes, String::new())));
         if let Some((choice, reason)) = approval.or(no.submitted(refusal)) {
-            page.attempt(signing::ballot(req, group, view.proposal, choice, &reason).await);
+            page.attempt(signing::ballot(req, group, proposal, choice, &reason).await);
         }
         page.check(&no);
         self.yes = Some(yes);

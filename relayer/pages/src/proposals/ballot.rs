@@ -315,7 +315,7 @@ async fn cast(
 ) -> Reply {
     let view = &proposal.view;
     if req.form_value("button") != "transact" || !can_transact(req, group) {
-        return signing::ballot(req, group, view.proposal, choice, reason).await;
+        return signing::ballot(req, group, proposal, choice, reason).await;
     }
     let facts = vec![
         ("proposal", req.proposal_link(group, proposal)),

@@ -12,7 +12,7 @@ use folkmoot_api::msg::{Cast, SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_protocol::intake::{BallotForm, BallotRequest};
-use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_rules::Choice;
 use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_services::remote::require_content;
 use folkmoot_services::seal::seal_reason;
@@ -47,16 +47,18 @@ struct PreparedBallot {
 pub(crate) async fn ballot(
     req: &RequestContext,
     group: &Group,
-    proposal: ProposalId,
+    proposal: &Proposal,
     choice: Choice,
     reason: &str,
 ) -> Reply {
     let wallet = own_wallet(req)?;
-    if let Some(proposal) = group.proposal(proposal) {
-        require_content(req.services(), group, proposal)?;
-    }
+    require_content(req.services(), group, proposal)?;
+    let view = &proposal.view;
     let mut reason = reason.to_owned();
     seal_reason(req.services(), group, &mut reason).await?;
+    // Set the expiry first, because the request may be cancelled while it waits for the node.
+    let texts = Prepared::of(req.services(), &reason).await?;
+    texts.expire_at(&req.site.db, view.deadline).await?;
     let request = BallotRequest {
         choice,
         wallet: wallet.key().to_owned(),
@@ -65,20 +67,23 @@ pub(crate) async fn ballot(
     };
     let service = req.site.intake.service();
     let form = service
-        .ballot_form(group.address(), proposal, &request)
+        .ballot_form(group.address(), view.proposal, &request)
         .await;
     if form.is_err() {
-        let texts = Prepared::of(req.services(), &request.reason).await?;
         texts.expire_at(&req.site.db, req.now()).await?;
     }
     let form = form?;
     let ballot = form.unsigned(request);
+    // The node may know of a later deadline than the model does.
+    if ballot.expires > view.deadline {
+        texts.expire_at(&req.site.db, ballot.expires).await?;
+    }
     let wallets = signers(group, wallet);
     if signs_in_place(req, &form, &wallets) {
-        return answer_with_text(req, ballot, form.message.text, &wallets).await;
+        return Ok(answer_with_text(req, ballot, form.message.text, &wallets));
     }
     let kind = SigningKind::Ballot {
-        proposal,
+        proposal: view.proposal,
         ballot,
         content_hash: form.content_hash,
     };
@@ -102,18 +107,16 @@ fn signs_in_place(req: &RequestContext, form: &BallotForm, wallets: &[Wallet]) -
         && allows_passkeys(req)
 }
 
-async fn answer_with_text(
+fn answer_with_text(
     req: &RequestContext,
     ballot: SignedBallot,
     text: String,
     wallets: &[Wallet],
-) -> Reply {
-    let reason = Prepared::of(req.services(), &ballot.reason).await?;
-    reason.expire_at(&req.site.db, ballot.expires).await?;
+) -> Answer {
     let setup = passkey_setup(req, wallets, &text);
     let prepared = PreparedBallot { ballot, text };
     let answer = json!({ "prepared": prepared, "setup": setup });
-    Ok(Answer::VotingData(answer))
+    Answer::VotingData(answer)
 }
 
 /// Whether this is the script's second post.

@@ -189,8 +189,9 @@ pub(super) async fn store_and_redirect(
 ) -> Reply {
     let wallets = group.map_or_else(|| vec![wallet.clone()], |group| signers(group, wallet));
     let texts = kind.texts(req).await?;
-    if let Some(expires) = kind.expires() {
-        texts.expire_at(&req.site.db, expires).await?;
+    // A ballot's reason already has its expiry.
+    if let SigningKind::Order { order, .. } = &kind {
+        texts.expire_at(&req.site.db, order.expires).await?;
     }
     let has_private_data =
         !texts.is_empty() || group.is_some_and(|group| req.profile(group).privacy.hides_names());

@@ -19,6 +19,9 @@ use crate::error::Refusal;
 use crate::request::{Answer, RequestContext, Submission};
 use crate::site::token::Expiring;
 
+/// The slug of [`intake::Code::DatabaseUnavailable`].
+const DATABASE_UNAVAILABLE: &str = "book-closed";
+
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
     pub(crate) kind: SigningKind,
@@ -141,8 +144,7 @@ impl SigningKind {
         texts.keep(&req.site.db).await?;
         let submitted = self.submit(req, group, signatures).await;
         // The relayer doesn't hold a message that it has refused, and the message can be retried only until it expires.
-        let is_refused =
-            (submitted.as_ref()).is_err_and(|refusal| refusal.status.is_client_error());
+        let is_refused = (submitted.as_ref()).is_err_and(|refusal| self.is_refused_by(refusal));
         if is_refused && let Some(expires) = self.expires() {
             texts.expire_at(&req.site.db, expires).await?;
         }
@@ -150,6 +152,15 @@ impl SigningKind {
         // If this fails, the texts are published once the chain refers to them.
         drop(texts.publish(&req.site.db).await);
         Ok(receipt)
+    }
+
+    /// Whether an error from [`Self::submit`] shows that the relayer hasn't stored the message.
+    fn is_refused_by(&self, refusal: &Refusal) -> bool {
+        match self {
+            // Storing a ballot is the last step that can fail.
+            Self::Ballot { .. } => !refusal.has_code(DATABASE_UNAVAILABLE),
+            _ => refusal.status.is_client_error(),
+        }
     }
 
     /// Submits the ballot or order to the relayer, and returns the ID of its receipt.
@@ -197,7 +208,7 @@ impl SigningKind {
     }
 
     /// Returns the Unix time from which the contract refuses the ballot or order.
-    pub(super) const fn expires(&self) -> Option<u64> {
+    const fn expires(&self) -> Option<u64> {
         match self {
             Self::Ballot { ballot, .. } => Some(ballot.expires),
             Self::Order { order, .. } => Some(order.expires),

@@ -1,5 +1,6 @@
 //! Members' own money in the books: shares, funding rounds, leaving, and a committee's budget.
 
+use folkmoot_daemon::metrics::DutyLabels;
 use folkmoot_group::msg::SubgroupView;
 use serde_json::json;
 
@@ -310,4 +311,9 @@ async fn the_parents_treasurer_pays_for_a_committee_and_gets_the_rest_back() {
     upload(&mut coop.eve, &IMPORT, statement)
         .await
         .shows(200, "The books agree with the bank: €220");
+
+    let kind = "settle_books".to_owned();
+    let done = &coop.club.relay.metrics().duties_done;
+    let runs = done.get_or_create(&DutyLabels { kind }).get();
+    assert_eq!(runs, 1, "one job returns the budget");
 }

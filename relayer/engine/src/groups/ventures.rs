@@ -28,6 +28,15 @@ impl GroupCache {
         jobs
     }
 
+    /// Marks the time of a group's next timed job as stale. A step that only pays, such as the return of a committee's
+    /// budget, emits no event that would refresh the group.
+    pub(crate) fn recheck_timed_job(&mut self, group: &str) {
+        if self.followed.contains(group) {
+            let stale = self.stale.entry(group.to_owned()).or_default();
+            stale.touched.structure = true;
+        }
+    }
+
     /// Marks the ventures as stale whose end may have changed.
     pub(super) fn recheck_ventures(&mut self, may_have_changed: impl Fn(&VentureEnd) -> bool) {
         for (group, known) in &mut self.groups {

@@ -435,6 +435,9 @@ impl Scheduler {
             self.cache
                 .touch_ballots(&key.group, ProposalId(key.subject));
         }
+        if matches!(key.kind, Kind::SettleBooks | Kind::EndVenture) {
+            self.cache.recheck_timed_job(&key.group);
+        }
         match finished.progress {
             None => self.tracker.forget(&key),
             Some(Progress::GivenUp { .. }) => {

@@ -10,10 +10,11 @@ use super::books_api::submit;
 use super::paired::Members;
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Planned, at};
+use super::venture::{Planned, TERMS, at};
 use super::{Browser, DAY};
 
 const TASK: &str = "/dues/accounts/5";
+const PAY_DUES: &str = "Arrange the payment of your group";
 
 /// Has a group in the town decide on an action. The first voter has the name `proposer`.
 async fn decide(
@@ -296,4 +297,36 @@ async fn a_vote_to_leave_names_the_unpaid_dues_of_a_venture_on_another_site() {
         .shows(200, "$120")
         .shows(200, "“Rowers”");
     save_page(sam, "leaving-with-dues");
+    // The Hikers hold the account.
+    sam.open("/").await.lacks(PAY_DUES);
+}
+
+#[tokio::test]
+async fn an_account_holder_on_another_site_is_asked_to_pay_the_ventures_dues() {
+    let (mut sites, mut members) = Box::pin(TwoSites::with_clubs()).await;
+    let terms = [&TERMS[..], &[("holder", "1")]].concat();
+    Box::pin(sites.form_venture(&mut members, &terms)).await;
+    let (address, [ria, ..]) = Box::pin(admit_venture(&sites, &mut members)).await;
+    let ([hana, ..], [sam, without_office, _]) = &mut members;
+    let path = format!("/api/v1{}", at(&address, "books/corrections"));
+    let correct_account = async |change: Value| {
+        let correction = json!({ "change": change, "reason": "As agreed" });
+        let (_, response) = ria.api_post(&path, &correction).await;
+        assert_eq!(response["is_waiting"], false, "{response}");
+        sites.settles().await;
+    };
+
+    let rate = json!({ "amount": 12_000, "every": "year", "first_day": "2026-01-01" });
+    correct_account(json!({ "rate": { "account": 4, "rate": rate } })).await;
+    sam.open("/")
+        .await
+        .shows(200, PAY_DUES)
+        .shows(200, "$120")
+        .shows(200, "Payee: ");
+    hana.open("/").await.lacks(PAY_DUES);
+    without_office.open("/").await.lacks(PAY_DUES);
+
+    let waiver = json!({ "charge": { "account": 4, "first_day": "2026-01-01", "amount": 0 } });
+    correct_account(waiver).await;
+    sam.open("/").await.lacks(PAY_DUES);
 }

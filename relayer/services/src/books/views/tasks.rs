@@ -59,6 +59,9 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
     for dues in Box::pin(accounts::payable_dues(cx, home)).await? {
         tasks.pay(&dues);
     }
+    if cx.may(home, Operation::KeepBooks) {
+        Box::pin(tasks.pay_remote_ventures_dues()).await?;
+    }
     let mut all = tasks.all;
     all.extend(Box::pin(accounts::review_tasks(cx, home)).await?);
     if cx.may(home, Operation::KeepBooks)
@@ -196,6 +199,31 @@ impl Tasks<'_> {
             task.details
                 .extend(approved_payment(cx, obligation.payer, member));
         }
+    }
+
+    /// Asks an account holder to pay the dues of its ventures on other sites. Those sites send only the creditor's name and
+    /// the amount, so there is no obligation or account to link to.
+    async fn pay_remote_ventures_dues(&mut self) -> Result<(), Error> {
+        let Self { cx, home, .. } = *self;
+        for joint in Vec::from_iter(joint_groups(cx.model)) {
+            if joint.remote().is_none() || !is_same(bank_of(cx.chain, joint), home) {
+                continue;
+            }
+            let balances = balances_of(cx, joint).await?;
+            for (index, dues) in balances.unpaid_dues.iter().enumerate() {
+                // A different amount is a new task, which is mailed again.
+                let id = format!("{index}-{}", dues.owed);
+                let amount = Coin::new(dues.owed, &dues.denom);
+                self.add("pay-group-dues", joint, &id, &amount);
+                let creditor = cx.words.foreign(&dues.creditor);
+                let payee = say!(cx.words, "mail-payee", name = creditor);
+                if let Some(task) = self.all.last_mut() {
+                    task.details.push(payee.clone());
+                    task.mail.facts.push(payee);
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Adds an obligation's payee to the mail of the last task.

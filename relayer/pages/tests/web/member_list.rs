@@ -339,3 +339,51 @@ async fn the_treasurer_records_cash_from_a_member_who_has_not_signed_in() {
     let (_, ledger) = coop.eve.api_get(&coop.api("books/ledger")).await;
     assert_eq!(ledger["items"][0]["party"], "Walt Jensen");
 }
+
+#[tokio::test]
+async fn accounts_are_listed_by_name_whether_or_not_their_members_have_signed_in() {
+    // A long list is read from the indexes of names, and a short one is sorted.
+    for count in [2, 150] {
+        let others = Vec::from_iter((0..count).map(|number| format!("Fay {number:03}")));
+        let rows = Vec::from_iter(others.iter().rev().map(|name| format!("{name};;")));
+        let list = format!("{LIST}\nÁlvaro Gil;;\n{}", rows.join("\n"));
+        let mut coop = Box::pin(Coop::create("members", &list)).await;
+        let links = coop.mail_invitations(1, &[], 3).await;
+        let mut members = [
+            coop.join(&links[0], "Ada").await,
+            coop.join(&links[1], "Bo").await,
+        ];
+        // A minority can confirm the officers only after two weeks.
+        coop.wait(15 * DAY).await;
+        coop.club.confirm_officers(&coop.group, &mut members).await;
+        let pages = [coop.at("dues"), coop.at("dues/accounts")];
+        let dues = [
+            ("dues-amount", "10"),
+            ("dues-every", "month"),
+            ("dues-from", "2026-01-01"),
+        ];
+        coop.eve
+            .open(&pages[0])
+            .await
+            .send("set-dues", &dues)
+            .await
+            .shows(200, "Who is behind");
+        let first = [
+            "Ada Quill",
+            "Álvaro Gil",
+            "Bo Marsh",
+            "Cy Núñez",
+            "Evelyn Oakes",
+            "Fay 000",
+            "Fay 001",
+        ];
+        for page in &pages {
+            coop.eve.open(page).await;
+            let table = between(&coop.eve.html, "<td data-label=\"Member\">", "</tbody>");
+            let shown = Vec::from_iter(table.split("</tr>"));
+            for (position, name) in first.into_iter().enumerate() {
+                assert!(shown[position].contains(name), "{name} in {table}");
+            }
+        }
+    }
+}

@@ -1,8 +1,8 @@
 //! Finds members by name, and namesakes, without going through a group's seats for each request.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::sync::{Arc, LazyLock, Mutex, PoisonError, Weak};
+use std::sync::{Arc, LazyLock, Mutex, OnceLock, PoisonError, Weak};
 
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Seats};
@@ -34,6 +34,8 @@ pub struct Part {
     simplified: String,
     /// The sorted hashes of the current members' names.
     hashes: Vec<u64>,
+    /// The entries' positions in the order of their names, from the first use on.
+    by_name: OnceLock<Vec<usize>>,
 }
 
 struct Entry {
@@ -95,6 +97,21 @@ impl Part {
         })
     }
 
+    fn line(&self, place: usize) -> &str {
+        let start = self.entries[..place]
+            .last()
+            .map_or(0, |before| before.line_end);
+        &self.simplified[start..self.entries[place].line_end]
+    }
+
+    fn by_name(&self) -> &[usize] {
+        self.by_name.get_or_init(|| {
+            let mut places = Vec::from_iter(0..self.entries.len());
+            places.sort_by_cached_key(|place| self.line(*place));
+            places
+        })
+    }
+
     /// Scans for the longest word, and then checks the others only in the names that have it.
     pub fn matching(&self, words: &[String]) -> Vec<SeatId> {
         let Some(longest) = words.iter().max_by_key(|word| word.len()) else {
@@ -106,10 +123,7 @@ impl Part {
                 .entries
                 .partition_point(|entry| entry.line_end <= offset);
             let entry = &self.entries[place];
-            let start = self.entries[..place]
-                .last()
-                .map_or(0, |before| before.line_end);
-            let line = &self.simplified[start..entry.line_end];
+            let line = self.line(place);
             if found.last() != Some(&entry.seat) && words.iter().all(|word| line.contains(word)) {
                 found.push(entry.seat);
             }
@@ -176,6 +190,21 @@ pub fn search<'g>(group: &'g Group, query: &Query) -> impl Iterator<Item = &'g S
     let parts = Index::of(group).parts.clone().into_iter();
     let found = parts.flat_map(move |part| part.matching(query.words()));
     found.filter_map(|seat| group.state.seats.get(seat))
+}
+
+/// Returns up to `limit` of the wanted seats, in the order of their names.
+pub(crate) fn first_by_name(group: &Group, wanted: &BTreeSet<SeatId>, limit: usize) -> Vec<SeatId> {
+    let index = Index::of(group);
+    let mut found: Vec<(&str, SeatId)> = Vec::new();
+    for part in &index.parts {
+        let places = part.by_name().iter().copied();
+        let places = places.filter(|place| wanted.contains(&part.entries[*place].seat));
+        for place in places.take(limit) {
+            found.push((part.line(place), part.entries[place].seat));
+        }
+    }
+    found.sort();
+    found.iter().take(limit).map(|(_, seat)| *seat).collect()
 }
 
 /// Returns a member's name, with their number only if another member's name could be mistaken for it.

@@ -1,5 +1,7 @@
 //! The list of all accounts, and the register of share capital.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_api::limits::MAX_NAME;
@@ -67,12 +69,15 @@ pub(super) fn dues_table(
     id: &'static str,
     group: &Group,
     accounts: &DuesAccounts<'_>,
-    numbers: impl ExactSizeIterator<Item = SeatId>,
+    numbers: &BTreeSet<SeatId>,
 ) -> Table {
     let req = page.req;
     let denom = req.usual_denom(group);
     let columns = ["member", "dues-paid", "dues-short", "dues-reference"];
-    page.counted_table(id, columns, numbers.len(), numbers, |number| {
+    let rows = accounts
+        .directory
+        .first_by_name(numbers, page.rows_needed(id));
+    page.counted_table(id, columns, numbers.len(), rows, |number| {
         let account = accounts.account(number);
         let note = account.unconfirmed.map(|units| {
             let amount = req.words.money(&Coin::new(units.unsigned_abs(), &denom));
@@ -101,7 +106,7 @@ pub(crate) async fn all(req: &RequestContext) -> Reply {
             "member-accounts",
             group,
             &accounts,
-            accounts.search(&search).into_iter(),
+            &BTreeSet::from_iter(accounts.search(&search)),
         )
     } else {
         // During a vacancy, a voter can ask for a correction without seeing the account.
@@ -112,7 +117,9 @@ pub(crate) async fn all(req: &RequestContext) -> Reply {
             .all()
             .into_iter()
             .filter(|(_, name)| query.matches(&[*name]));
-        page.table("member-accounts", ["member"], found, |(number, _)| {
+        let found = BTreeSet::from_iter(found.map(|(number, _)| number));
+        let rows = directory.first_by_name(&found, page.rows_needed("member-accounts"));
+        page.counted_table("member-accounts", ["member"], found.len(), rows, |number| {
             [name_cell(req, group, &directory, number)]
         })
     };
@@ -132,7 +139,12 @@ fn register(
     let req = page.req;
     let currency = folkmoot_api::books::currency(denom).unwrap_or_default();
     let (holders, total) = accounts.shareholders();
-    let table = page.table("capital", ["member", "capital"], holders, |number| {
+    let holders = BTreeSet::from_iter(holders);
+    let rows = accounts
+        .directory
+        .first_by_name(&holders, page.rows_needed("capital"));
+    let columns = ["member", "capital"];
+    let table = page.counted_table("capital", columns, holders.len(), rows, |number| {
         let capital = accounts.account(number).capital.unwrap_or_default();
         let amount = match u64::try_from(capital) {
             Ok(units) => req.amount(&Coin::new(units, denom)),

@@ -133,7 +133,7 @@ impl Arrears {
                 )
             }),
             voting_rights: voting_rights(req, group, accounts),
-            members: lists::dues_table(page, "arrears", group, accounts, behind.iter().copied()),
+            members: lists::dues_table(page, "arrears", group, accounts, behind),
         }
     }
 }

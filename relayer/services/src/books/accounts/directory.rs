@@ -1,6 +1,6 @@
 //! Whose each account is.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::OnceLock;
 
 use folkmoot_journal::Group;
@@ -120,6 +120,11 @@ impl<'a> Directory<'a> {
         let mut all = Vec::from_iter(named.map(|entry| (entry.account, self.name_in(&entry))));
         all.retain(|(number, _)| self.has_own_account(&succession, *number));
         all
+    }
+
+    /// Returns up to `limit` of these accounts, in the order of their names.
+    pub fn first_by_name(&self, accounts: &BTreeSet<SeatId>, limit: usize) -> Vec<SeatId> {
+        self.list.first_by_name(accounts, limit)
     }
 
     /// False for a co-op's earlier seats, and for the offer that will be its next one.

@@ -19,6 +19,9 @@ use crate::base::query::{Query, simplified};
 use crate::base::register::cache::Registers;
 use crate::base::register::snapshot::Register;
 
+/// Sorting this many accounts costs less than finding them in a long index of names.
+const FEW_ACCOUNTS: usize = 128;
+
 /// A group without a register lists only its seats.
 static NO_REGISTER: LazyLock<Arc<Register>> = LazyLock::new(Arc::default);
 
@@ -211,6 +214,37 @@ impl<'a> MemberList<'a> {
             .range(first..)
             .map(|(number, _)| *number);
         self.entries(seats.chain(others.filter(|number| self.index.lacks_seat(*number))))
+    }
+
+    /// Returns up to `limit` of these accounts, in the order of their names. Case and accents don't matter.
+    pub(crate) fn first_by_name(&self, accounts: &BTreeSet<SeatId>, limit: usize) -> Vec<SeatId> {
+        let admitted = &self.index.admitted;
+        let mut found: Vec<SeatId> = Vec::new();
+        if accounts.len() > limit.max(FEW_ACCOUNTS) {
+            let listed = admitted.by_name.iter().map(|(_, number)| *number);
+            found.extend(
+                listed
+                    .filter(|number| accounts.contains(number))
+                    .take(limit),
+            );
+            found.extend(member_names::first_by_name(self.group, accounts, limit));
+        }
+        // This also adds any account that neither index has, which comes last.
+        if found.len() < limit {
+            found = accounts.iter().copied().collect();
+        }
+        found.sort_by_cached_key(|number| {
+            let name = match self.group.state.seats.get(*number) {
+                Some(seat) => Some(simplified(&seat.name)),
+                None => admitted
+                    .people
+                    .get(number)
+                    .map(|person| simplified(&person.name)),
+            };
+            (name.is_none(), name, *number)
+        });
+        found.truncate(limit);
+        found
     }
 
     /// Returns the current and former members whose names match.

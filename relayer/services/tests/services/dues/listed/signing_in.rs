@@ -1,5 +1,6 @@
 //! Signing in long after the first invitation has ended, and applying to join.
 
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::SeatId;
 use folkmoot_services::invitations::{self, ProposedList, requests};
 use folkmoot_services::register::members::MemberList;
@@ -90,6 +91,10 @@ async fn an_entry_has_at_most_one_seat_or_open_place() {
     club.forget_after_181_days().await;
     assert_eq!(club.uninvited().await, ["Nora", "Walt"]);
     let first = club.invite_member(nora).await.unwrap();
+    let ExecuteMsg::Propose { proposal } = &first.message else {
+        panic!("the club has no membership officer");
+    };
+    assert_eq!(proposal.title, "Invite 1 member to the site");
     let second = club.invite_member(nora).await.unwrap();
     club.decide(json!({ "invite": first.spec })).await;
     assert_eq!(club.uninvited().await, ["Walt"]);

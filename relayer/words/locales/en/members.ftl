@@ -85,6 +85,11 @@ invite-title = { $count ->
         [one] Invite { $count } new member
        *[other] Invite { $count } new members
     }
+invite-title-listed = { $count ->
+        [one] Invite { $count } member to the site
+       *[other] Invite { $count } members to the site
+    }
+invite-title-mixed = Invite { $count } new and existing members
 invite-summary = { $count ->
         [one] { $inviter } invites { $count } person, who joins without another vote
        *[other] { $inviter } invites { $count } people, who join without another vote

@@ -85,6 +85,11 @@ invite-title = { $count ->
         [one] Invitar a { $count } nuevo miembro
        *[other] Invitar a { $count } nuevos miembros
     }
+invite-title-listed = { $count ->
+        [one] Invitar a { $count } miembro al sitio
+       *[other] Invitar a { $count } miembros al sitio
+    }
+invite-title-mixed = Invitar a { $count } miembros, entre nuevos y actuales
 invite-summary = { $count ->
         [one] { $inviter } invita a { $count } persona, que se une sin otra votación
        *[other] { $inviter } invita a { $count } personas, que se unen sin otra votación

@@ -123,6 +123,21 @@ pub(super) fn person_of(entry: &Entry<'_>) -> Person {
     }
 }
 
+/// Calls the people new only if none of them is a member.
+fn title(cx: Context<'_>, group: &Group, count: usize, continued: &[Option<SeatId>]) -> String {
+    let list = MemberList::of(cx, group);
+    let entries = continued
+        .iter()
+        .flatten()
+        .filter_map(|number| list.get(*number));
+    let key = match entries.filter(Entry::is_member).count() {
+        0 => "invite-title",
+        members if members == count => "invite-title-listed",
+        _ => "invite-title-mixed",
+    };
+    say!(cx.words, key, count = count)
+}
+
 async fn store(
     cx: Context<'_>,
     group: &Group,
@@ -133,6 +148,7 @@ async fn store(
         return Err(Error::invalid("nobody-to-invite"));
     }
     let inviter = cx.member_of(group)?.seat;
+    let title = title(cx, group, people.len(), terms.continued);
     let list = NewList::new(people, terms, cx.profile(group).privacy, &random_token());
     let mut transaction = cx.db.begin_write().await?;
     let db = transaction.connection();
@@ -147,7 +163,7 @@ async fn store(
         ExecuteMsg::Invite(spec.clone())
     } else {
         let proposal = ProposalSpec {
-            title: say!(cx.words, "invite-title", count = spec.count),
+            title,
             text: Text::None,
             actions: vec![Action::Invite(spec.clone())],
             parties: Vec::new(),

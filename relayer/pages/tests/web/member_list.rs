@@ -144,6 +144,15 @@ async fn an_edit_reaches_the_old_address_and_moves_with_the_archive() {
 async fn a_later_list_offers_drafts_and_ends_nobody_by_omission() {
     let (mut coop, [_, mut bo]) = Box::pin(with_absent_members("members")).await;
     let page = coop.at("invitations");
+    coop.eve
+        .open(&page)
+        .await
+        .send(
+            "invite",
+            &[("members", "Name,Email\nWalt Jensen,\nEd Roy,")],
+        )
+        .await
+        .shows(200, "There is no email address for “Ed Roy”.");
     let list = (
         "members",
         "Walt Jensen,walt@example.net\nAda Quill,other@example.net",

@@ -67,6 +67,7 @@ pub(super) async fn next_step(
         people.notices.push(req.t("review-figures"));
     }
     let found = review_list(req.services(), group, &rows).await?;
+    add_paper_notice(req, &found, &mut people);
     let drafts = choose_drafts(form, group, &found, &rows);
     let amounts = Box::pin(amounts::choose(form, group, &found, &mut people)).await?;
 
@@ -118,6 +119,14 @@ pub(super) async fn next_step(
     }
     form.relabel(req.t("review-continue"));
     Ok(Step::Review(summarise(req, &found, people.notices)))
+}
+
+/// Leaves out the people who are members or invited already, because they get no invitation.
+fn add_paper_notice(req: &RequestContext, found: &ListReview, people: &mut People) {
+    let reviewed = people.rows.iter().zip(&found.people);
+    let new = reviewed.filter(|(_, person)| person.finding.is_invited_by_default());
+    let notice = People::paper_notice(req, new.map(|(row, _)| row));
+    people.notices.extend(notice);
 }
 
 fn rows_to_review(req: &RequestContext, people: &People) -> Vec<PersonToReview> {

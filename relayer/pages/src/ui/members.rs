@@ -45,6 +45,15 @@ pub(crate) struct People {
 }
 
 impl People {
+    /// Names the people on these rows who can only be invited on paper.
+    pub(crate) fn paper_notice<'r>(
+        req: &RequestContext,
+        rows: impl Iterator<Item = &'r Member>,
+    ) -> Option<String> {
+        let on_paper = Vec::from_iter(rows.filter(|row| row.email.is_none()).cloned());
+        (!on_paper.is_empty()).then(|| req.words.list_without_email(&on_paper))
+    }
+
     pub(crate) fn figures_of(&self, row: &Member) -> Figures {
         self.figures.get(&row.line).cloned().unwrap_or_default()
     }
@@ -147,7 +156,12 @@ impl Page<'_> {
     pub(crate) fn member_notices(&mut self) {
         let text = self.req.form_value(FIELD).trim_start_matches(['\r', '\n']);
         let people = read_people(self.req, AnsweredList::new(self.req, text)).unwrap_or_default();
-        let notices = people.notices.into_iter().chain(people.repeats);
+        let on_paper = People::paper_notice(self.req, people.rows.iter());
+        let notices = people
+            .notices
+            .into_iter()
+            .chain(on_paper)
+            .chain(people.repeats);
         notices.for_each(|notice| self.warning(notice));
     }
 }
@@ -202,9 +216,6 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
     let seat_rows = Vec::from_iter(list.people().cloned());
     let (seats, mut notices) = seats(req, text, list, "list-no-email")?;
     notices.extend(answered.notices);
-    if !on_paper.is_empty() {
-        notices.push(words.list_without_email(&on_paper));
-    }
     rows.extend(on_paper);
     rows.sort_by_key(|row| row.line);
     let (mut seen, mut invitees, mut errors) = (HashSet::new(), Vec::new(), Vec::new());

@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use super::create::{Created, ask_for_approval};
 use super::issue::print_links;
-use super::people::{Row, read_rows};
+use super::people::{Row, read_rows, warn_of_paper};
 use super::review;
 use super::sending::{check_mail, only_match};
 use crate::args::ActingArgs;
@@ -108,7 +108,7 @@ pub async fn upload(
     statuses: &[String],
     sign: &ActingArgs,
 ) -> Result<Created, CliError> {
-    let mut rows = read_rows(file, statuses)?;
+    let (mut rows, on_paper) = read_rows(file, statuses)?;
     let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
     let own = reader.require_seat(&session.address).await?;
@@ -128,6 +128,7 @@ pub async fn upload(
         true => None,
         false => Box::pin(WebApp::with(&SignInArgs::from(sign), work)).await?,
     };
+    warn_of_paper(file, on_paper, &rows);
     let mut spec = BatchSpec {
         count: rows.len().try_into().unwrap_or(u32::MAX),
         inviter: own.seat,

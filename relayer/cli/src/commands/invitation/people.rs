@@ -37,14 +37,22 @@ pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
     Ok(rows.into_iter().map(|row| row.person).collect())
 }
 
-/// Reads a list for a site, which can print the link of somebody whose address is empty.
-pub fn read_rows(path: &Path, statuses: &[String]) -> Result<Vec<Row>, CliError> {
+/// Reads a list for a site, which can print the link of somebody whose address is empty. Also returns those people.
+pub fn read_rows(path: &Path, statuses: &[String]) -> Result<(Vec<Row>, Vec<Member>), CliError> {
     let mut list = list_file::read_with_statuses(path, statuses)?;
     let on_paper = list.take_without_email();
+    Ok((rows_of(list, on_paper.clone(), path)?, on_paper))
+}
+
+/// Names the people without an address who are still among `rows`, which are in the file's order.
+pub fn warn_of_paper(path: &Path, mut on_paper: Vec<Member>, rows: &[Row]) {
+    on_paper.retain(|person| {
+        rows.binary_search_by_key(&person.line, |row| row.line)
+            .is_ok()
+    });
     if !on_paper.is_empty() {
         input::warn(path, &display::locale().list_without_email(&on_paper));
     }
-    rows_of(list, on_paper, path)
 }
 
 fn rows_of(list: MemberList, on_paper: Vec<Member>, path: &Path) -> Result<Vec<Row>, CliError> {

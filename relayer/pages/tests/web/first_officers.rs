@@ -240,6 +240,8 @@ async fn a_fifth_of_the_invited_confirm_the_officers_after_two_weeks_and_everybo
     site.wait(DAY + 3_600).await;
     let mails = site.club.mail().await;
     assert_eq!(count(&mails, "has stopped waiting"), absent);
+    let signed_in = format!("({} of {})", joined + 1, invited + 1);
+    assert_eq!(count(&mails, &signed_in), absent);
     assert_eq!(count(&mails, "Confirm the officers"), joined);
     maya.open("/").await.shows(200, "Send new links");
 
@@ -248,6 +250,7 @@ async fn a_fifth_of_the_invited_confirm_the_officers_after_two_weeks_and_everybo
     // With 200 people, the limit for one minute interrupts this mailing.
     let mails = [site.club.mail().await, site.club.mail_after(2).await].concat();
     assert_eq!(count(&mails, "have confirmed officers"), absent);
+    assert_eq!(count(&mails, &signed_in), absent);
     assert_eq!(count(&mails, "Now in office"), joined);
     assert!(mail_to(&mails, names[invited - 2]).contains("Person1: treasurer"));
     assert_eq!(site.club.mail().await.concat(), "");

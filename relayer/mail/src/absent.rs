@@ -5,6 +5,7 @@ use std::sync::Arc;
 use folkmoot_journal::Group;
 use folkmoot_services::founding::absent::{News, Stage, end_of_wait};
 use folkmoot_services::founding::officers_for_invitee;
+use folkmoot_services::register::members::MemberList;
 use folkmoot_services::secret::id_of;
 use folkmoot_services::{Context, Error};
 use folkmoot_words::{Words, say};
@@ -75,8 +76,14 @@ pub(crate) async fn send_news(
 async fn write(cx: Context<'_>, group: &Group, stage: Stage) -> Result<(String, String), Error> {
     let words = cx.words;
     let name = words.foreign(group.name());
+    let counts = MemberList::load(cx.db, cx.registers, cx.chain, group)
+        .await?
+        .counts();
+    let has_listed = counts.members > counts.signed_in;
     let (subject, lead) = match stage {
+        Stage::Confirming if has_listed => ("mail-officers-confirming", "mail-listed-confirming"),
         Stage::Confirming => ("mail-officers-confirming", "mail-absent-confirming"),
+        Stage::Confirmed if has_listed => ("mail-officers-confirmed", "mail-listed-confirmed"),
         Stage::Confirmed => ("mail-officers-confirmed", "mail-absent-confirmed"),
     };
     let officers = officers_for_invitee(cx, group).await?.unwrap_or_default();
@@ -85,7 +92,8 @@ async fn write(cx: Context<'_>, group: &Group, stage: Stage) -> Result<(String, 
             words,
             lead,
             group = name,
-            joined = group.state.seats.held_count()
+            joined = counts.signed_in,
+            members = counts.members
         ),
         officers.join("\n"),
         say!(words, "mail-absent-join"),

@@ -92,6 +92,8 @@ mail-officers-confirmed = Officers have been confirmed
 mail-officers-confirming = The members who have joined can now confirm the officers
 mail-absent-confirming = You are invited to { $group }, which has stopped waiting for everybody to join. Its members ({ $joined } so far) can now make decisions, and confirm these officers:
 mail-absent-confirmed = You are invited to { $group }. Its members ({ $joined } so far) have confirmed officers. These people are in office, or are named for one:
+mail-listed-confirming = { $group } has stopped waiting for everybody to sign in. The members who have signed in ({ $joined } of { $members }) can now make decisions, and confirm these officers:
+mail-listed-confirmed = The members of { $group } who have signed in ({ $joined } of { $members }) have confirmed officers. These people are in office, or are named for one:
 mail-absent-join = To take part, open the link in your invitation. If you have no link that works, ask an officer for a new one. In an officer's first 90 days, a simple majority can recall them.
 
 # The drafts of the books

@@ -92,6 +92,8 @@ mail-officers-confirmed = Se han confirmado cargos
 mail-officers-confirming = Quienes se han unido ya pueden confirmar los cargos
 mail-absent-confirming = Tienes una invitación a { $group }, que ya no espera a que se unan todos. Sus miembros ({ $joined } por ahora) ya pueden decidir y confirmar estos cargos:
 mail-absent-confirmed = Tienes una invitación a { $group }. Sus miembros ({ $joined } por ahora) han confirmado cargos. Estas personas ocupan un cargo o figuran para uno:
+mail-listed-confirming = { $group } ya no espera a que todos inicien sesión. Los miembros que lo han hecho ({ $joined } de { $members }) ya pueden decidir y confirmar estos cargos:
+mail-listed-confirmed = Los miembros de { $group } que han iniciado sesión ({ $joined } de { $members }) han confirmado cargos. Estas personas ocupan un cargo o figuran para uno:
 mail-absent-join = Para participar, abre el enlace de tu invitación. Si no tienes uno que funcione, pide otro a quien ocupe un cargo. En los primeros 90 días, una mayoría simple puede revocar un cargo.
 
 # The drafts of the books

@@ -191,3 +191,38 @@ impl Words {
         self.message(&format!("{topic}-{word}"), &[])
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_spanish_conjunction_follows_the_next_sound() {
+        let english = Words::default();
+        let spanish = Words {
+            language: Language::Spanish,
+            ..Words::default()
+        };
+        for (last, and, or) in [
+            ("Íñigo", "e", "o"),
+            ("«Isabel»", "e", "o"),
+            ("Hilda", "e", "o"),
+            ("Ian", "e", "o"),
+            ("hielo", "y", "o"),
+            ("hiato", "y", "o"),
+            ("Yolanda", "y", "o"),
+            ("Óscar", "y", "u"),
+            ("horas", "y", "u"),
+            ("80 €", "y", "u"),
+            ("11.000", "y", "u"),
+            ("110", "y", "o"),
+            ("", "y", "o"),
+        ] {
+            let items = || ["Ana", last].map(str::to_owned);
+            assert_eq!(spanish.list(items()), format!("Ana {and} {last}"));
+            assert_eq!(spanish.either(items()), format!("Ana {or} {last}"));
+            assert_eq!(english.list(items()), format!("Ana and {last}"));
+            assert_eq!(english.either(items()), format!("Ana or {last}"));
+        }
+    }
+}

@@ -142,14 +142,14 @@ impl Words {
         match all.into_iter().collect::<Vec<_>>().as_slice() {
             [] => say!(self, "nothing"),
             [one] => one.clone(),
-            [first @ .., last] => say!(self, "and", first = first.join(", "), last = last),
+            [first @ .., last] => say!(self, and_key(last), first = first.join(", "), last = last),
         }
     }
 
     /// Joins items as `a or b or c`.
     pub fn either(&self, all: impl IntoIterator<Item = String>) -> String {
         all.into_iter()
-            .reduce(|first, last| say!(self, "or", first = first, last = last))
+            .reduce(|first, last| say!(self, or_key(&last), first = first, last = last))
             .unwrap_or_default()
     }
 }
@@ -189,6 +189,37 @@ impl Words {
     /// Returns the message `{topic}-{word}` for one of the contract's terms, such as `status-no_quorum`.
     pub fn term(&self, topic: &str, word: &str) -> String {
         self.message(&format!("{topic}-{word}"), &[])
+    }
+}
+
+/// Returns an item in lower case, without opening punctuation.
+fn bare(item: &str) -> String {
+    let word = item.trim_start_matches(['«', '“', '"', '(', '¿', '¡', '\u{2068}']);
+    word.to_lowercase()
+}
+
+/// Spanish writes `e Íñigo` and `e Hilda`, but `y hielo`, which starts with a diphthong.
+fn and_key(next: &str) -> &'static str {
+    let word = bare(next);
+    let spoken = word.trim_start_matches('h');
+    let is_diphthong = ["hia", "hiá", "hie", "hié"]
+        .into_iter()
+        .any(|start| word.starts_with(start));
+    match spoken.starts_with(['i', 'í']) && !is_diphthong {
+        true => "and-before-i",
+        false => "and",
+    }
+}
+
+/// Spanish writes `u Óscar` and `u horas`, and also `u 8` and `u 11`, which are read as "ocho" and "once".
+fn or_key(next: &str) -> &'static str {
+    let word = bare(next);
+    let spoken = word.trim_start_matches('h');
+    let digits = spoken.chars().take_while(char::is_ascii_digit).count();
+    let is_eleven = spoken.starts_with("11") && digits % 3 == 2;
+    match spoken.starts_with(['o', 'ó', '8']) || is_eleven {
+        true => "or-before-o",
+        false => "or",
     }
 }
 

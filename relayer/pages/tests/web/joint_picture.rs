@@ -66,6 +66,7 @@ async fn a_member_is_told_when_her_vote_decides_and_then_sees_the_result() {
             .lacks("class=\"bar\"");
         assert_eq!(dots(&swimmers[2], "Swimmers"), ["yes", "no", "waiting you"]);
     }
+    swimmers[2].shows(200, "id=\"live-effects\"><h2>If it passes");
     let poll = between(&swimmers[2].html, "hx-get=\"", "\"").to_owned();
     swimmers[2].open(&poll).await.shows(204, "");
 
@@ -75,6 +76,8 @@ async fn a_member_is_told_when_her_vote_decides_and_then_sees_the_result() {
     assert!(card(sol, "Summer Committee").contains("Passed"));
     let banners = between(&sol.html, "id=\"live-banners\" hx-swap-oob", "</div>");
     assert!(banners.contains("Passed in Summer Committee"), "{banners}");
+    let heading = between(&sol.html, "id=\"live-effects\" hx-swap-oob", "</h2>");
+    assert!(heading.ends_with("What was proposed"), "{heading}");
 }
 
 #[tokio::test]

@@ -40,6 +40,10 @@ pub(crate) struct Effects<'a> {
     exact_notes: Vec<String>,
     /// Whether addresses are folded away. They are shown to a member who may sign for them.
     folds_addresses: bool,
+    /// Whether the answer to a poll can replace these effects. A page has at most one such element.
+    is_live: bool,
+    /// Whether these effects are that replacement.
+    is_update: bool,
 }
 
 impl askama::filters::HtmlSafe for Effects<'_> {}
@@ -99,6 +103,29 @@ impl<'a> Effects<'a> {
         effects
     }
 
+    /// Like [`Self::of`], for the proposal's own page.
+    pub(crate) fn live(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
+        Self {
+            is_live: true,
+            ..Self::of(req, group, proposal)
+        }
+    }
+
+    /// Returns the replacement for [`Self::live`] once there is a result. An earlier one would close the details that a
+    /// voter is reading.
+    pub(crate) fn update(
+        req: &'a RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+    ) -> Option<Self> {
+        let (_, original) = req.model.original(group, proposal)?;
+        original.receipt.as_ref()?;
+        let mut effects = Self::live(req, group, proposal);
+        effects.is_update = true;
+        effects.fold_addresses();
+        Some(effects)
+    }
+
     /// Describes actions that haven't been executed, with what they would leave in the group's funds.
     pub(super) fn proposed(req: &'a RequestContext, group: &Group, actions: &[Action]) -> Self {
         let words = req.words.within(group.address());
@@ -136,6 +163,8 @@ impl<'a> Effects<'a> {
             notes: Vec::new(),
             exact_notes: Vec::new(),
             folds_addresses: false,
+            is_live: false,
+            is_update: false,
         }
     }
 

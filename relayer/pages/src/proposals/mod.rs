@@ -89,13 +89,14 @@ struct Screen<'a> {
 struct Update<'a> {
     results: Live,
     state: State<'a>,
+    effects: Option<Effects<'a>>,
     has_ballot: bool,
     deciding: Option<DecidingVote>,
 }
 
 impl<'a> Update<'a> {
     fn new(
-        req: &RequestContext,
+        req: &'a RequestContext,
         group: &Group,
         proposal: &Proposal,
         results: Live,
@@ -105,6 +106,7 @@ impl<'a> Update<'a> {
         Self {
             results,
             state,
+            effects: Effects::update(req, group, proposal),
             has_ballot: votes.iter().any(|(_, vote, seat)| vote.waits_for(*seat)),
             deciding: DecidingVote::of(req, group, proposal),
         }
@@ -162,7 +164,7 @@ async fn build<'a>(
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     crate::books::decisions::warn_of_dues(&mut page, group, proposal).await?;
-    let mut effects = Effects::of(req, group, proposal);
+    let mut effects = Effects::live(req, group, proposal);
     if !vote.as_ref().is_some_and(VotePanel::awaits_vote) {
         effects.fold_addresses();
     }

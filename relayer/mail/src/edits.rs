@@ -50,7 +50,7 @@ impl EditedGroups {
         let Some(wallet) = cx.caller.wallet() else {
             return;
         };
-        if let Some(others) = cx.next_deadline.others() {
+        if let Some(others) = cx.mail_hints.others() {
             let seats = cx.chain.seats_of(wallet);
             let own_keys = seats.flat_map(|(_, seat)| seat.holder.keys());
             let mut edits = self.edits();

@@ -80,7 +80,7 @@ pub(crate) async fn send_due(
     }
     sender.mail.prune(cx.db, &current, cx.now()).await?;
     Ok(Visit::Done {
-        next_deadline: cx.next_deadline.get(),
+        next_deadline: cx.mail_hints.next_deadline(),
     })
 }
 

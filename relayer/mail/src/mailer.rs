@@ -246,7 +246,7 @@ async fn visit(
     cx.note_deadline(mailed_at.map(|at| RETENTION.after(at) + 1));
     Ok(Some(Checked {
         groups: to.groups.clone(),
-        next_deadline: cx.next_deadline.get(),
-        has_duties: cx.next_deadline.has_duties(),
+        next_deadline: cx.mail_hints.next_deadline(),
+        has_duties: cx.mail_hints.has_duties(),
     }))
 }

@@ -6,7 +6,7 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Control, Form, FormScreen, Page};
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    req.services().next_deadline.only_caller();
+    req.services().mail_hints.only_caller();
     let words = &req.words;
     let mut form = Form::new(req, "preferences");
     form.preset("language", words.language.code());

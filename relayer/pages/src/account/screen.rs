@@ -56,7 +56,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::redirect(paths::wallet(PATH)));
     };
     if matches!(req.form_value("form"), "forget" | "sign-out-device") {
-        req.services().next_deadline.only_caller();
+        req.services().mail_hints.only_caller();
     }
     if req.form_value("form") == "forget" {
         return signing::sign_out(req).await;

@@ -49,7 +49,7 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Not
         .flat_map(|booking| booking.hand_over_times());
     // The hub's clock can be behind the latest block.
     for at in hand_overs.filter(|at| *at > now) {
-        req.services().next_deadline.note(unix(at));
+        req.services().mail_hints.note_deadline(unix(at));
     }
     let open_requests = Filter::Kind(Kind::MutualAid, Some(Status::Open));
     let requests = hub.newest(caller, open_requests, MAX_REQUESTS_FOR_HELP);

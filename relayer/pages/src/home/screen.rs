@@ -226,7 +226,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
     let form = new.first().map(|(at, ..)| {
         let form = Form::about(req, "seen", at);
         if form.is_sent() {
-            req.services().next_deadline.only_caller();
+            req.services().mail_hints.only_caller();
             page.attempt(Ok(Answer::Redirect(
                 "/".to_owned(),
                 vec![("seen", at.to_string())],

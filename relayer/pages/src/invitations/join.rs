@@ -243,7 +243,7 @@ pub(crate) async fn claim(
     opened: &Opened<'_>,
     signature: &str,
 ) -> Result<(), Refusal> {
-    req.services().next_deadline.only_caller();
+    req.services().mail_hints.only_caller();
     let wallet = req.wallet.as_ref();
     let wallet = wallet.ok_or_else(|| Refusal::forbidden("signed-out"))?;
     let site = &req.site;

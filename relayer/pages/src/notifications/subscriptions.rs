@@ -61,7 +61,7 @@ impl RequestContext {
 pub(crate) async fn settings(req: &RequestContext) -> Reply {
     // A further group's secretary hears of a rejected address.
     if !req.form_value("form").starts_with("tell-too") {
-        req.services().next_deadline.only_caller();
+        req.services().mail_hints.only_caller();
     }
     let mut page = Page::named(req, "notifications");
     let feed = |wallet| Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom")));
@@ -232,7 +232,7 @@ pub(crate) async fn confirm(req: &RequestContext) -> Reply {
         FormScreen::new(form).show_on(&mut page);
         return page.finish();
     }
-    req.services().next_deadline.only_caller();
+    req.services().mail_hints.only_caller();
     mail::confirm(req.services(), req.segment("token")).await?;
     page.success(req.t("mail-confirmed"));
     page.finish()
@@ -245,7 +245,7 @@ pub(crate) async fn stop(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "notifications");
     let form = Form::new(req, "stop-mail");
     if form.is_sent() {
-        req.services().next_deadline.only_caller();
+        req.services().mail_hints.only_caller();
         mail::unsubscribe(&req.site.db, req.segment("token")).await?;
         page.success(req.t("mail-stopped"));
     } else {

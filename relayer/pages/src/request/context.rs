@@ -11,7 +11,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::api_tokens::Grant;
 use folkmoot_services::membership::{Membership, all_memberships};
-use folkmoot_services::notices::NextDeadline;
+use folkmoot_services::notices::MailHints;
 use folkmoot_services::register::{Privacy, Readable};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
@@ -70,7 +70,7 @@ pub(crate) struct RequestContext {
     pub(crate) transfer_progress: TransferProgress,
     pub(crate) segments: Values,
     cookies: Values,
-    next_deadline: NextDeadline,
+    mail_hints: MailHints,
 }
 
 impl RequestContext {
@@ -137,7 +137,7 @@ impl RequestContext {
             words,
             uri,
             cookies,
-            next_deadline: NextDeadline::default(),
+            mail_hints: MailHints::default(),
         }
     }
 
@@ -267,7 +267,7 @@ impl RequestContext {
             caller: self.caller(),
             prefix: &self.site.settings.prefix,
             clock: self.clock(),
-            next_deadline: &self.next_deadline,
+            mail_hints: &self.mail_hints,
         }
     }
 

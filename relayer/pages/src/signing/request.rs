@@ -139,7 +139,7 @@ impl SigningKind {
         group: &str,
         signatures: Vec<WalletSignature>,
     ) -> Result<String, Refusal> {
-        req.services().next_deadline.only_caller();
+        req.services().mail_hints.only_caller();
         let texts = self.texts(req).await?;
         texts.keep(&req.site.db).await?;
         let submitted = self.submit(req, group, signatures).await;

@@ -122,7 +122,7 @@ impl<'v> NewPasskey<'v> {
 }
 
 pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
-    req.services().next_deadline.only_caller();
+    req.services().mail_hints.only_caller();
     let mut page = Page::named(req, "sign-in");
     let mut candidates = Vec::new();
     match req.form_value("form") {

@@ -12,7 +12,7 @@ use super::caches::Caches;
 use super::database::Database;
 use super::error::Error;
 use super::membership::{Membership, memberships};
-use super::notices::deadline::NextDeadline;
+use super::notices::mail_hints::MailHints;
 use super::register::{Profile, Readable, Reference, Registers, Resolver};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -64,7 +64,7 @@ pub struct Context<'a> {
     pub prefix: &'a str,
     /// The server's wall clock, in Unix seconds.
     pub clock: u64,
-    pub next_deadline: &'a NextDeadline,
+    pub mail_hints: &'a MailHints,
 }
 
 impl<'a> Context<'a> {
@@ -76,7 +76,7 @@ impl<'a> Context<'a> {
     /// Records that a notice may start at a Unix time, unless that time has passed.
     pub fn note_deadline(self, at: impl Into<Option<u64>>) {
         if let Some(at) = at.into().filter(|at| *at > self.now()) {
-            self.next_deadline.note(at);
+            self.mail_hints.note_deadline(at);
         }
     }
 

@@ -7,7 +7,7 @@ use folkmoot_database::Source;
 use folkmoot_journal::{Follower, Group, Model, SqlStore};
 use folkmoot_services::caches::Caches;
 use folkmoot_services::database::{Database, schema};
-use folkmoot_services::notices::NextDeadline;
+use folkmoot_services::notices::MailHints;
 use folkmoot_services::register::{Privacy, Profile, Readable, Registers, inherit_privacy};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
@@ -29,7 +29,7 @@ pub struct Visit<'a> {
     model: Arc<Model>,
     readable: Readable,
     words: Words,
-    next_deadline: NextDeadline,
+    mail_hints: MailHints,
     wallet: Option<String>,
 }
 
@@ -103,7 +103,7 @@ impl Site {
             chain,
             readable,
             words,
-            next_deadline: NextDeadline::default(),
+            mail_hints: MailHints::default(),
             wallet: wallet.map(str::to_owned),
         }
     }
@@ -126,7 +126,7 @@ impl Visit<'_> {
             model: &self.model,
             readable: &self.readable,
             words: &self.words,
-            next_deadline: &self.next_deadline,
+            mail_hints: &self.mail_hints,
             caller: self
                 .wallet
                 .as_deref()

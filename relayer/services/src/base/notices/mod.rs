@@ -1,5 +1,5 @@
 //! The types with which every feature describes its notices.
 
-pub(crate) mod deadline;
+pub(crate) mod mail_hints;
 pub(crate) mod notice;
 pub(crate) mod reader;

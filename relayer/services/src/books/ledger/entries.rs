@@ -295,7 +295,7 @@ pub(crate) fn find<'g>(
 
 /// For a sole partner's own entry, the order is a proposal.
 pub async fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
-    cx.next_deadline.only_caller();
+    cx.mail_hints.only_caller();
     let (group, recorded) = find(cx, group, id)?;
     if is_premature(&obligations::open(cx, group).await?, recorded) {
         return Err(Error::conflict("transfers-incomplete"));

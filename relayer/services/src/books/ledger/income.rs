@@ -153,7 +153,7 @@ pub async fn record_income(
     new: NewIncome,
     key: &str,
 ) -> Result<DraftEntry, Error> {
-    cx.next_deadline.only_caller();
+    cx.mail_hints.only_caller();
     let items = vec![checked_item(cx, group, new)?];
     draft(cx, group, &Income::of(EntryKind::Income, items), key).await
 }

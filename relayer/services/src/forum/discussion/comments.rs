@@ -160,7 +160,7 @@ pub async fn add_to_thread(
         post.details = json!({ "reply_to": parent.reply_to().unwrap_or(id) }).to_string();
     }
     if let Some(seats) = Box::pin(possible_addressees(cx, group, &post)).await {
-        cx.next_deadline.only_caller_and(seats);
+        cx.mail_hints.only_caller_and(seats);
     }
     Posts(cx.db).add(&post).await
 }

@@ -163,7 +163,7 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         let path = path(group, demand.id);
         if demand.you_may_call {
             // A new member can raise the number of supporters that it needs.
-            cx.next_deadline.note_duties();
+            cx.mail_hints.note_duties();
             let title = say!(cx.words, "demand-task", title = subject);
             all.push(Notice::task(cx, group, format!("{key}/call"), title, path));
         } else if RECENT.after(demand.started_at) > cx.now() {

@@ -102,7 +102,7 @@ pub async fn count_undelivered(
     let counts = totals.counts(is_open, cx.now(), &running, &ended);
     if counts.sending > 0 {
         // These can fail at any moment.
-        cx.next_deadline.note(cx.now());
+        cx.mail_hints.note_deadline(cx.now());
     }
     Ok(counts.undelivered)
 }

@@ -167,7 +167,7 @@ impl Admin<'_> {
             .load_settled(self.db, self.chain, address)
             .await?;
         let cx = Context {
-            next_deadline: &crate::base::notices::deadline::NextDeadline::default(),
+            mail_hints: &crate::base::notices::mail_hints::MailHints::default(),
             db: self.db,
             registers: self.registers,
             caches: &Caches::default(),

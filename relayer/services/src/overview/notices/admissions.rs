@@ -58,7 +58,7 @@ pub(super) async fn notices(
         && cx.may(group, Operation::ManageJoinRequests)
         && answers_requests(cx, group, seat)
     {
-        cx.next_deadline.note_duties();
+        cx.mail_hints.note_duties();
         let waiting = requests::waiting(cx, group).await?;
         let about = people(waiting.len());
         let path = paths::below(group.address(), "invitations");

@@ -10,7 +10,7 @@ use crate::forum::subscriptions::reach::acts_as_secretary;
 
 pub(super) fn note(cx: Context<'_>, group: &Group, seat: SeatId) {
     if is_officer(cx, group, seat) || handles_entries(cx, group) {
-        cx.next_deadline.note_duties();
+        cx.mail_hints.note_duties();
     }
 }
 

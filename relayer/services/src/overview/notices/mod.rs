@@ -26,7 +26,7 @@ mod sources;
 pub(crate) mod summary_day;
 mod terms;
 
-pub use crate::base::notices::deadline::NextDeadline;
+pub use crate::base::notices::mail_hints::MailHints;
 pub use crate::base::notices::notice::{
     Badge, Delivery, FullText, InMail, Kind, Notice, Picture, RECENT,
 };

@@ -55,7 +55,7 @@ pub async fn check(
 ) -> Result<Checked, Problem> {
     let mut act: GroupMsg = act.into();
     if matches!(act.base(), Some(ExecuteMsg::Delegate { .. })) {
-        cx.next_deadline.only_caller();
+        cx.mail_hints.only_caller();
     }
     crate::links::special_rules::require_readable_act(cx, group, &act)?;
     let texts = conceal(cx, group, &mut act);

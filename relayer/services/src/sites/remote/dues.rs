@@ -14,7 +14,7 @@ use crate::base::caches::Caches;
 use crate::base::context::{Caller, Context};
 use crate::base::database::Database;
 use crate::base::error::Error;
-use crate::base::notices::deadline::NextDeadline;
+use crate::base::notices::mail_hints::MailHints;
 use crate::base::register::{Readable, Registers};
 use crate::books::accounts::{SharedDues, current_revision, shared_with, unpaid_by};
 use crate::books::balances::types::UnpaidDues;
@@ -29,7 +29,7 @@ pub(super) struct Sender {
     caches: Arc<Caches>,
     readable: Readable,
     words: Words,
-    next_deadline: NextDeadline,
+    mail_hints: MailHints,
 }
 
 impl Sender {
@@ -40,7 +40,7 @@ impl Sender {
             caches: Arc::clone(caches),
             readable: Readable::new(),
             words: Words::default(),
-            next_deadline: NextDeadline::default(),
+            mail_hints: MailHints::default(),
         }
     }
 
@@ -54,7 +54,7 @@ impl Sender {
             model: chain,
             readable: &self.readable,
             words: &self.words,
-            next_deadline: &self.next_deadline,
+            mail_hints: &self.mail_hints,
             caller: Caller::Anonymous,
             prefix: "",
             clock: chain.now.at,

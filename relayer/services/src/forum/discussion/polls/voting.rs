@@ -23,7 +23,7 @@ pub async fn answer_with(
     poll: i64,
     choices: &[usize],
 ) -> Result<(), Error> {
-    cx.next_deadline.only_caller();
+    cx.mail_hints.only_caller();
     let member = participant(cx, group, Operation::AskOrAnswerPoll)?;
     let details = Listed::read(cx, group, poll).await?.details;
     require_open(cx, &details)?;

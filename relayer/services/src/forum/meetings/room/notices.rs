@@ -57,7 +57,7 @@ pub(crate) async fn notices(
                 .iter()
                 .any(|step| matches!(step, Step::SignIn(_)))
             {
-                cx.next_deadline.note_duties();
+                cx.mail_hints.note_duties();
             }
             let steps = follow_up.steps.iter();
             all.extend(steps.filter_map(|step| task(cx, group, held, follow_up, step)));

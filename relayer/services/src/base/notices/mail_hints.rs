@@ -7,13 +7,13 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use folkmoot_api::msg::SeatView;
 
 /// Says when the caller's notices must be checked again, and whose must be after the caller's request.
-pub struct NextDeadline {
+pub struct MailHints {
     deadline: AtomicU64,
     has_duties: AtomicBool,
     others: Mutex<Option<BTreeSet<String>>>,
 }
 
-impl Default for NextDeadline {
+impl Default for MailHints {
     fn default() -> Self {
         Self {
             deadline: AtomicU64::new(u64::MAX),
@@ -23,14 +23,14 @@ impl Default for NextDeadline {
     }
 }
 
-impl NextDeadline {
+impl MailHints {
     /// `at` is a block time, in Unix seconds. A time that has passed asks for the next round of mail.
-    pub fn note(&self, at: u64) {
+    pub fn note_deadline(&self, at: u64) {
         self.deadline.fetch_min(at, Ordering::Relaxed);
     }
 
     /// Returns the earliest time that the code behind the caller's notices is waiting for.
-    pub fn get(&self) -> Option<u64> {
+    pub fn next_deadline(&self) -> Option<u64> {
         Some(self.deadline.load(Ordering::Relaxed)).filter(|at| *at < u64::MAX)
     }
 

@@ -55,4 +55,7 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
 
 /// Internal. The proxies of earlier releases, which groups trust by checksum.
 #[doc(hidden)]
-pub static EARLIER_PROXIES: &[&[u8]] = &[include_bytes!("../releases/0.4.1/folkmoot_proxy.wasm")];
+pub static EARLIER_PROXIES: &[&[u8]] = &[
+    include_bytes!("../releases/0.4.1/folkmoot_proxy.wasm"),
+    include_bytes!("../releases/0.4.2/folkmoot_proxy.wasm"),
+];

@@ -16,11 +16,13 @@ const NAME: &str = "folkmoot-ballot-box";
 const PROXY_NAME: &str = "folkmoot-proxy";
 /// Anybody can create unusable instances of a code, so only this many are examined.
 const MAX_INSTANCES: usize = 20;
-/// The checksums of the boxes that earlier releases shipped. A deployed box can't be upgraded.
+/// The checksums of released boxes that count by earlier rules. A deployed box can't be upgraded.
 const EARLIER: [&str; 2] = [
     "1a76499d34ee75c5471f75693594cc0aff0639fd07859c6e29fc79c8906801be",
     "85fb386946f5f2c0fa289be3e4a20d9ba55f0562a774981d85472e57966febff",
 ];
+/// The checksums of released boxes that behave like this release's, so that no group needs to replace them.
+const EQUIVALENT: [&str; 1] = ["ad948b4f79ab126066dbcb2be7097162a994e03083110c263af64cd0b8ba9f44"];
 
 /// The ballot box that this release ships. The boxes of earlier releases count as standard too.
 #[derive(Debug, Clone, Copy)]
@@ -38,7 +40,12 @@ impl<'a> StandardBox<'a> {
 
     /// Whether a stored code is this wasm, or the box of an earlier release.
     pub fn is_code(&self, code: &CodeInfo) -> bool {
-        code.checksum == self.checksum || self.is_earlier_code(code)
+        self.is_current_code(code) || self.is_earlier_code(code)
+    }
+
+    fn is_current_code(&self, code: &CodeInfo) -> bool {
+        code.checksum == self.checksum
+            || EQUIVALENT.contains(&cosmwasm_std::to_hex(code.checksum.0).as_str())
     }
 
     fn is_earlier_code(&self, code: &CodeInfo) -> bool {
@@ -57,14 +64,14 @@ impl<'a> StandardBox<'a> {
         Ok(code.is_some_and(|code| self.is_code(&code)))
     }
 
-    /// Internal. Whether the contract at `address` is the standard box of an earlier release.
+    /// Internal. Whether the contract at `address` is a standard box that counts by earlier rules.
     #[doc(hidden)]
     pub async fn is_earlier_at(&self, client: &Client, address: &str) -> Result<bool, ChainError> {
         let code = permanent_code_info(client, address).await?;
         Ok(code.is_some_and(|code| self.is_earlier_code(&code)))
     }
 
-    /// Returns the address of a standard box on the chain, whoever deployed it. It prefers this release's.
+    /// Returns the address of a standard box on the chain, whoever deployed it. It prefers one with today's rules.
     pub async fn find(&self, client: &Client) -> Result<Option<String>, ChainError> {
         let mut codes = client.codes().await?;
         codes.retain(|code| self.is_code(code));
@@ -72,10 +79,12 @@ impl<'a> StandardBox<'a> {
         first_instance(client, codes).await
     }
 
-    /// Internal. Like [`Self::find`], but ignores the boxes of earlier releases.
+    /// Internal. Like [`Self::find`], but ignores the boxes that count by earlier rules.
     #[doc(hidden)]
     pub async fn find_current(&self, client: &Client) -> Result<Option<String>, ChainError> {
-        first_instance(client, self.codes(client).await?).await
+        let mut codes = client.codes().await?;
+        codes.retain(|code| self.is_current_code(code));
+        first_instance(client, codes).await
     }
 
     /// Like [`Self::ensure_current`], but settles for an earlier release's box if deploying fails. Many chains restrict

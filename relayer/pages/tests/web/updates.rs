@@ -10,17 +10,19 @@ use super::{Action, Club, Config, Mailbox, QueryMsg, Site, World, charter, membe
 
 const EARLIER_BOX: &[u8] =
     include_bytes!("../../../embedded/releases/0.4.0/folkmoot_ballot_box.wasm");
+const EQUIVALENT_BOX: &[u8] =
+    include_bytes!("../../../embedded/releases/0.4.2/folkmoot_ballot_box.wasm");
 const CURRENT_BOX: &[u8] = include_bytes!("../../../embedded/wasm/folkmoot_ballot_box.wasm");
 const ACCOUNTS: [&str; 4] = ["founder", "carrier", "club's relayer", "Ann"];
 const OFFERS: [&str; 2] = ["propose/software-update", "propose/new-ballot-box"];
 
-async fn deploy_earlier_box(world: &World) -> String {
+async fn deploy_box(world: &World, wasm: &[u8]) -> String {
     let send = |message| async move {
         world.transact("founder", vec![message]).await;
         Ok::<_, FoundingError>(())
     };
     let founder = world.address("founder");
-    StandardBox::new(EARLIER_BOX)
+    StandardBox::new(wasm)
         .ensure(&world.client, &founder, send)
         .await
         .unwrap()
@@ -28,7 +30,7 @@ async fn deploy_earlier_box(world: &World) -> String {
 
 /// Creates a club whose first proposal has adopted bylaws with the earlier ballot box.
 async fn club_in(world: World) -> Club {
-    let ballot_box = deploy_earlier_box(&world).await;
+    let ballot_box = deploy_box(&world, EARLIER_BOX).await;
     let seats = NAMES.map(signer).into_iter().chain([member("Ann")]);
     let mut rules = charter(3);
     rules
@@ -140,7 +142,7 @@ async fn nothing_is_offered_where_the_binary_supplies_the_contracts() {
 #[tokio::test]
 async fn new_bylaws_use_the_earlier_box_where_the_current_one_cannot_be_uploaded() {
     let world = World::of_earlier_release(&ACCOUNTS).await;
-    let earlier = deploy_earlier_box(&world).await;
+    let earlier = deploy_box(&world, EARLIER_BOX).await;
     let standard = StandardBox::new(CURRENT_BOX);
     let sender = world.address("Ann");
     let refuse = |_| async { Err(FoundingError::Refused("only validators upload".to_owned())) };
@@ -157,6 +159,17 @@ async fn new_bylaws_use_the_earlier_box_where_the_current_one_cannot_be_uploaded
             .await
             .is_err()
     );
+}
+
+#[tokio::test]
+async fn a_released_box_with_todays_rules_needs_no_replacement() {
+    let world = World::of_earlier_release(&ACCOUNTS).await;
+    let released = deploy_box(&world, EQUIVALENT_BOX).await;
+    let standard = StandardBox::new(CURRENT_BOX);
+    let client = &world.client;
+    assert!(standard.runs_at(client, &released).await.unwrap());
+    assert!(!standard.is_earlier_at(client, &released).await.unwrap());
+    assert_eq!(deploy_box(&world, CURRENT_BOX).await, released);
 }
 
 #[tokio::test]

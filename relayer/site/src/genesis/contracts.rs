@@ -22,6 +22,9 @@ use super::template::Template;
 use super::validators::Validator;
 use crate::Contracts;
 
+/// The checksum of the proxy of release 0.1.1, which is the only one that can't parse all of today's statements.
+const FIRST_PROXY: &str = "c49f99d448534044150327e477eee156eafc57ab3ce62b924365bab27bc5d940";
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Group,
@@ -75,9 +78,13 @@ pub(super) fn write(
     let uploaders = json!({"permission": "AnyOfAddresses", "addresses": accounts});
     let current_proxy = Sha256::digest(PROXY_WASM).to_vec();
     let mut old_proxies = BTreeSet::new();
+    let mut first_proxies = BTreeSet::new();
     for (id, info) in chain.codes() {
         if Kind::of(chain, built_in, id) == Kind::Proxy && info.code_hash != current_proxy {
             old_proxies.insert(id);
+        }
+        if hex::encode(&info.code_hash) == FIRST_PROXY {
+            first_proxies.insert(id);
         }
     }
     let hash = BASE64_STANDARD.encode(&current_proxy);
@@ -103,7 +110,7 @@ pub(super) fn write(
             chain,
             address,
             info,
-            old_proxies.contains(&info.code_id),
+            first_proxies.contains(&info.code_id),
             &updated,
         )
     });
@@ -179,11 +186,11 @@ fn contract(
     chain: &ChainFile,
     address: &str,
     info: &ContractInfo,
-    is_old_proxy: bool,
+    is_first_proxy: bool,
     updated_proxies: &[String],
 ) -> Value {
     let mut omitted = BTreeSet::new();
-    if is_old_proxy {
+    if is_first_proxy {
         let entries = chain.contract_state(address);
         omitted.extend(entries.filter_map(|(key, value)| key_to_omit(&key, &value)));
     }

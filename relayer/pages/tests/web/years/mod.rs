@@ -146,3 +146,9 @@ async fn doing_the_tasks_brings_every_club_to_its_bank_balance_and_its_fair_amou
     }
     assert!(failed.is_empty(), "these seeds failed: {failed:?}");
 }
+
+#[tokio::test]
+async fn a_holder_with_unpaid_shares_hands_over_a_late_cost_without_a_warning() {
+    // In this calm history, the holder is on another site, and leaves before it has entered any of its own shares.
+    Box::pin(live(104)).await;
+}

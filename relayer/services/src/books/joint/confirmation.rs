@@ -211,7 +211,11 @@ impl<'a> Checks<'a> {
             return Ok(Check::default());
         }
         let waiting = handover.waiting.map_or(0, |entry| units(&entry.amount));
-        let own_part = waiting.saturating_add(change.unwrap_or(0)).max(0);
+        let change = change.unwrap_or(0);
+        // A late cost lowers the holder's refund. If that refund was set off against its unpaid shares, the holder pays the
+        // difference with its own money.
+        let from_shares = change.clamp(0, holder_evidence::unrecorded_shares(cx, holder, payer));
+        let own_part = waiting.saturating_add(change - from_shares).max(0);
         let evidence = self.evidence(holder, payer).await?;
         let was_approved = evidence.consents.iter().any(|consent| {
             consent.cause == Cause::Handover

@@ -10,6 +10,7 @@ use folkmoot_rules::{ProposalId, Signal};
 
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{bank_for, is_same};
 use crate::books::ledger::movements;
 use crate::books::ledger::records::{EntryKind, Income, Payment};
@@ -240,4 +241,16 @@ pub(crate) fn recorded(
         }
     }
     income.saturating_sub(charges)
+}
+
+/// Returns the shares that the holder has approved, and that its treasurer hasn't entered in a copy's books.
+pub(crate) fn unrecorded_shares(cx: Context<'_>, holder: &Group, copy: &Group) -> i64 {
+    let mut amounts = vec![movements::paid_to(holder, copy.address())];
+    for (_, entry) in own_entries(cx, copy) {
+        if movements::names_partner(holder.address(), &local_reference(copy, entry)) {
+            let amount = units(&entry.amount);
+            amounts.push(if entry.reversal { amount } else { -amount });
+        }
+    }
+    total(amounts).max(0)
 }

@@ -70,6 +70,7 @@ pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
             run.check_all().await?;
             if number < sizes.len() {
                 run.cast_votes(rounds).await?;
+                run.site.require_only_short_votes().await?;
             }
             run.require_no_mail()?;
             Ok::<_, Failure>(run)

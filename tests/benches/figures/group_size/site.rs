@@ -7,8 +7,9 @@ use std::time::{Duration, Instant};
 
 use folkmoot_chain::Client;
 use harness::mailbox::Mailbox;
-use harness::server::Server;
+use harness::server::{SERVE, Server};
 use sqlx::{Connection, SqliteConnection};
+use test_support::program;
 
 use crate::common::Failure;
 
@@ -68,16 +69,17 @@ impl Site {
     pub async fn start_with(binary: &Path, home: &Path, settings: &str) -> Result<Self, Failure> {
         // The server outlives its mailbox, and then discards all mail.
         let server = mail_server(&Mailbox::open());
-        Self::launch(binary, home, &server, settings).await
+        Self::launch(binary, home, &server, settings, &[]).await
     }
 
-    /// Like [`Self::start`], and keeps the site's mail.
+    /// Like [`Self::start`], and keeps the site's mail. The site gets a public address, without which it offers no passkeys.
     pub async fn start_with_mailbox(
         binary: &Path,
         home: &Path,
         mailbox: &Mailbox,
     ) -> Result<Self, Failure> {
-        Self::launch(binary, home, &mail_server(mailbox), "").await
+        let flags = ["--public-url", "http://localhost:1"];
+        Self::launch(binary, home, &mail_server(mailbox), "", &flags).await
     }
 
     async fn launch(
@@ -85,6 +87,7 @@ impl Site {
         home: &Path,
         mail_server: &str,
         settings: &str,
+        flags: &[&str],
     ) -> Result<Self, Failure> {
         fs::create_dir_all(home)?;
         let mail = format!("mail_server = {mail_server:?}\nmail_from = \"club@example.org\"");
@@ -92,8 +95,10 @@ impl Site {
             home.join("relay.toml"),
             format!("founders = [\"anybody\"]\n{mail}\n{settings}"),
         )?;
+        let mut command = program::command(binary, home);
+        command.args(SERVE).args(flags);
         let site = Self {
-            server: Server::start(binary, home),
+            server: Server::start_with(command, home, &home.join("log")),
             home: home.to_owned(),
         };
         site.catch_up().await?;
@@ -112,6 +117,17 @@ impl Site {
 
     pub async fn connect(&self) -> Result<SqliteConnection, Failure> {
         connect(&self.database()).await
+    }
+
+    /// Fails if a ballot went through the page for signing, which a passkey's vote skips.
+    pub async fn require_only_short_votes(&self) -> Result<(), Failure> {
+        let query = sqlx::query_scalar(
+            "SELECT count(*) FROM tokens WHERE kind = 'signing' AND body LIKE '%\"Ballot\":%'",
+        );
+        match query.fetch_one(&mut self.connect().await?).await? {
+            0_i64 => Ok(()),
+            count => Err(format!("{count} votes went through the page for signing").into()),
+        }
     }
 
     pub fn pid(&self) -> u32 {

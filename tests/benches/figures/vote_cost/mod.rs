@@ -82,6 +82,7 @@ pub async fn measure(sizes: Sizes) -> Result<(), Failure> {
         let rounds = runs.iter_mut().zip(pending);
         try_join_all(rounds.map(|(run, pending)| run.await_crowds_mail(pending))).await?;
     }
+    runs[0].site.require_only_short_votes().await?;
     say("phase: done");
     report::print(&runs, sizes);
     Ok(())

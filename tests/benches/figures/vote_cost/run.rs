@@ -51,7 +51,7 @@ pub struct Run {
     /// One vote in each group with subscribers, and the round of mail after them.
     pub with_mail: Option<Votes>,
     pub crowd: Option<Crowd>,
-    site: Site,
+    pub site: Site,
     mailbox: Mailbox,
     /// The members of the first have no subscriptions, and those of the others all have one.
     clubs: Vec<Club>,

@@ -143,13 +143,16 @@ impl History {
             )
             .await;
         let statement: Value = treasurer.get(treasurer.home, "books/statement").await;
-        let ids = Vec::from_iter(
-            statement["rows"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .map(|row| &row["id"]),
-        );
+        let rows = statement["rows"].as_array().unwrap();
+        // A returned debit that is collected again within days could be the earlier row, so the treasurer is asked.
+        for row in rows.iter().filter(|row| row["state"] == "question") {
+            assert!(self.has_had_mishap, "nothing has gone wrong: {row}");
+            let answer = json!({ "id": row["id"], "change": "new" });
+            treasurer
+                .post(treasurer.home, "books/statement/rows", answer)
+                .await;
+        }
+        let ids = Vec::from_iter(rows.iter().map(|row| &row["id"]));
         treasurer
             .act(
                 treasurer.home,

@@ -14,6 +14,8 @@ const PROPOSAL_PATHS: [&str; 5] = [
     "/ventures/invite",
     "/oversight/new",
 ];
+/// The start of the only such paths that lead to no proposal.
+const BALANCES: &str = "books/balances/";
 /// The starts of the IDs of forms that make a proposal.
 const PROPOSAL_FORMS: [&str; 3] = ["review", "invite", "propose"];
 /// The starts of the paths whose forms have those IDs, but act without a vote.
@@ -77,6 +79,7 @@ impl Findings {
             self.problems.insert(format!("{page} shows {fault:?}"));
         }
         let kinds = links(&member.html).into_iter().map(|link| kind_of(&link));
+        let kinds = kinds.filter(|kind| !kind.starts_with(BALANCES));
         self.offered.extend(
             kinds.filter(|kind| PROPOSAL_PATHS.iter().any(|start| kind.starts_with(start))),
         );

@@ -426,6 +426,7 @@ cancel-which-payment = It is the payment to { $name } for { $title }, approved {
 cancel-unknown-payment = The books have no such payment that can be cancelled. This would add money that doesn't exist.
 cancel-already-paid = The treasurer has transferred this payment. Cancelling it adds money to the books that isn't in the bank.
 cancel-already-returned = The treasurer has already put this payment's money back. Cancelling it again adds money to the books that isn't in the bank.
+share-awaits-settlement = Don't transfer this share yet. Your group has left, and its refund may cover it.
 cancel-is-proposed = The members are voting on cancelling this payment. Wait for the result.
 payment-cancelled = The payment is cancelled.
 payment-was-cancelled = The payment of { $amount } was cancelled.

@@ -426,6 +426,7 @@ cancel-which-payment = Es el pago a { $name } por { $title }, aprobado: { $day }
 cancel-unknown-payment = En las cuentas no hay ningún pago así que se pueda anular. Esto añadiría dinero que no existe.
 cancel-already-paid = La tesorería ya ha transferido este pago. Anularlo añade a las cuentas dinero que no está en el banco.
 cancel-already-returned = La tesorería ya ha devuelto el dinero de este pago a las cuentas. Anularlo de nuevo añade dinero que no está en el banco.
+share-awaits-settlement = No transfieras aún esta aportación. Tu grupo se ha ido, y su reembolso puede cubrirla.
 cancel-is-proposed = Los miembros están votando si se anula este pago. Espera al resultado.
 payment-cancelled = El pago se ha anulado.
 payment-was-cancelled = El pago de { $amount } se anuló.

@@ -152,3 +152,9 @@ async fn a_holder_with_unpaid_shares_hands_over_a_late_cost_without_a_warning() 
     // In this calm history, the holder is on another site, and leaves before it has entered any of its own shares.
     Box::pin(live(104)).await;
 }
+
+#[tokio::test]
+async fn a_leaver_is_not_asked_for_a_share_that_its_refund_will_cover() {
+    // In this calm history, a club leaves with an unpaid share, and a waiting entry delays its settlement.
+    Box::pin(live(188)).await;
+}

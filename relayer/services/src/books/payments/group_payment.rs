@@ -130,6 +130,25 @@ impl<'a> GroupPayment<'a> {
         self.payee.joint_books().is_some() && seat.is_some_and(crate::base::membership::has_joined)
     }
 
+    /// Whether it is the share of a partner that has left, and whose settlement may still set it off.
+    pub(crate) fn awaits_settlement(&self) -> bool {
+        let mut waiting = self
+            .payee
+            .accounts()
+            .into_iter()
+            .flat_map(|accounts| &accounts.waiting);
+        let mut due = self
+            .payee
+            .joint_books()
+            .into_iter()
+            .flat_map(|books| &books.due);
+        due.any(|share| share.entry.reference == self.entry.reference)
+            && waiting.any(|period| {
+                let account = period.partner(self.payer.address());
+                account.is_some_and(|account| account.exit.is_some())
+            })
+    }
+
     fn latest_entry(&self) -> Option<&'a RecordedEntry> {
         let entries = self.payee.history.entries();
         let height = earliest(self.payer, self.payee, self.payment);

@@ -12,6 +12,7 @@ use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 
 use super::cancellable::is_cancellable;
+use super::group_payment::GroupPayment;
 use super::repeats::Receipts;
 use super::{bank_details, cancellations};
 use crate::base::context::Context;
@@ -74,6 +75,12 @@ impl<'a> Due<'a> {
 
     pub(crate) fn id(&self) -> String {
         self.obligation.payment_id()
+    }
+
+    /// Such a share stays listed, because its transfer may have been made already. But nobody is asked to make it.
+    pub(crate) fn awaits_settlement(&self) -> bool {
+        let between = self.obligation.between.as_ref();
+        between.is_some_and(GroupPayment::awaits_settlement)
     }
 
     /// False once either side has recorded that money has moved.
@@ -263,6 +270,9 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
             && !cancellations::is_proposed(due.payer, &due.obligation.key)
             && require_proposer(cx, due.payer).is_ok(),
     };
+    if due.awaits_settlement() {
+        item.progress.push(say!(words, "share-awaits-settlement"));
+    }
     let Source::Payment(payment) = line.source else {
         item.bank_details = due.obligation.bank_details();
         return Ok(item);

@@ -383,9 +383,11 @@ impl Tasks<'_> {
 
     fn at_bank(&mut self, obligation: &Obligation<'_>) {
         let home = self.home;
-        if Due::of(home, obligation).is_some()
-            || obligation.open_balance(Role::Payer, home).is_some()
-        {
+        let due = Due::of(home, obligation);
+        if due.as_ref().is_some_and(Due::awaits_settlement) {
+            return;
+        }
+        if due.is_some() || obligation.open_balance(Role::Payer, home).is_some() {
             return self.pay(obligation);
         }
         let awaits_handover = obligation.handover.is_some() && obligation.awaited_entry().is_some();

@@ -27,6 +27,22 @@ impl History {
         all
     }
 
+    /// Sums the rows that a club's `bank.csv` classifies as spending.
+    async fn spending_at_bank(&self, club: Club) -> i64 {
+        let treasurer = self.clubs.treasurer(club);
+        let path = format!("/groups/{}/books?table=bank&format=csv", treasurer.home);
+        let mut tab = treasurer.new_tab();
+        let rows = tab.open(&path).await.shows(200, "").html.lines();
+        let mut total = 0;
+        for row in rows.filter_map(|row| row.strip_suffix(",\"spending\"")) {
+            let mut cells = row.rsplit(',').map(|cell| cell.parse::<i64>().unwrap_or(0));
+            let money_out = cells.next().unwrap();
+            let money_in = cells.next().unwrap();
+            total += money_out - money_in;
+        }
+        total
+    }
+
     pub(super) async fn check_exports(&self, club: Club, stage: &str) {
         let reports = self.reports(club).await;
         let sum = |figure: fn(&YearReport) -> i64| reports.iter().map(figure).sum::<i64>();
@@ -42,6 +58,11 @@ impl History {
             (position.net, position.share_capital),
             (self.fair.own(club) + part, capital),
             "the {club:?} report {position:?}"
+        );
+
+        assert_eq!(
+            self.spending_at_bank(club).await,
+            sum(|report| report.spending)
         );
 
         let Some(folder) = std::env::var_os("FOLKMOOT_YEARS_EXPORTS").map(PathBuf::from) else {

@@ -158,3 +158,9 @@ async fn a_leaver_is_not_asked_for_a_share_that_its_refund_will_cover() {
     // In this calm history, a club leaves with an unpaid share, and a waiting entry delays its settlement.
     Box::pin(live(188)).await;
 }
+
+#[tokio::test]
+async fn the_bank_file_has_all_of_a_share_that_was_partly_set_off_before_a_restore() {
+    // The holder leaves with an unpaid share, and pays the rest of it to a partner. A restore then loses that debt.
+    Box::pin(live(67)).await;
+}

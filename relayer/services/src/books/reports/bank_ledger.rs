@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::Coin;
-use folkmoot_journal::Group;
+use folkmoot_journal::{DirectDebtKind, Group};
 use folkmoot_protocol::site_api::Route;
 use folkmoot_words::say;
 use schemars::JsonSchema;
@@ -18,11 +18,13 @@ use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::books::accounts::Directory;
 use crate::books::common::access::require_statement;
+use crate::books::common::amounts::total;
 use crate::books::common::category::{Category, LedgerPart};
 use crate::books::common::custody::is_same;
 use crate::books::common::input::date_of;
 use crate::books::common::names::{named, quoted};
 use crate::books::common::types::{Money, NamedGroup};
+use crate::books::joint::periods::debt_for;
 use crate::books::ledger::dated::ALL_TIMES;
 use crate::books::ledger::lines::itemise;
 use crate::books::ledger::movements;
@@ -31,7 +33,7 @@ use crate::books::ledger::records::Party;
 use crate::books::obligations::list as obligations;
 use crate::books::obligations::obligation::Obligation;
 use crate::books::obligations::transfers::TransferKind;
-use crate::books::obligations::types::Role;
+use crate::books::obligations::types::{ObligationKind, Role};
 use crate::books::statements::expected::{self, Expected};
 
 pub const LIST: Route<PageQuery, Paged<BankLedgerRow>> = Route::get(
@@ -114,6 +116,37 @@ struct Internal<'a> {
 }
 
 impl<'a> Internal<'a> {
+    /// The transfers for a debt that a restore lost count as the venture's money. Returns the part of them that has paid
+    /// a refund which `bank` owes from its own unpaid share.
+    fn after_restore(
+        bank: &Group,
+        refund: &Obligation<'a>,
+        all: &[Obligation<'_>],
+    ) -> Option<Self> {
+        let sent = refund.side(Role::Payer)?;
+        if !is_same(sent.group, bank) || !is_paid_from_share(refund) {
+            return None;
+        }
+        let is_lost = |id: &str| {
+            all.iter().any(|other| {
+                other.kind == ObligationKind::Lost
+                    && is_same(other.debtor(), refund.payer)
+                    && other.id() == id
+            })
+        };
+        let carried = sent
+            .rows
+            .iter()
+            .filter(|row| row.kind == TransferKind::Carried);
+        let rows = Vec::from_iter(carried.filter(|row| is_lost(&row.reference)));
+        Some(Self {
+            payer: sent.group,
+            payee: refund.payer,
+            amount: total(rows.iter().map(|row| row.amount)),
+            at: rows.last()?.at,
+        })
+    }
+
     fn of(obligation: &Obligation<'a>) -> Option<Self> {
         // An account holder's own gain or loss from late entries needs only an entry in its books.
         if let [own] = obligation.sides.as_slice()
@@ -148,6 +181,15 @@ impl<'a> Internal<'a> {
     }
 }
 
+/// Whether a refund comes out of an unpaid share. If that is the leaver's own, no money moves, but its books count the
+/// share as spending and the refund as income.
+fn is_paid_from_share(refund: &Obligation<'_>) -> bool {
+    let debt = refund
+        .position
+        .and_then(|position| debt_for(refund.payer, position.index));
+    debt.is_some_and(|debt| debt.kind == DirectDebtKind::Share)
+}
+
 /// Returns two rows that cancel out for each payment within the account, such as the account holder's own share.
 async fn internal_rows(
     cx: Context<'_>,
@@ -157,20 +199,30 @@ async fn internal_rows(
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
     let mut all = Vec::new();
-    for obligation in obligations::all(cx, bank).await? {
+    let list = obligations::all(cx, bank).await?;
+    for obligation in &list {
         let Some(Internal {
             payer,
             payee,
             amount,
             at,
-        }) = Internal::of(&obligation)
+        }) = Internal::of(obligation).or_else(|| Internal::after_restore(bank, obligation, &list))
         else {
             continue;
         };
-        if amount == 0 || is_same(payer, payee) || obligation.amount.denom != denom {
+        let is_listed = match is_same(payer, payee) {
+            true => is_same(payee, bank) && is_paid_from_share(obligation),
+            false => true,
+        };
+        if amount == 0 || !is_listed || obligation.amount.denom != denom {
             continue;
         }
         for (books, other, is_payee) in [(payer, payee, false), (payee, payer, true)] {
+            let other = if is_same(books, other) {
+                obligation.payer
+            } else {
+                other
+            };
             let is_incoming = is_payee == (amount > 0);
             let category = match is_payee {
                 _ if !is_same(books, bank) => Category::Held,

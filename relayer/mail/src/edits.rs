@@ -22,22 +22,29 @@ pub struct Edits {
     pub wallets: BTreeSet<String>,
 }
 
-/// The groups that were edited through a process that doesn't send mail.
+/// Edits that a process which doesn't send mail passes on through the database.
 #[derive(Serialize, Deserialize)]
-struct SharedGroups(BTreeSet<String>);
+#[serde(untagged)]
+enum Shared {
+    /// A plain list, which processes of release 0.1.2 also read and write.
+    Groups(BTreeSet<String>),
+    Wallets {
+        wallets: BTreeSet<String>,
+    },
+}
 
-impl Expiring for SharedGroups {
+impl Expiring for Shared {
     const KIND: &'static str = "edited-groups";
     const LIFETIME: Seconds = Seconds::days(1);
 }
 
-/// The keys of the single members whom such a process affected.
-#[derive(Serialize, Deserialize)]
-struct SharedWallets(BTreeSet<String>);
-
-impl Expiring for SharedWallets {
-    const KIND: &'static str = "edited-wallets";
-    const LIFETIME: Seconds = Seconds::days(1);
+impl Edits {
+    fn add(&mut self, shared: Shared) {
+        match shared {
+            Shared::Groups(groups) => self.groups.extend(groups),
+            Shared::Wallets { wallets } => self.wallets.extend(wallets),
+        }
+    }
 }
 
 impl EditedGroups {
@@ -79,12 +86,8 @@ impl EditedGroups {
     /// Returns and forgets the edits of all processes.
     pub async fn take(&self, db: &Database, clock: u64) -> Result<Edits, Error> {
         let tokens = TokenStore::new(db.clone());
-        for (id, SharedGroups(groups)) in tokens.all(clock).await? {
-            self.edits().groups.extend(groups);
-            tokens.remove(&id).await?;
-        }
-        for (id, SharedWallets(wallets)) in tokens.all(clock).await? {
-            self.edits().wallets.extend(wallets);
+        for (id, shared) in tokens.all::<Shared>(clock).await? {
+            self.edits().add(shared);
             tokens.remove(&id).await?;
         }
         Ok(std::mem::take(&mut *self.edits()))
@@ -93,19 +96,18 @@ impl EditedGroups {
     /// Passes the edits to the process that sends mail. If that fails, they are kept for the next call.
     pub async fn share(&self, db: &Database, clock: u64) {
         let Edits { groups, wallets } = std::mem::take(&mut *self.edits());
-        let groups = SharedGroups(groups);
-        let wallets = SharedWallets(wallets);
-        let tokens = TokenStore::new(db.clone());
-        if !groups.0.is_empty() {
-            let stored = tokens.put(&random_token(), &groups, None, clock).await;
-            if stored.is_err() {
-                self.edits().groups.extend(groups.0);
-            }
+        let mut rows = Vec::new();
+        if !groups.is_empty() {
+            rows.push(Shared::Groups(groups));
         }
-        if !wallets.0.is_empty() {
-            let stored = tokens.put(&random_token(), &wallets, None, clock).await;
+        if !wallets.is_empty() {
+            rows.push(Shared::Wallets { wallets });
+        }
+        let tokens = TokenStore::new(db.clone());
+        for shared in rows {
+            let stored = tokens.put(&random_token(), &shared, None, clock).await;
             if stored.is_err() {
-                self.edits().wallets.extend(wallets.0);
+                self.edits().add(shared);
             }
         }
     }

@@ -98,7 +98,6 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
         &[
             "challenge",
             "device-link",
-            "edited-wallets",
             "join-request",
             "recovery-request",
             "recovery-code",

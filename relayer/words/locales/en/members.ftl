@@ -90,6 +90,10 @@ invite-title-listed = { $count ->
        *[other] Invite { $count } members to the site
     }
 invite-title-mixed = Invite { $count } new and existing members
+invite-title-people = { $count ->
+        [one] Invite { $count } person
+       *[other] Invite { $count } people
+    }
 invite-summary = { $count ->
         [one] { $inviter } invites { $count } person, who joins without another vote
        *[other] { $inviter } invites { $count } people, who join without another vote

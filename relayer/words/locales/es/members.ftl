@@ -90,6 +90,10 @@ invite-title-listed = { $count ->
        *[other] Invitar a { $count } miembros al sitio
     }
 invite-title-mixed = Invitar a { $count } miembros, entre nuevos y actuales
+invite-title-people = { $count ->
+        [one] Invitar a { $count } persona
+       *[other] Invitar a { $count } personas
+    }
 invite-summary = { $count ->
         [one] { $inviter } invita a { $count } persona, que se une sin otra votación
        *[other] { $inviter } invita a { $count } personas, que se unen sin otra votación

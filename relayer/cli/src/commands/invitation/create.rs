@@ -68,7 +68,8 @@ pub async fn ask_for_approval(
         let sent = session.act(group, ExecuteMsg::Invite(spec)).await?;
         Approval::Officer(Box::new(Transaction::from(&sent)))
     } else {
-        let title = say!(display::locale(), "invite-title", count = count);
+        // Only the site knows which of these people are listed members.
+        let title = say!(display::locale(), "invite-title-people", count = count);
         let opened = open_with_action(session, group, title, Action::Invite(spec)).await?;
         Approval::Proposal(Box::new(opened))
     };

@@ -64,6 +64,7 @@ fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
 
     let uploaded = run(whole, &format!("{upload} --include 4 --json")).json();
     assert_eq!(uploaded["count"], 3);
+    assert_eq!(uploaded["title"], "Invite 3 people");
     assert_eq!(uploaded["review"][3]["finding"], "lapsed");
 }
 

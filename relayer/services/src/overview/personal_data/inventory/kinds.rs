@@ -98,6 +98,7 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
         &[
             "challenge",
             "device-link",
+            "edited-groups",
             "join-request",
             "recovery-request",
             "recovery-code",
@@ -106,7 +107,7 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
         only_in_backups("it has only public keys and hashes, and expires"),
     ),
     (
-        &["joined-notice", "mailing", "edited-groups", "group-moving"],
+        &["joined-notice", "mailing", "group-moving"],
         only_in_backups("it names no person or address, and expires"),
     ),
 ];

@@ -1,7 +1,7 @@
 //! The error type of page handlers.
 
 use axum::http::StatusCode;
-use folkmoot_protocol::intake::Problem;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_words::Words;
 use serde::Deserialize;
 use serde_json::Value;
@@ -61,6 +61,10 @@ impl Refusal {
         self.slug == code
     }
 
+    pub(crate) fn is_problem(&self, code: &Code) -> bool {
+        self.has_code(slug_of(code))
+    }
+
     pub(crate) fn conflict(slug: &str) -> Self {
         Self::new(StatusCode::CONFLICT, slug)
     }
@@ -88,12 +92,15 @@ impl Refusal {
     }
 }
 
+fn slug_of(code: &Code) -> &str {
+    code.as_str().trim_start_matches("/problems/")
+}
+
 impl From<Problem> for Refusal {
     fn from(problem: Problem) -> Self {
         let status =
             StatusCode::from_u16(problem.status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
-        let slug = problem.code.as_str().trim_start_matches("/problems/");
-        Self::new(status, slug).because(problem.detail)
+        Self::new(status, slug_of(&problem.code)).because(problem.detail)
     }
 }
 

@@ -19,9 +19,6 @@ use crate::error::Refusal;
 use crate::request::{Answer, RequestContext, Submission};
 use crate::site::token::Expiring;
 
-/// The slug of [`intake::Code::DatabaseUnavailable`].
-const DATABASE_UNAVAILABLE: &str = "book-closed";
-
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
     pub(crate) kind: SigningKind,
@@ -158,7 +155,7 @@ impl SigningKind {
     fn is_refused_by(&self, refusal: &Refusal) -> bool {
         match self {
             // Storing a ballot is the last step that can fail.
-            Self::Ballot { .. } => !refusal.has_code(DATABASE_UNAVAILABLE),
+            Self::Ballot { .. } => !refusal.is_problem(&intake::Code::DatabaseUnavailable),
             _ => refusal.status.is_client_error(),
         }
     }

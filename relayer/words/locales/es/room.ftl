@@ -167,9 +167,9 @@ need-room-waiting = La decisión de una reunión aún no ha surtido efecto
 ## Electing in the room
 
 election-ballots-room = Elegimos en la sala
-election-ballots-about-room = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo tras una semana. Una objeción obliga a votar, lo que puede llevar 15 días más. El coste: tres votantes cualesquiera pueden cubrir plazas libres o renovar mandatos si nadie con voto objeta en una semana. Las elecciones en el sitio no pueden ser secretas, y necesitan que participe más de la mitad de quienes tienen voto.
+election-ballots-about-room = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo tras una semana. Una objeción obliga a votar, lo que puede llevar 15 días más. El coste: tres votantes cualesquiera pueden cubrir plazas libres, renovar mandatos o sustituir a quien el consejo nombró para una vacante, si nadie con voto objeta en una semana. Las elecciones en el sitio no pueden ser secretas, y necesitan que participe más de la mitad de quienes tienen voto.
 field-room-elections = Elecciones en las reuniones
-hint-room-elections = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo tras una semana. Una objeción obliga a votar, lo que puede llevar 15 días más. El coste: tres votantes cualesquiera pueden cubrir plazas libres o renovar mandatos si nadie con voto objeta en una semana. Las elecciones en el sitio no pueden ser secretas, y necesitan que participe más de la mitad de quienes tienen voto.
+hint-room-elections = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo tras una semana. Una objeción obliga a votar, lo que puede llevar 15 días más. El coste: tres votantes cualesquiera pueden cubrir plazas libres, renovar mandatos o sustituir a quien el consejo nombró para una vacante, si nadie con voto objeta en una semana. Las elecciones en el sitio no pueden ser secretas, y necesitan que participe más de la mitad de quienes tienen voto.
 room-appointment-subject = Un nombramiento surte efecto si nadie objeta
 room-appointment-supported = Un acta firmada respalda la propuesta de nombrar a { $names }. Objeta si la reunión no lo decidió.
 room-appointment-unsupported = Ningún acta firmada respalda la propuesta de nombrar a { $names }. Objeta si no lo decidió ninguna reunión.

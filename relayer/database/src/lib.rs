@@ -4,6 +4,10 @@
 //! [`Source`]. In SQLite each has a file of its own. In PostgreSQL they share one database.
 //!
 //! Write each query once, with `$1` parameters and `i64` for every number. [`Dialect`] covers the few differences.
+//!
+//! SQLite prepares a statement again on every run if a parameter's value could change its plan. That applies to `LIMIT $1`,
+//! and to `column = $1` if a partial index compares that column with a constant. In a frequent query, wrap such a parameter
+//! in a `CAST`, which hides its value from the planner.
 
 mod database;
 mod dialect;

@@ -143,7 +143,7 @@ impl Store for SqlStore {
 
     async fn entries(&self, after: u64, limit: u32) -> Result<Vec<Entry>, JournalError> {
         let found: Vec<(i64, String, Vec<u8>)> = sqlx::query_as(
-            "SELECT position, body, hash FROM events WHERE position > $1 ORDER BY position LIMIT $2",
+            "SELECT position, body, hash FROM events WHERE position > $1 ORDER BY position LIMIT CAST($2 AS BIGINT)",
         )
         .bind(after.cast_signed())
         .bind(i64::from(limit))

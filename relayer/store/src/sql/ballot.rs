@@ -147,7 +147,7 @@ impl BallotRepository for Ballots<'_> {
         let rows = sqlx::query(
             "SELECT group_address, proposal, COUNT(*) AS ballots, MIN(received_at) AS since, MIN(id) AS mark \
              FROM ballots WHERE state = 'received' GROUP BY group_address, proposal HAVING MIN(id) > $1 \
-             ORDER BY MIN(id) LIMIT $2",
+             ORDER BY MIN(id) LIMIT CAST($2 AS BIGINT)",
         )
         .bind(after)
         .bind(i64::from(limit.min(MAX_PAGE)))
@@ -173,7 +173,7 @@ impl BallotRepository for Ballots<'_> {
         limit: u32,
     ) -> Result<Vec<Ballot>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM ballots WHERE state = 'received' AND group_address = $1 AND proposal = $2 ORDER BY id LIMIT $3",
+            "SELECT * FROM ballots WHERE state = 'received' AND group_address = $1 AND proposal = $2 ORDER BY id LIMIT CAST($3 AS BIGINT)",
         )
         .bind(group)
         .bind(to_i64("proposal", proposal)?)
@@ -191,7 +191,7 @@ impl BallotRepository for Ballots<'_> {
     ) -> Result<Vec<Ballot>, StoreError> {
         let rows = sqlx::query(
             "SELECT * FROM ballots WHERE group_address = $1 AND proposal = $2 AND seat = $3 AND state = 'received' \
-             ORDER BY id LIMIT $4",
+             ORDER BY id LIMIT CAST($4 AS BIGINT)",
         )
         .bind(group)
         .bind(to_i64("proposal", proposal)?)

@@ -99,7 +99,7 @@ impl DutyRepository for Duties<'_> {
 
     async fn due(&mut self, now: u64, limit: u32) -> Result<Vec<Duty>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM duties WHERE state = 'planned' AND not_before <= $1 ORDER BY not_before, id LIMIT $2",
+            "SELECT * FROM duties WHERE state = 'planned' AND not_before <= $1 ORDER BY not_before, id LIMIT CAST($2 AS BIGINT)",
         )
         .bind(to_i64("now", now)?)
         .bind(i64::from(limit.min(MAX_PAGE)))

@@ -92,7 +92,7 @@ impl OrderRepository for Orders<'_> {
 
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Order>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM orders WHERE state = 'received' AND id > $1 ORDER BY id LIMIT $2",
+            "SELECT * FROM orders WHERE state = 'received' AND id > $1 ORDER BY id LIMIT CAST($2 AS BIGINT)",
         )
         .bind(after)
         .bind(i64::from(limit.min(MAX_PAGE)))

@@ -248,7 +248,8 @@ impl Posts<'_> {
     /// Returns a thread's posts, oldest first. Omits the details of drafts, and posts whose seat or proposal was lost
     /// in a rollback.
     pub async fn thread(self, group: &Group, thread: &str) -> Result<Vec<Post>, Error> {
-        let sql = format!("{SELECT_POSTS} WHERE grp = $1 AND thread = $2 ORDER BY id");
+        let sql =
+            format!("{SELECT_POSTS} WHERE grp = $1 AND thread = CAST($2 AS TEXT) ORDER BY id");
         let posts = sqlx::query_as::<_, Post>(AssertSqlSafe(sql))
             .bind(group.address())
             .bind(thread);
@@ -267,8 +268,8 @@ impl Posts<'_> {
     ) -> Result<(Vec<Post>, Vec<Post>), Error> {
         // With `thread IN (…)`, SQLite may choose an index that reads all of the group's posts.
         let sql = format!(
-            "{SELECT_POSTS} WHERE grp = $1 AND thread = $2 \
-             UNION ALL {SELECT_POSTS} WHERE grp = $1 AND thread = $3 ORDER BY id"
+            "{SELECT_POSTS} WHERE grp = $1 AND thread = CAST($2 AS TEXT) \
+             UNION ALL {SELECT_POSTS} WHERE grp = $1 AND thread = CAST($3 AS TEXT) ORDER BY id"
         );
         let query = sqlx::query_as::<_, Post>(AssertSqlSafe(sql))
             .bind(group.address())
@@ -285,7 +286,7 @@ impl Posts<'_> {
     pub async fn comments(self, group: &Group, since: u64, limit: i64) -> Result<Vec<Post>, Error> {
         let posts = sqlx::query_as::<_, Post>(
             "SELECT * FROM posts WHERE grp = $1 AND thread NOT IN ('threads', 'proposed') AND kind = 'remark' AND text != '' AND at >= $2 \
-             ORDER BY at DESC, id DESC LIMIT $3",
+             ORDER BY at DESC, id DESC LIMIT CAST($3 AS BIGINT)",
         );
         let posts = posts
             .bind(group.address())

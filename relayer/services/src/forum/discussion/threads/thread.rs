@@ -128,7 +128,7 @@ pub async fn started_since(
     since: u64,
 ) -> Result<Vec<Thread>, Error> {
     participant(cx, group, Operation::ReadDiscussion)?;
-    let select = "SELECT * FROM posts WHERE grp = $1 AND thread = $2 AND at >= $3 AND text != '' ORDER BY id";
+    let select = "SELECT * FROM posts WHERE grp = $1 AND thread = CAST($2 AS TEXT) AND at >= $3 AND text != '' ORDER BY id";
     let select = sqlx::query_as::<_, Post>(select)
         .bind(group.address())
         .bind(THREADS)

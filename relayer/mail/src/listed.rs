@@ -48,7 +48,9 @@ pub(crate) async fn send_due(
     let Some((wallet, words)) = letters::writer(cx.db, group, cx.now()).await? else {
         return Ok(nothing_due);
     };
-    let view = Arc::clone(site).members_view(&wallet, &words).await?;
+    let view = Arc::clone(site)
+        .members_view(&wallet, &words, site.db())
+        .await?;
     let cx = view.reader().cx;
     let group = cx.group(group.address())?;
     let mut sender = Sender {

@@ -24,6 +24,8 @@ use crate::{absent, joined, list_changes, listed, recovery, writing};
 
 /// A long round looks for new recoveries this often.
 const RECOVERY_INTERVAL: Duration = Duration::from_secs(60);
+/// One statement reads the records of this many subscribers.
+const SUBSCRIBERS_PER_READ: usize = 100;
 
 #[derive(Default)]
 pub struct Mailer {
@@ -84,17 +86,9 @@ impl Mailer {
         if up_to_date.start_day(now) {
             logged(mailed::prune(site.db(), now.saturating_sub(RETENTION.0)).await);
         }
-        let mut warned_at = Instant::now();
-        let subscribers = logged(up_to_date.others(site.db(), now).await);
-        for to in subscribers.unwrap_or_default() {
-            if warned_at.elapsed() > RECOVERY_INTERVAL {
-                logged(recovery::warn(&*site, &mut round).await);
-                warned_at = Instant::now();
-            }
-            self.visits.fetch_add(1, Ordering::Relaxed);
-            if let Some(checked) = logged(visit(&site, &to, &mut round).await).flatten() {
-                up_to_date.insert(to.wallet, checked);
-            }
+        if let Some(subscribers) = logged(up_to_date.others(site.db(), now).await) {
+            self.visit_all(&site, &subscribers, &mut up_to_date, &mut round)
+                .await;
         }
         let lists = mail_absent(&site, &mut up_to_date, &mut round).await;
         self.list_visits.fetch_add(lists, Ordering::Relaxed);
@@ -113,6 +107,33 @@ impl Mailer {
             self.edited_groups
                 .share(site.db(), site.outbox().now())
                 .await;
+        }
+    }
+
+    async fn visit_all(
+        &self,
+        site: &Arc<dyn Site>,
+        subscribers: &[Subscription],
+        up_to_date: &mut UpToDate,
+        round: &mut Round<'_>,
+    ) {
+        let mut warned_at = Instant::now();
+        for batch in subscribers.chunks(SUBSCRIBERS_PER_READ) {
+            let wallets = Vec::from_iter(batch.iter().map(|to| to.wallet.as_str()));
+            let Some(mut records) = logged(Mailed::load_each(site.db(), &wallets).await) else {
+                continue;
+            };
+            for to in batch {
+                if warned_at.elapsed() > RECOVERY_INTERVAL {
+                    logged(recovery::warn(&**site, round).await);
+                    warned_at = Instant::now();
+                }
+                self.visits.fetch_add(1, Ordering::Relaxed);
+                let earlier = records.remove(&to.wallet).unwrap_or_default();
+                if let Some(checked) = logged(visit(site, to, earlier, round).await).flatten() {
+                    up_to_date.insert(to.wallet.clone(), checked);
+                }
+            }
         }
     }
 
@@ -148,7 +169,8 @@ async fn warn_host(
     if up_to_date.has_warned(&to, &warnings) {
         return Ok(());
     }
-    let outcome = visit(site, &to, round).await?;
+    let earlier = Mailed::load(site.db(), &host).await?;
+    let outcome = visit(site, &to, earlier, round).await?;
     // A warning that ended during the visit may not have been mailed.
     if outcome.is_some() && site.host_warnings() == warnings {
         up_to_date.insert_warnings(to, warnings);
@@ -185,14 +207,16 @@ async fn mail_absent(
     count
 }
 
-/// Returns `None` if the next round must visit the subscriber again.
+/// Returns `None` if the next round must visit the subscriber again. `earlier` may be from any time in this round.
 async fn visit(
     site: &Arc<dyn Site>,
     to: &Subscription,
+    mut earlier: Mailed,
     round: &mut Round<'_>,
 ) -> Result<Option<Checked>, Problem> {
+    let cached_db = round.begin_visit(site.db());
     let view = Arc::clone(site)
-        .members_view(&to.wallet, &to.words())
+        .members_view(&to.wallet, &to.words(), cached_db)
         .await?;
     let cx = view.reader().cx;
     // This uses the same model as the notices below, which would report that the mail has stopped.
@@ -201,13 +225,17 @@ async fn visit(
     }
     let now = cx.now();
     let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
-    notices.extend(view.notices(round.begin_visit(cx.db)).await?);
+    notices.extend(view.notices(cached_db).await?);
     notices.extend(offers::notices(cx, to).await?);
     for notice in &mut notices {
         money_titles::hide(view.reader(), notice);
     }
-    let earlier = Mailed::load(cx.db, &to.wallet).await?;
-    let due = mailing::due(cx.model, to, &notices, &earlier);
+    let mut due = mailing::due(cx.model, to, &notices, &earlier);
+    if !due.mails.is_empty() {
+        // Another of the member's devices may have passed on its records since they were read.
+        earlier = Mailed::load(cx.db, &to.wallet).await?;
+        due = mailing::due(cx.model, to, &notices, &earlier);
+    }
     let mut is_done = true;
     for mail in &due.mails {
         // The member may have changed or stopped their mail since the round began.

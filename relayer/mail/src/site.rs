@@ -31,10 +31,12 @@ pub trait Site: Send + Sync {
     /// Returns the code by which a member recognises a new passkey.
     fn short_code(&self, wallet: &Wallet) -> String;
     fn visitors_view(self: Arc<Self>, words: &Words) -> Box<dyn View>;
+    /// The registers are checked through `db`, and share its cache.
     async fn members_view(
         self: Arc<Self>,
         wallet: &str,
         words: &Words,
+        db: &Database,
     ) -> Result<Box<dyn View>, Problem>;
 }
 

@@ -98,10 +98,10 @@ impl folkmoot_mail::Site for Site {
         self: Arc<Self>,
         wallet: &str,
         words: &Words,
+        db: &Database,
     ) -> Result<Box<dyn View>, Problem> {
-        Ok(Box::new(
-            RequestContext::on_behalf_of(&self, wallet, words).await?,
-        ))
+        let req = RequestContext::on_behalf_of_through(&self, wallet, words, db).await?;
+        Ok(Box::new(req))
     }
 }
 

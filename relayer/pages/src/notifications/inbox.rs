@@ -23,7 +23,9 @@ pub(super) async fn all_from(req: &RequestContext, db: &Database) -> Result<Vec<
     reader.cx.db = db;
     let mut all = Box::pin(notices::all(reader)).await?;
     for (group, seat) in req.seats() {
-        if req.signed_in().is_some() && recovery::reminder::is_due(req, group, seat.seat).await? {
+        if req.signed_in().is_some()
+            && recovery::reminder::is_due(req, db, group, seat.seat).await?
+        {
             let cx = req.services();
             let about = req.t("backup-was-cleared");
             let path = paths::below(group.address(), "backup");

@@ -2,6 +2,8 @@
 
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_services::database::Database;
+use folkmoot_services::sessions::TokenStore;
 use serde::{Deserialize, Serialize};
 
 use super::backup;
@@ -34,6 +36,7 @@ pub(super) async fn set(req: &RequestContext, group: &Group) -> Result<(), Refus
 /// Whether the visitor recently recovered this seat, and hasn't chosen a code or guardians since.
 pub(crate) async fn is_due(
     req: &RequestContext,
+    db: &Database,
     group: &Group,
     seat: SeatId,
 ) -> Result<bool, Refusal> {
@@ -41,6 +44,5 @@ pub(crate) async fn is_due(
     if !latest.is_empty() {
         return Ok(false);
     }
-    let found: Option<Reminder> = req.site.tokens.get(&token(req, group), req.clock()).await?;
-    Ok(found.is_some())
+    Ok(TokenStore::has::<Reminder>(db, &token(req, group), req.clock()).await?)
 }

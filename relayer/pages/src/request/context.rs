@@ -10,9 +10,10 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::api_tokens::Grant;
+use folkmoot_services::database::Database;
 use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::notices::MailHints;
-use folkmoot_services::register::{Privacy, Readable};
+use folkmoot_services::register::{Privacy, Readable, Registers};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
@@ -158,9 +159,20 @@ impl RequestContext {
         wallet: &str,
         like: &Words,
     ) -> Result<Self, Refusal> {
+        Self::on_behalf_of_through(site, wallet, like, &site.db).await
+    }
+
+    /// Like [`Self::on_behalf_of`], and checks the registers through `db`, whose cache several members can share.
+    pub(crate) async fn on_behalf_of_through(
+        site: &Arc<Site>,
+        wallet: &str,
+        like: &Words,
+        db: &Database,
+    ) -> Result<Self, Refusal> {
         let mut req = Self::about_wallet(site, wallet, like);
         req.session = Some(Session::Wallet(wallet.to_owned()));
-        req.load_registers(None).await?;
+        let sum_of_versions = Registers::sum_of_versions(db, &req.chain).await?;
+        req.load_registers(Some(sum_of_versions)).await?;
         // Nobody can act on a suspended group's news, and its texts may be the abuse.
         let restrictions = &site.registers.restrictions;
         if restrictions.has_suspensions() {

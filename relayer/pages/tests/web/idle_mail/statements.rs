@@ -16,7 +16,7 @@ use super::rowers::Rowers;
 
 const FOR_HOME: usize = 15;
 const FOR_IDLE_ROUND: usize = 6;
-const FOR_FURTHER_SUBSCRIBER: usize = 3;
+const FOR_FURTHER_SUBSCRIBER: usize = 0;
 
 /// Each count is a median. The first run fills caches, and the driver can log a statement just after returning its result.
 const REPEATS: usize = 11;

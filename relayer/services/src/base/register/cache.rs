@@ -181,6 +181,12 @@ impl Registers {
         self.refresh_to(db, sum_of_versions).await
     }
 
+    /// Returns the argument for [`Self::refresh_to`]. If `db` has a cache, the result is still at least as new as `chain`.
+    pub async fn sum_of_versions(db: &Database, chain: &Model) -> Result<i64, sqlx::Error> {
+        let key = format!("register-versions/{}", chain.position);
+        db.cached(key, Box::pin(store::sum_of_versions(db))).await
+    }
+
     /// Internal. Like [`Self::refresh`], for a caller who has just read the sum of the registers' versions.
     #[doc(hidden)]
     pub async fn refresh_to(&self, db: &Database, sum_of_versions: i64) -> Result<(), sqlx::Error> {

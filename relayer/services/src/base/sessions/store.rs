@@ -5,6 +5,7 @@
 
 use std::hash::{BuildHasher, RandomState};
 use std::net::IpAddr;
+use std::sync::Arc;
 
 use folkmoot_rules::Seconds;
 use serde::Serialize;
@@ -169,6 +170,21 @@ impl TokenStore {
             .bind(id_of(token));
         let row: Option<(String, i64)> = query.fetch_optional(self.db.readers()).await?;
         Ok(row.and_then(|(body, sum)| Some((serde_json::from_str(&body).ok()?, sum))))
+    }
+
+    /// Whether a token has a value. This reads the IDs of all values of the type, once for all callers that share the
+    /// cache of `db`. Use it only for a rare type.
+    pub async fn has<T: Expiring>(db: &Database, token: &str, now: u64) -> Result<bool, Error> {
+        let read = async {
+            let query = sqlx::query_scalar(FIND_ALL)
+                .bind(now.cast_signed())
+                .bind(T::KIND);
+            let ids: Vec<String> = query.fetch_all(db.readers()).await?;
+            Ok(Arc::new(ids))
+        };
+        let key = format!("tokens/{}/{now}", T::KIND);
+        let ids = db.cached(key, Box::pin(read)).await?;
+        Ok(!ids.is_empty() && ids.contains(&id_of(token)))
     }
 
     /// Changes a value atomically, and returns the new one.

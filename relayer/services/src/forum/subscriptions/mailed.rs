@@ -28,6 +28,7 @@ struct Entry {
 }
 
 /// What one recipient was mailed, by key.
+#[derive(Default)]
 pub struct Mailed(HashMap<String, Entry>);
 
 impl Mailed {
@@ -42,6 +43,27 @@ impl Mailed {
             (key, Entry { at, pending_id })
         });
         Ok(Self(entries.collect()))
+    }
+
+    /// Loads the records of several recipients with one statement. A recipient without records is left out.
+    pub async fn load_each(
+        db: &Database,
+        recipients: &[&str],
+    ) -> Result<HashMap<String, Self>, Error> {
+        let select = format!(
+            "SELECT wallet, what, at, under_way FROM mailed WHERE wallet IN (SELECT value FROM {})",
+            db.dialect().json_strings(1)
+        );
+        let query = sqlx::query_as(AssertSqlSafe(select)).bind(json!(recipients).to_string());
+        let rows: Vec<(String, String, i64, Option<String>)> =
+            query.fetch_all(db.readers()).await?;
+        let mut each = HashMap::<String, Self>::new();
+        for (recipient, key, at, pending_id) in rows {
+            let at = at.cast_unsigned();
+            let Self(entries) = each.entry(recipient).or_default();
+            entries.insert(key, Entry { at, pending_id });
+        }
+        Ok(each)
     }
 
     /// Returns the Message-ID of the mail with a key, if no server has accepted it yet.

@@ -1,6 +1,6 @@
 //! An amount that one party owes another, with each side's bank transfers.
 //!
-//! A new kind needs a constructor that gives it a key and its sides, and a line in `obligations`. The arithmetic, the
+//! A new kind needs a constructor that gives it a key and its sides, and a line in `list::gather`. The arithmetic, the
 //! forms and the check of a statement then apply to it. A party that isn't a group has no side.
 
 use cosmwasm_std::{Coin, Uint256};

@@ -62,6 +62,22 @@ impl Contract {
         all
     }
 
+    /// Returns how much direct debts have taken out of a club's accounts. A removed club's withheld money is one of those.
+    pub fn withdrawn(&self, club: &str) -> i64 {
+        let mut sum = 0;
+        for pair in self.periods().windows(2) {
+            let parts = pair[0].period.parts();
+            for account in &pair[1].period.accounts {
+                if account.group == club
+                    && let Some(part) = parts.iter().find(|part| part.seat == account.seat)
+                {
+                    sum += cents(part.kept) - cents(account.opening);
+                }
+            }
+        }
+        sum
+    }
+
     pub fn unpaid(&self) -> i64 {
         self.partners()
             .iter()

@@ -41,7 +41,7 @@ pub struct Venture {
     pub changes: Vec<(u64, Change)>,
     /// Past and present.
     pub holders: Vec<String>,
-    /// The amount that each current partner was paid directly from a leaver's unpaid shares.
+    /// The amount that each club was paid directly from a leaver's unpaid shares, while its own account stayed open.
     pub paid_directly: Amounts,
     pub contract: Contract,
     pub items: Vec<Item>,
@@ -212,9 +212,9 @@ impl Venture {
                 continue;
             };
             self.move_between(&debt.debtor, &refund.group, amount);
-            if self.contract.partners().contains(&refund.group) {
-                add(&mut self.paid_directly, &refund.group, amount);
-            }
+        }
+        for (club, amount) in &mut self.paid_directly {
+            *amount = self.contract.withdrawn(club);
         }
     }
 

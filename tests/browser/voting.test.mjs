@@ -77,6 +77,17 @@ test('a vote on a proposal that has just closed is explained, and asks for no pa
   assert.equal(pat.wallet.prompts, prompts);
 });
 
+test('a live result hides a vote form that the member has not touched', async () => {
+  const path = await proposePayment('Replace the sign', supplier.address);
+  await pat.open(path);
+  const form = pat.page.locator('#form-vote');
+  await form.waitFor({ state: 'visible' });
+  await joe.press('Withdraw my proposal');
+  await joe.sends();
+  await form.waitFor({ state: 'hidden', timeout: 90_000 });
+  await pat.sees('Withdrawn', 'What was proposed');
+});
+
 const isSecondPost = (route) => route.request().postData()?.includes('signature=');
 
 test('a proposal that closes during the prompt is explained, and the reason stays in the form', async () => {

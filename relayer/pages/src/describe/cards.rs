@@ -2,7 +2,6 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::deciding::offices::is_outdated;
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
@@ -42,13 +41,11 @@ pub(crate) fn with_details(
 /// Builds the row for a list on the proposal's own group's pages.
 pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
     let (words, view, now) = (&req.words, &proposal.view, req.now());
-    let is_waiting = req.seat_in(group).is_some_and(|own| {
-        proposal.waits_for(own.seat)
-            && !is_outdated(proposal)
-            && !req.model.is_called_off(group, proposal)
-    });
+    let is_moot = status::is_moot(req, group, proposal);
+    let own = req.seat_in(group);
+    let is_waiting = !is_moot && own.is_some_and(|own| proposal.waits_for(own.seat));
     let when = match &proposal.receipt {
-        _ if req.model.is_called_off(group, proposal) => words.day(view.opened_at, now),
+        _ if is_moot => words.day(view.opened_at, now),
         _ if status::is_voting(proposal) => {
             words.time_left(own_votes::deadline(req, group, proposal), now)
         }

@@ -15,6 +15,7 @@ use folkmoot_api::reserved::{is_about_federation, is_name, is_payment_limit};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::deciding::offices::is_outdated;
 use folkmoot_services::invitations::{about_list, hands_over_register};
 use folkmoot_services::rules::Rulebook;
 use folkmoot_services::{books, group_names};
@@ -84,14 +85,15 @@ impl<'a> Effects<'a> {
             };
         };
         let has_left = req.model.group(home.address()).is_none();
-        let mut effects = match original.view.status.is_final() || has_left {
+        let mut effects = match original.view.status.is_final() || has_left || is_outdated(original)
+        {
             true => Self::listing(req, home.address(), &content.actions),
             false => Self::proposed(req, home, &content.actions),
         };
-        effects.heading = Some(req.t(match original.receipt {
-            _ if status::election(original).is_some() => "election-decides",
-            None => "if-it-passes",
-            Some(_) => "what-was-proposed",
+        effects.heading = Some(req.t(match status::election(original) {
+            Some(_) => "election-decides",
+            None if may_yet_pass(original) => "if-it-passes",
+            None => "what-was-proposed",
         }));
         if proposal.mirrors().is_some() {
             let name = words.foreign(home.name());
@@ -119,7 +121,9 @@ impl<'a> Effects<'a> {
         proposal: &Proposal,
     ) -> Option<Self> {
         let (_, original) = req.model.original(group, proposal)?;
-        original.receipt.as_ref()?;
+        if may_yet_pass(original) {
+            return None;
+        }
         let mut effects = Self::live(req, group, proposal);
         effects.is_update = true;
         effects.fold_addresses();
@@ -183,6 +187,11 @@ impl<'a> Effects<'a> {
         let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
         nested.for_each(|(_, effects)| effects.fold_addresses());
     }
+}
+
+/// A proposal that is withdrawn or outdated has no receipt either.
+fn may_yet_pass(proposal: &Proposal) -> bool {
+    proposal.receipt.is_none() && !proposal.view.status.is_final() && !is_outdated(proposal)
 }
 
 impl<'a> Effect<'a> {

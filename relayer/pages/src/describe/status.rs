@@ -27,6 +27,12 @@ pub(crate) fn is_voting(proposal: &Proposal) -> bool {
         && proposal.until() == Some(proposal.closes_at())
 }
 
+/// Whether no ballot can make a difference, although the chain may still accept one.
+pub(crate) fn is_moot(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
+    req.model.is_called_off(group, proposal)
+        || (proposal.view.status == Status::Open && is_outdated(proposal))
+}
+
 /// Whether a proposal is still under way. A group's vote on a withdrawn joint proposal is open only on the chain.
 pub(crate) fn is_open(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
     proposal.until().is_some() && !req.chain.is_called_off(group, proposal)

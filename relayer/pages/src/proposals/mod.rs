@@ -91,6 +91,8 @@ struct Update<'a> {
     state: State<'a>,
     effects: Option<Effects<'a>>,
     has_ballot: bool,
+    /// Whether any of the member's votes on this proposal is still open.
+    is_voting: bool,
     deciding: Option<DecidingVote>,
 }
 
@@ -108,6 +110,9 @@ impl<'a> Update<'a> {
             state,
             effects: Effects::update(req, group, proposal),
             has_ballot: votes.iter().any(|(_, vote, seat)| vote.waits_for(*seat)),
+            is_voting: votes.iter().any(|(own, vote, _)| {
+                vote.view.status == Status::Open && !status::is_moot(req, own, vote)
+            }),
             deciding: DecidingVote::of(req, group, proposal),
         }
     }

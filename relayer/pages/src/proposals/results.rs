@@ -137,7 +137,7 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
         _ if view.status != Status::Open || !status::has_tally(proposal) => {
             return status::chip(req, group, proposal);
         }
-        _ if req.model.is_called_off(group, proposal) => return status::chip(req, group, proposal),
+        _ if status::is_moot(req, group, proposal) => return status::chip(req, group, proposal),
         Outcome::Passed => ("outlook-passing", Tone::Good),
         _ if status::abstains_after(proposal, so_far) => ("outlook-abstaining", Tone::Neutral),
         // Every group that has voted so far agrees.
@@ -156,7 +156,7 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
 fn notes(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
     let (words, view) = (&req.words, &proposal.view);
     let outlook = match (view.status, view.outcome) {
-        _ if !status::has_tally(proposal) || req.model.is_called_off(group, proposal) => None,
+        _ if !status::has_tally(proposal) || status::is_moot(req, group, proposal) => None,
         (Status::Open, Outcome::Undecided)
             if proposal.asks.len() == view.electorate.seats as usize =>
         {

@@ -78,7 +78,7 @@ pub(super) fn chips(
     let words = &req.words;
     let deadline =
         deadline.or(status::is_voting(proposal).then(|| own_votes::deadline(req, group, proposal)));
-    let status = match deadline.filter(|_| !req.model.is_called_off(group, proposal)) {
+    let status = match deadline.filter(|_| !status::is_moot(req, group, proposal)) {
         Some(at) => {
             let key = match (proposal.asks.is_empty(), at == proposal.closes_at()) {
                 (true, _) => "closes",

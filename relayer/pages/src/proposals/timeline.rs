@@ -26,7 +26,7 @@ pub(super) fn of(
     let (words, view) = (&req.words, &proposal.view);
     let is_election = status::election(proposal).is_some();
     let past = past(req, group, proposal, unpaid).into_iter();
-    if req.model.is_called_off(group, proposal) {
+    if status::is_moot(req, group, proposal) {
         return Timeline(past.collect());
     }
     let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();

@@ -270,3 +270,25 @@ async fn a_poll_removes_the_button_to_withdraw_a_decided_proposal() {
     );
     assert_eq!(buttons, "");
 }
+
+#[tokio::test]
+async fn a_poll_marks_the_vote_form_as_closed_once_there_is_a_result() {
+    let (site, mut hikers, _) = Venture::clubs().await;
+    let page = site
+        .submit(&mut hikers[0], &site.hikers, "statement", &BARBECUE)
+        .await;
+    let hana = hikers[0].open(&page).await;
+    let (poll, _) = polling(hana.shows(200, "id=\"form-vote\""));
+
+    hikers[1].open(&page).await;
+    hikers[1].vote("vote1", &[("choice", "yes")]).await;
+    site.wait(1).await;
+    let update = hikers[0].open(&poll).await.shows(200, "live-chips");
+    update.lacks("voting-closed");
+
+    hikers[2].open(&page).await;
+    hikers[2].vote("vote1", &[("choice", "yes")]).await;
+    site.wait(1).await;
+    let update = hikers[0].open(&poll).await;
+    update.shows(200, "id=\"voting-closed\"");
+}

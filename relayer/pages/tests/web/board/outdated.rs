@@ -87,6 +87,38 @@ async fn an_outdated_repayment_can_be_proposed_again_at_once() {
 }
 
 #[tokio::test]
+async fn an_outdated_proposal_does_not_look_like_an_open_vote() {
+    let mut shop = before_a_rule_change().await;
+    shop.enter_shares().await;
+    let account = shop.page(TOM, "dues/accounts/6").await;
+    send_filled_in(account, "repay-capital", &[]).await;
+    shop.sign(TOM).await;
+    let signs_of_a_vote = [
+        "closes ",
+        "If it passes",
+        "if it passes",
+        "needs Yes",
+        "needs more voters",
+    ];
+    let page = shop.page(WES, "proposals/2").await;
+    for text in signs_of_a_vote {
+        page.shows(200, text);
+    }
+
+    shop.site.wait(2 * DAY).await;
+    shop.site.wait(1).await;
+    let page = shop.page(WES, "proposals/2").await;
+    page.shows(200, "can no longer take effect");
+    save_page(page, "outdated-open");
+    for text in signs_of_a_vote {
+        page.lacks(text);
+    }
+    page.shows(200, "Outdated");
+    let board = shop.page(WES, "board").await;
+    board.shows(200, "Outdated").lacks(" left<");
+}
+
+#[tokio::test]
 async fn the_full_rules_of_a_new_charter_include_the_boards_powers() {
     let mut shop = Shop::open().await;
     let group = shop.site.club.world.contract(&shop.group);

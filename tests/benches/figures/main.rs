@@ -11,6 +11,7 @@
 //!   `FOLKMOOT` names.
 //! - `dues`: only the dues pages of those two groups.
 //! - `listed`: the pages that read the list of members, when all but 100 of them have never signed in.
+//! - `restart [MEMBERS PAYMENTS RUNS]`: the first start of a site, and its restart after a million ballots, on `FOLKMOOT`.
 //! - `books-age [MONTHS MONTHS]`: the treasurer's pages after one year and after ten.
 //! - `statements`: those pages after 100 and 1,000 equal dues of one day, and the refusal of long files.
 //! - `files [SMALL_MB LARGE_MB]`: adding, exporting, importing, backing up and migrating receipts, on `FOLKMOOT`.
@@ -46,11 +47,12 @@ mod votes;
 use std::time::Duration;
 
 use common::{Failure, say};
+use group_size::restart::{self, History};
 use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 22] = [
+const BENCHMARKS: [(&str, &str); 23] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
@@ -62,6 +64,7 @@ const BENCHMARKS: [(&str, &str); 22] = [
     ("group-size", "[SMALL LARGE [ROUNDS]]"),
     ("dues", ""),
     ("listed", ""),
+    ("restart", "[MEMBERS PAYMENTS RUNS]"),
     ("books-age", "[MONTHS MONTHS]"),
     ("statements", ""),
     ("files", "[SMALL_MB LARGE_MB]"),
@@ -137,6 +140,17 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         ["listed"] => {
             let sizes = [200, scale.choose(20_000, 200)];
             group_size::listed::measure(&group_size::binary()?, sizes, scale.choose(25, 1)).await
+        }
+        ["restart"] => {
+            let history = scale.choose(History::FULL, History::TINY);
+            restart::measure(&group_size::binary()?, history, scale.choose(5, 1)).await
+        }
+        ["restart", members, payments, runs] => {
+            let history = History {
+                members: members.parse()?,
+                payments: payments.parse()?,
+            };
+            restart::measure(&group_size::binary()?, history, runs.parse()?).await
         }
         ["books-age"] => books_age::measure(scale.choose([12, 120], [1, 2])).await,
         ["books-age", young, old] => books_age::measure([young.parse()?, old.parse()?]).await,

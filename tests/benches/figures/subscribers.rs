@@ -79,10 +79,6 @@ pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
     Ok(())
 }
 
-pub async fn start_site(binary: &Path, home: &Path, mailbox: &Mailbox) -> Result<Site, Failure> {
-    Site::start_with_mailbox(binary, home, mailbox).await
-}
-
 /// Subscribes all members of a running site's groups, and waits until a round has checked them.
 pub async fn subscribe(site: &Site, clubs: &[Club]) -> Result<(), Failure> {
     for club in clubs {

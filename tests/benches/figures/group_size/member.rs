@@ -16,7 +16,9 @@ const MAX_RELOADS: usize = 30;
 
 /// Returns a browser that hasn't signed in.
 pub async fn visitor(site: &Site, member: usize) -> Browser {
-    Browser::at(site.origin(), data::key_name(member).leak()).await
+    let mut browser = Browser::at(site.origin(), data::key_name(member).leak()).await;
+    site.public_url().clone_into(&mut browser.site_url);
+    browser
 }
 
 pub async fn signed_in(site: &Site, member: usize) -> Browser {

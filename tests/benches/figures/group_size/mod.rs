@@ -11,6 +11,7 @@ pub mod mail_round;
 pub mod member;
 mod pages;
 pub mod report;
+pub mod restart;
 mod run;
 pub mod setup;
 pub mod site;

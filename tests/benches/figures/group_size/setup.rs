@@ -104,7 +104,7 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
     for (nth, link) in group.links.drain(..JOINED).enumerate() {
         member::join(&mut member::visitor(site, FIRST_INVITEE + nth).await, &link).await?;
     }
-    mark_paid(&inviter, &group).await?;
+    mark_paid(&inviter, &group.address).await?;
     group.meeting = discuss(site, &mut inviter, &group).await?;
     default_site::complete(site, &mut bulk, &[open]).await?;
     default_site::await_first_round(site, members).await?;
@@ -169,8 +169,9 @@ pub async fn approve(site: &Site, bulk: &mut Bulk, batch: BatchSpec) -> Result<(
     site.catch_up().await
 }
 
-async fn mark_paid(treasurer: &Browser, group: &Group) -> Result<(), Failure> {
-    let books = format!("/api/v1{}", group.at("books"));
+/// Marks the approved payments as paid, except the newest few.
+pub async fn mark_paid(treasurer: &Browser, group: &str) -> Result<(), Failure> {
+    let books = format!("/api/v1/groups/{group}/books");
     let (_, status) = treasurer.api_get(&books).await;
     let payments = status["to_pay"]
         .as_array()

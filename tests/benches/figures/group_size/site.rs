@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::Client;
+use harness::http;
 use harness::mailbox::Mailbox;
 use harness::server::{SERVE, Server};
 use sqlx::{Connection, SqliteConnection};
@@ -13,7 +14,11 @@ use test_support::program;
 
 use crate::common::Failure;
 
+/// Without a public address, a site offers no passkeys.
+const PUBLIC_URL: [&str; 2] = ["--public-url", "http://localhost:1"];
 const POLL: Duration = Duration::from_millis(200);
+/// For a wait that is timed.
+pub const QUICK_POLL: Duration = Duration::from_millis(20);
 /// The site counts as quiet after this long with little work.
 const QUIET_TIME: Duration = Duration::from_millis(600);
 /// The most CPU time that a quiet site uses in that time.
@@ -62,27 +67,47 @@ impl Usage {
 impl Site {
     /// Starts the site, and waits until it has caught up with its chain. Its log goes to the file `log` in `home`.
     pub async fn start(binary: &Path, home: &Path) -> Result<Self, Failure> {
-        Self::start_with(binary, home, "").await
-    }
-
-    /// Like [`Self::start`], with more lines in `relay.toml`.
-    pub async fn start_with(binary: &Path, home: &Path, settings: &str) -> Result<Self, Failure> {
         // The server outlives its mailbox, and then discards all mail.
-        let server = mail_server(&Mailbox::open());
-        Self::launch(binary, home, &server, settings, &[]).await
+        Self::start_with_mailbox(binary, home, &Mailbox::open()).await
     }
 
-    /// Like [`Self::start`], and keeps the site's mail. The site gets a public address, without which it offers no passkeys.
+    /// Like [`Self::start`], and keeps the site's mail.
     pub async fn start_with_mailbox(
         binary: &Path,
         home: &Path,
         mailbox: &Mailbox,
     ) -> Result<Self, Failure> {
-        let flags = ["--public-url", "http://localhost:1"];
-        Self::launch(binary, home, &mail_server(mailbox), "", &flags).await
+        let site = Self::launch(binary, home, &mail_server(mailbox), "", &PUBLIC_URL)?;
+        site.catch_up().await?;
+        Ok(site)
     }
 
-    async fn launch(
+    /// Like [`Self::start`], with more lines in `relay.toml`. The site keeps its own address, so that partners can reach it.
+    pub async fn start_partner(
+        binary: &Path,
+        home: &Path,
+        settings: &str,
+    ) -> Result<Self, Failure> {
+        let site = Self::launch(binary, home, &mail_server(&Mailbox::open()), settings, &[])?;
+        site.catch_up().await?;
+        Ok(site)
+    }
+
+    /// Like [`Self::start`], but returns as soon as the site reports that it is ready.
+    pub async fn start_until_ready(binary: &Path, home: &Path) -> Result<Self, Failure> {
+        let mail_server = mail_server(&Mailbox::open());
+        let site = Self::launch(binary, home, &mail_server, "", &PUBLIC_URL)?;
+        let url = format!("{}/readyz", site.server.addresses.admin);
+        let ready = tokio::time::timeout(PATIENCE, async {
+            while http::send(http::client().get(&url)).await.0 != 200 {
+                tokio::time::sleep(QUICK_POLL).await;
+            }
+        });
+        ready.await.map_err(|_| "the site never became ready")?;
+        Ok(site)
+    }
+
+    fn launch(
         binary: &Path,
         home: &Path,
         mail_server: &str,
@@ -97,12 +122,10 @@ impl Site {
         )?;
         let mut command = program::command(binary, home);
         command.args(SERVE).args(flags);
-        let site = Self {
+        Ok(Self {
             server: Server::start_with(command, home, &home.join("log")),
             home: home.to_owned(),
-        };
-        site.catch_up().await?;
-        Ok(site)
+        })
     }
 
     /// Stops the site as its host would, so that it saves its state.
@@ -148,9 +171,14 @@ impl Site {
 
     /// Waits until the pages show the latest block, and the site is quiet.
     pub async fn catch_up(&self) -> Result<(), Failure> {
-        let caught_up = tokio::time::timeout(PATIENCE, self.server.wait_for_journal(POLL)).await;
-        caught_up.map_err(|_| "the journal didn't reach the latest block")?;
+        self.wait_for_journal(POLL).await?;
         self.settle().await
+    }
+
+    /// Waits until the pages show the latest block.
+    pub async fn wait_for_journal(&self, pause: Duration) -> Result<(), Failure> {
+        let caught_up = tokio::time::timeout(PATIENCE, self.server.wait_for_journal(pause)).await;
+        Ok(caught_up.map_err(|_| "the journal didn't reach the latest block")?)
     }
 
     /// Waits until the background work has ended.

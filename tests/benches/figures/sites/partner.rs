@@ -46,7 +46,7 @@ fn adjust_rules(charter: &mut CharterSpec) {
 
 impl Partner {
     pub async fn start(binary: &Path, home: &Path, members: usize) -> Result<Self, Failure> {
-        let site = Site::start_with(binary, home, SETTINGS).await?;
+        let site = Site::start_partner(binary, home, SETTINGS).await?;
         let template = setup::template(&site).await;
         let mut bulk = Bulk::found_with(&site, &template, members, adjust_rules).await?;
         default_site::complete(&site, &mut bulk, &[]).await?;

@@ -68,7 +68,7 @@ impl Run {
         sizes: Sizes,
     ) -> Result<Self, Failure> {
         let mailbox = Mailbox::open();
-        let site = subscribers::start_site(binary, &folder.join(name), &mailbox).await?;
+        let site = Site::start_with_mailbox(binary, &folder.join(name), &mailbox).await?;
         say(&format!(
             "{name}: pid {}, folder {}",
             site.pid(),

@@ -1,12 +1,9 @@
 //! Benchmarks an embedded chain that writes every block to disk: vote throughput, restart time and growth over an idle
 //! year.
 //!
-//! Run `cargo bench -p durability -- votes [COUNT]`, `-- site COUNT BINARY`, or `-- idle [DAYS]`. The chain's file goes
-//! in the temporary folder, so `TMPDIR` chooses the disk. `site` keeps its folder, and `-- site-restarts FOLDER BINARY`
-//! measures that site again.
+//! Run `cargo bench -p durability -- votes [COUNT]`, or `-- idle [DAYS]`. The chain's file goes in the temporary folder, so
+//! `TMPDIR` chooses the disk.
 #![expect(clippy::print_stdout, reason = "the figures are this program's output")]
-
-mod site;
 
 use std::path::Path;
 use std::process::Command;
@@ -28,8 +25,7 @@ use tokio::task::JoinSet;
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
-const USAGE: &str =
-    "say: votes [COUNT], site COUNT BINARY, site-restarts FOLDER BINARY, or idle [DAYS]";
+const USAGE: &str = "say: votes [COUNT], or idle [DAYS]";
 const GROUPS: usize = 25;
 /// A run with too few votes for one round has smaller groups.
 const MEMBERS: usize = 200;
@@ -42,19 +38,12 @@ async fn main() -> Result<()> {
     let words = std::env::args().skip(1);
     let words: Vec<String> = words.filter(|word| !word.starts_with("--")).collect();
     let number = |default| words.get(1).map_or(Ok(default), |text| text.parse());
-    let binary = || words.get(2).map(Path::new).ok_or(USAGE);
     let folder = tempfile::tempdir()?;
     let path = folder.path().join("chain.sqlite");
     match (words.first().map(String::as_str), words.get(1)) {
         (Some("restart"), Some(path)) => restart(path.as_ref()).await,
         (Some("idle"), _) => idle(&path, number(365)?).await,
-        (Some("votes") | None, _) => votes(&path, number(50_000)?, None).await,
-        (Some("site"), _) => {
-            let (count, binary) = (number(0)?, binary()?);
-            println!("the site's folder is {}", folder.keep().display());
-            votes(&path, count, Some(binary)).await
-        }
-        (Some("site-restarts"), Some(home)) => site::restarts(binary()?, home.as_ref()).await,
+        (Some("votes") | None, _) => votes(&path, number(50_000)?).await,
         _ => Err(USAGE.into()),
     }
 }
@@ -68,9 +57,9 @@ fn config(path: &Path) -> Config {
     }
 }
 
-/// Reads a memory field such as `VmRSS` from a process's status in `/proc`, in MB.
-fn memory(process: u32, figure: &str) -> Result<u64> {
-    let status = std::fs::read_to_string(format!("/proc/{process}/status"))?;
+/// Reads a memory field such as `VmRSS` from this process's status, in MB.
+fn memory(figure: &str) -> Result<u64> {
+    let status = std::fs::read_to_string("/proc/self/status")?;
     let line = status.lines().find_map(|line| line.strip_prefix(figure));
     let kilobytes = line.and_then(|line| line.split_whitespace().nth(1));
     Ok(kilobytes.ok_or("no such figure")?.parse::<u64>()? / 1_000)
@@ -120,9 +109,8 @@ impl Member {
     }
 }
 
-/// Runs rounds in which every group gets a new proposal and all its members vote on it. Given a `folkmoot` binary, it
-/// then also measures a site that runs on this chain.
-async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
+/// Runs rounds in which every group gets a new proposal and all its members vote on it.
+async fn votes(path: &Path, count: u64) -> Result<()> {
     let group_size = usize::try_from(count)?.div_ceil(GROUPS).clamp(1, MEMBERS);
     let members = (0..GROUPS * group_size).map(Member::new);
     let mut members = members.collect::<Result<Vec<_>>>()?;
@@ -134,13 +122,6 @@ async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
     .await?;
     let client = Client::connect(&chain.rpc_url()).await?;
     let groups = found(&client, &mut members).await?;
-    chain.shutdown().await?;
-    if let Some(binary) = binary {
-        site::first_starts(binary).await?;
-        site::follow(binary, path).await?;
-    }
-    let chain = spawn(config(path)).await?;
-    let client = Client::connect(&chain.rpc_url()).await?;
     let mut rates = Vec::new();
     for round in 1..=count.div_ceil(members.len() as u64) {
         let votes = sign_round(&client, &groups, &mut members, ProposalId(round)).await?;
@@ -173,10 +154,6 @@ async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
     chain.shutdown().await?;
     let mut again = Command::new(std::env::current_exe()?);
     assert!(again.arg("restart").arg(path).status()?.success());
-    if let Some(binary) = binary {
-        site::follow(binary, path).await?;
-        site::restarts(binary, path.parent().ok_or("no folder")?).await?;
-    }
     Ok(())
 }
 
@@ -281,7 +258,7 @@ async fn restart(path: &Path) -> Result<()> {
         "restart at height {} and a query of each group: {:.0?}, at most {} MB",
         client.status().await?.height,
         started.elapsed(),
-        memory(std::process::id(), "VmHWM")?
+        memory("VmHWM")?
     );
     Ok(chain.shutdown().await?)
 }
@@ -309,7 +286,7 @@ async fn idle(path: &Path, days: u64) -> Result<()> {
         while client.status().await?.height < blocks {
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
-        let (disk, memory) = (megabytes(path)?, memory(std::process::id(), "VmRSS")?);
+        let (disk, memory) = (megabytes(path)?, memory("VmRSS")?);
         println!("{blocks} idle blocks: {disk} MB on disk, {memory} MB of memory");
     }
     Ok(chain.shutdown().await?)

@@ -92,7 +92,7 @@ impl<'a> Effects<'a> {
         };
         effects.heading = Some(req.t(match status::election(original) {
             Some(_) => "election-decides",
-            None if may_yet_pass(original) => "if-it-passes",
+            None if status::may_yet_pass(original) => "if-it-passes",
             None => "what-was-proposed",
         }));
         if proposal.mirrors().is_some() {
@@ -100,7 +100,7 @@ impl<'a> Effects<'a> {
             (effects.notes).push(say!(words, "done-in-joint-group", group = name).into());
         }
         if original.view.status == Status::Executed {
-            (effects.notes).extend(pending_recoveries(req, home, &content.actions));
+            (effects.notes).extend(recovery::pending(req, home, &content.actions));
         }
         effects
     }
@@ -121,7 +121,7 @@ impl<'a> Effects<'a> {
         proposal: &Proposal,
     ) -> Option<Self> {
         let (_, original) = req.model.original(group, proposal)?;
-        if may_yet_pass(original) {
+        if status::may_yet_pass(original) {
             return None;
         }
         let mut effects = Self::live(req, group, proposal);
@@ -187,11 +187,6 @@ impl<'a> Effects<'a> {
         let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
         nested.for_each(|(_, effects)| effects.fold_addresses());
     }
-}
-
-/// A proposal that is withdrawn or outdated has no receipt either.
-fn may_yet_pass(proposal: &Proposal) -> bool {
-    proposal.receipt.is_none() && !proposal.view.status.is_final() && !is_outdated(proposal)
 }
 
 impl<'a> Effect<'a> {
@@ -479,28 +474,4 @@ fn amended_rules(req: &RequestContext, group: &str, version: u32, charter: &Char
 
 fn warning(text: String) -> Text {
     Text::from(text).styled("warning")
-}
-
-/// A recovery proposal counts as executed when its notice period begins. Warns while the new wallet is still waiting
-/// for the seat.
-fn pending_recoveries(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
-    let notes = actions.iter().filter_map(|action| {
-        let (Action::RecoverSeat { seat, wallet }
-        | Action::SettleRecovery {
-            seat,
-            wallet: Some(wallet),
-        }) = action
-        else {
-            return None;
-        };
-        let recovery = group.state.seats.keys(*seat)?.recovery.as_ref()?;
-        (recovery.wallet.key().eq_ignore_ascii_case(wallet.key())).then(|| {
-            [
-                warning(req.t("recovery-not-in-effect")),
-                recovery::started(req, recovery).into(),
-                req.seat_link(group, *seat),
-            ]
-        })
-    });
-    notes.flatten().collect()
 }

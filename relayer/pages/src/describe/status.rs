@@ -27,6 +27,11 @@ pub(crate) fn is_voting(proposal: &Proposal) -> bool {
         && proposal.until() == Some(proposal.closes_at())
 }
 
+/// A proposal that is withdrawn or outdated has no receipt either.
+pub(super) fn may_yet_pass(proposal: &Proposal) -> bool {
+    proposal.receipt.is_none() && !proposal.view.status.is_final() && !is_outdated(proposal)
+}
+
 /// Whether no ballot can make a difference, although the chain may still accept one.
 pub(crate) fn is_moot(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
     req.model.is_called_off(group, proposal)

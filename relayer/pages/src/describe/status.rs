@@ -34,13 +34,19 @@ pub(super) fn may_yet_pass(proposal: &Proposal) -> bool {
 
 /// Whether no ballot can make a difference, although the chain may still accept one.
 pub(crate) fn is_moot(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
-    req.model.is_called_off(group, proposal)
-        || (proposal.view.status == Status::Open && is_outdated(proposal))
+    req.model.is_called_off(group, proposal) || is_outdated_vote(proposal)
 }
 
-/// Whether a proposal is still under way. A group's vote on a withdrawn joint proposal is open only on the chain.
+fn is_outdated_vote(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Open && is_outdated(proposal)
+}
+
+/// Whether a proposal is still under way. An outdated vote, or a group's vote on a withdrawn joint proposal, is open
+/// only on the chain.
 pub(crate) fn is_open(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
-    proposal.until().is_some() && !req.chain.is_called_off(group, proposal)
+    proposal.until().is_some()
+        && !req.chain.is_called_off(group, proposal)
+        && !is_outdated_vote(proposal)
 }
 
 /// Returns the result bars. Without a tally there is only the turnout, and during the notice period nothing.

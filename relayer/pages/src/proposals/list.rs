@@ -82,7 +82,7 @@ fn find<'a>(
     let is_wanted = |one: &&Proposal| match wanted {
         Some("open") => status::is_open(req, group, one),
         Some("unvoted") => {
-            own.is_some_and(|own| one.waits_for(own) && !req.model.is_called_off(group, one))
+            own.is_some_and(|own| one.waits_for(own) && !status::is_moot(req, group, one))
         }
         Some("passed") => matches!(
             decision_status(req, group, one),

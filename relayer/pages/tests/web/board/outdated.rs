@@ -119,6 +119,27 @@ async fn an_outdated_proposal_does_not_look_like_an_open_vote() {
 }
 
 #[tokio::test]
+async fn lists_of_open_votes_leave_out_an_outdated_proposal() {
+    let mut shop = before_a_rule_change().await;
+    shop.enter_shares().await;
+    let account = shop.page(TOM, "dues/accounts/6").await;
+    send_filled_in(account, "repay-capital", &[]).await;
+    shop.sign(TOM).await;
+    let lists = ["proposals?show=open", "proposals?show=unvoted"];
+    let link = "proposals/2\"";
+    for list in lists {
+        shop.page(MAYA, list).await.shows(200, link);
+    }
+
+    shop.site.wait(2 * DAY).await;
+    shop.site.wait(1).await;
+    for list in lists {
+        shop.page(MAYA, list).await.lacks(link);
+    }
+    shop.page(MAYA, "proposals").await.shows(200, link);
+}
+
+#[tokio::test]
 async fn the_full_rules_of_a_new_charter_include_the_boards_powers() {
     let mut shop = Shop::open().await;
     let group = shop.site.club.world.contract(&shop.group);

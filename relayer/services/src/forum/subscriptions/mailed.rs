@@ -33,16 +33,8 @@ pub struct Mailed(HashMap<String, Entry>);
 
 impl Mailed {
     pub async fn load(db: &Database, recipient: &str) -> Result<Self, Error> {
-        let rows: Vec<(String, i64, Option<String>)> =
-            sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = $1")
-                .bind(recipient)
-                .fetch_all(db.readers())
-                .await?;
-        let entries = rows.into_iter().map(|(key, at, pending_id)| {
-            let at = at.cast_unsigned();
-            (key, Entry { at, pending_id })
-        });
-        Ok(Self(entries.collect()))
+        let mut each = Self::load_each(db, &[recipient]).await?;
+        Ok(each.remove(recipient).unwrap_or_default())
     }
 
     /// Loads the records of several recipients with one statement. A recipient without records is left out.

@@ -96,6 +96,9 @@ fn fields(
     };
     form.preset("places", old.map_or(1, |old| old.places));
     let places = form.number("places", 1..=MAX_PLACES.into());
+    if old.is_some_and(|old| old.places > 1) {
+        form.describe_as("changed-places");
+    }
     let filling = filling(form, old.map(|old| old.filling));
     let term = term(form, old, filling);
     let held_over = name

@@ -19,6 +19,14 @@ pub(super) const MAX_SUGGESTED: usize = 200;
 /// The longest period that a charter can have.
 const MAX_DAYS: u64 = 366;
 
+/// Returns the error for a text that isn't a whole number within these limits.
+pub(crate) fn number_fault(words: &Words, least: u64, most: u64) -> String {
+    match least == most {
+        true => say!(words, "fault-only-number", number = least),
+        false => say!(words, "fault-number", least = least, most = most),
+    }
+}
+
 impl Form<'_> {
     /// A single line of at most `limit` bytes.
     pub(crate) fn line(&mut self, name: &'static str, limit: usize) -> Option<String> {
@@ -183,12 +191,7 @@ impl Form<'_> {
     }
 
     pub(crate) fn number(&mut self, name: &'static str, range: RangeInclusive<u64>) -> Option<u64> {
-        let error = say!(
-            self.req.words,
-            "fault-number",
-            least = range.start(),
-            most = range.end()
-        );
+        let error = number_fault(&self.req.words, *range.start(), *range.end());
         self.field(name, Control::Number, |text| {
             text.parse()
                 .ok()

@@ -42,6 +42,7 @@ pub(crate) use components::{
     Tone, WalletButtons,
 };
 pub(crate) use dots::Dots;
+pub(crate) use fields::number_fault;
 pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY, Layout};
 pub(crate) use form_screen::FormScreen;
 pub(crate) use key_fields::key_name;

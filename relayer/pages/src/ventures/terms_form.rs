@@ -11,6 +11,7 @@ use folkmoot_services::ventures::{Host, INVITER, MAX_INVITED, MAX_VOTING_DAYS, n
 use folkmoot_words::say;
 
 use crate::request::{RequestContext, value};
+use crate::ui::number_fault;
 
 #[derive(Template)]
 #[template(path = "components/input.html")]
@@ -79,11 +80,10 @@ impl Input {
         self.read(|text| match text.parse::<u32>() {
             _ if text.is_empty() => Ok(None),
             Ok(days) if range.contains(&days) => Ok(Some(days)),
-            _ => Err(say!(
-                req.words,
-                "fault-number",
-                least = *range.start(),
-                most = *range.end()
+            _ => Err(number_fault(
+                &req.words,
+                u64::from(*range.start()),
+                u64::from(*range.end()),
             )),
         })
     }

@@ -102,6 +102,7 @@ fault-unseen = Character { $place } is invisible or changes the direction of the
 fault-several-members = Several members match. Choose one of them.
 fault-choice = Choose one of the options.
 fault-number = Enter a whole number from { $least } to { $most }.
+fault-only-number = Enter { $number }, which is the only possible number here.
 fault-date = Choose a day between { $first } and { $last }.
 fault-amount = { $decimals ->
         [0] Enter a whole number, using digits only.
@@ -266,6 +267,8 @@ field-allowance = Allowance
 hint-allowance = How much the role's holders can spend in each period without a vote, for example on rent. Unspent money doesn't carry over.
 field-allowance-days = Allowance period in days
 field-places = Places
+field-changed-places = Places
+hint-changed-places = With fewer places, the current holders stay until their terms end or they are replaced.
 field-preset = Type of group
 field-procedure = Which decisions
 field-proposal = Proposal

@@ -167,9 +167,9 @@ need-room-waiting = A meeting's decision hasn't taken effect yet
 ## Electing in the room
 
 election-ballots-room = We elect in the room
-election-ballots-about-room = Three members confirm the winners here, who take office after a week. An objection forces a vote, which can take 15 more days. The cost: any three voters can fill free places, renew terms or replace a director whom the board appointed, if no voter objects for a week. Elections on the site can't be secret, and need more than half of the voters to take part.
+election-ballots-about-room = After the meeting, three members confirm the winners here. The winners take office a week later, unless a voter objects. The group then votes, which can take 15 more days. Somebody must watch for false reports, because any three voters could fill free places, renew terms or replace a director whom the board appointed. If you also hold an election on the site, it can't be secret, and more than half of the voters must take part.
 field-room-elections = Elections at meetings
-hint-room-elections = Three members confirm the winners here, who take office after a week. An objection forces a vote, which can take 15 more days. The cost: any three voters can fill free places, renew terms or replace a director whom the board appointed, if no voter objects for a week. Elections on the site can't be secret, and need more than half of the voters to take part.
+hint-room-elections = After the meeting, three members confirm the winners here. The winners take office a week later, unless a voter objects. The group then votes, which can take 15 more days. Somebody must watch for false reports, because any three voters could fill free places, renew terms or replace a director whom the board appointed. If you also hold an election on the site, it can't be secret, and more than half of the voters must take part.
 room-appointment-subject = An appointment takes effect unless somebody objects
 room-appointment-supported = Signed minutes support the proposal to appoint { $names }. Object if the meeting didn't decide this.
 room-appointment-unsupported = No signed minutes support the proposal to appoint { $names }. Object if no meeting decided this.

@@ -102,6 +102,7 @@ fault-unseen = El carácter { $place } es invisible o cambia la dirección del t
 fault-several-members = Coinciden varios miembros. Elige uno.
 fault-choice = Elige una de estas opciones.
 fault-number = Escribe un número entero entre { $least } y { $most }.
+fault-only-number = Escribe { $number }, que es el único número posible aquí.
 fault-date = Elige un día entre el { $first } y el { $last }.
 fault-amount = { $decimals ->
         [0] Escribe un número entero, solo con cifras.
@@ -267,6 +268,8 @@ field-allowance = Asignación
 hint-allowance = Cuánto pueden gastar los titulares del cargo en cada periodo sin votación, por ejemplo en el alquiler. Lo que no se gasta no se acumula.
 field-allowance-days = Periodo de la asignación en días
 field-places = Plazas
+field-changed-places = Plazas
+hint-changed-places = Con menos plazas, los titulares actuales siguen hasta que termine su mandato o se les sustituya.
 field-preset = Tipo de grupo
 field-procedure = Qué decisiones
 field-proposal = Propuesta

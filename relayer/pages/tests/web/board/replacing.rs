@@ -137,6 +137,28 @@ async fn the_form_ticks_enough_directors_of_a_smaller_board_to_free_a_place() {
 }
 
 #[tokio::test]
+async fn the_forms_explain_a_smaller_board() {
+    let mut shop = Shop::open().await;
+    let role = shop.page(WES, "propose/role?role=board").await;
+    save_page(role.shows(200, "the current holders stay"), "fewer-places");
+
+    shop.resize_board("2").await;
+    let all_leave = [
+        ("outgoing-1", "on"),
+        ("outgoing-2", "on"),
+        ("outgoing-3", "on"),
+        ("places", "3"),
+        ("voting-method", "up-to"),
+    ];
+    let election = shop.page(WES, ELECTION).await;
+    election.send("review", &all_leave).await;
+    save_page(
+        election.shows(422, "the only possible number"),
+        "only-number",
+    );
+}
+
+#[tokio::test]
 async fn a_board_with_powers_gets_its_runoff_and_the_director_who_came_last_leaves_first() {
     let mut shop = Box::pin(Shop::with_overdue_board(site().await)).await;
     let ballots: [&[usize]; 7] = [&[1], &[4, 5], &[4, 5], &[4, 5], &[4, 6], &[4, 6], &[4, 6]];

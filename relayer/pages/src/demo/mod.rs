@@ -12,8 +12,8 @@ use tokio::sync::{mpsc, oneshot};
 use self::tour::Subjects;
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Answer, Reply, RequestContext};
-use crate::signing::demo_key::{KEY_COOKIE, key_of, parse};
+use crate::request::{Answer, DEMO_KEY_COOKIE, Reply, RequestContext};
+use crate::signing::demo_key::{key_of, parse};
 use crate::signing::start_session;
 use crate::site::PlaygroundCommand;
 use crate::site::demo_tasks::{DemoRepeat, DemoTask};
@@ -89,7 +89,7 @@ async fn enter(req: &RequestContext) -> Reply {
     };
     let wallet = Wallet::Ethereum(parse(&secret)?.address());
     let mut cookies = start_session(req, &wallet).await?;
-    cookies.push((KEY_COOKIE, secret));
+    cookies.push((DEMO_KEY_COOKIE, secret));
     Ok(Answer::Redirect("/".to_owned(), cookies))
 }
 

@@ -188,7 +188,8 @@ impl RequestContext {
         let found = tokens.session(self.cookie("session"), &self.chain, self.clock());
         let found = found.await;
         // Browsers share cookies between the ports of a host, so the sign-in may belong to another site on localhost.
-        if matches!(found, Ok(None)) && !self.cookie("session").is_empty() && self.is_stranger() {
+        let is_unknown = matches!(found, Ok(None)) && !self.cookie("session").is_empty();
+        if is_unknown && (self.is_stranger() || self.has_demo_wallet()) {
             self.wallet = None;
         }
         let (session, sum_of_versions) = found.unwrap_or_default().unzip();

@@ -12,14 +12,10 @@ use super::request::SigningKind;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 
-/// The cookie with the private key, in hexadecimal.
-pub(crate) const KEY_COOKIE: &str = "demo-key";
-
 /// Returns the visitor's throwaway key, if this is a demo site and the key belongs to `wallet`.
 pub(crate) fn key_of(req: &RequestContext, wallet: &Wallet) -> Option<EthereumSigner> {
     req.site.playground.get()?;
-    let key = parse(req.cookie(KEY_COOKIE)).ok()?;
-    (key.address() == wallet.key()).then_some(key)
+    req.demo_key_of(wallet)
 }
 
 /// Signs a ballot or an order as a wallet would, submits it, and redirects to its receipt.

@@ -2,7 +2,24 @@
 
 use folkmoot_chain::keystore::EthereumSigner;
 
-use super::{Browser, Club};
+use super::{Browser, Club, Relay};
+
+/// Starts a site with a group that has an open proposal, and returns the group's address too.
+async fn site_with_a_seat_for(club: &Club, key: &EthereumSigner) -> (Relay, String) {
+    let mut seat = harness::builders::signer("Maya");
+    seat.holder = super::Holder::person(vec![super::Wallet::Ethereum(key.address())]);
+    let seats = vec![harness::builders::member("Ann"), seat];
+    let group = (club.world.create_group("cell", super::charter(3), seats)).await;
+    club.world.propose("Ann", &group, "Seeds", vec![]).await;
+    let config = super::Config {
+        pages: club.config.pages.clone(),
+        ..club.world.config("demo.db")
+    };
+    let relay = club.world.relay_from(&config, &[("cell", &group)]).await;
+    relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
+    (relay, group)
+}
 
 #[tokio::test]
 async fn a_visitor_sees_what_the_site_is_for_and_its_groups() {
@@ -24,18 +41,7 @@ async fn a_throwaway_key_signs_only_on_a_demo_site_and_only_for_its_own_wallet()
     let club = Club::open().await;
     let [secret, other] = [1, 2].map(|number| format!("{number:064x}"));
     let key = EthereumSigner::from_hex(&secret.clone().into()).unwrap();
-    let mut seat = harness::builders::signer("Maya");
-    seat.holder = super::Holder::person(vec![super::Wallet::Ethereum(key.address())]);
-    let seats = vec![harness::builders::member("Ann"), seat];
-    let group = (club.world.create_group("cell", super::charter(3), seats)).await;
-    club.world.propose("Ann", &group, "Seeds", vec![]).await;
-    let config = super::Config {
-        pages: club.config.pages.clone(),
-        ..club.world.config("demo.db")
-    };
-    let relay = club.world.relay_from(&config, &[("cell", &group)]).await;
-    relay.settle().await.unwrap();
-    relay.refresh_pages().await.unwrap();
+    let (relay, group) = site_with_a_seat_for(&club, &key).await;
 
     let mut maya = Browser::of(&relay, "Maya").await;
     (maya.cookies).insert("folkmoot-wallet".to_owned(), key.address());
@@ -72,4 +78,23 @@ async fn a_sign_in_from_another_site_on_the_same_host_is_ignored() {
             .shows(200, expected)
             .shows(200, "Sign in");
     }
+}
+
+#[tokio::test]
+async fn a_throwaway_key_from_another_demo_is_forgotten_although_it_has_a_seat_here() {
+    let club = Club::open().await;
+    let secret = format!("{:064x}", 1);
+    let key = EthereumSigner::from_hex(&secret.clone().into()).unwrap();
+    let (relay, _) = site_with_a_seat_for(&club, &key).await;
+
+    let mut visitor = Browser::of(&relay, "A stranger").await;
+    visitor.cookies.extend([
+        ("folkmoot-session".to_owned(), "ab".repeat(32)),
+        ("folkmoot-wallet".to_owned(), key.address()),
+        ("folkmoot-demo-key".to_owned(), secret),
+    ]);
+    visitor.open("/").await;
+    visitor.shows(200, "Make decisions with your co-op");
+    let _commands = relay.pages().unwrap().open_playground(&relay.api_url());
+    visitor.open("/").await.shows(200, "Try the demo");
 }

@@ -13,6 +13,7 @@ fn deploy_warns_of_test_accounts_except_on_a_development_chain() {
         &[
             "warning: group Outdoor Enthusiasts of Maine uses test accounts",
             "Ann, Ben",
+            "Joe, Bob, Sam, Tony",
         ],
     );
 

@@ -15,6 +15,12 @@ use crate::{CliError, display};
 /// The number of accounts that `folkmoot localnet` funds by default.
 const ACCOUNTS: usize = 10;
 
+/// The Ethereum wallets in the examples. Their keys are in the manuals of web3.js and Ganache.
+const ETHEREUM_WALLETS: [&str; 2] = [
+    "0x2c7536e3605d9c16a7a3d7b1898e529396a65c23",
+    "0x90f8bf6a479f320ead074411a4b0e7944ea8c9c1",
+];
+
 /// Prints a warning for each group that relies on a test account, except on a development chain.
 pub async fn warn(federation: &Federation, client: &Client, prefix: &str) -> Result<(), CliError> {
     let accounts = dev_accounts(Config::default().seed, ACCOUNTS, prefix)
@@ -22,6 +28,7 @@ pub async fn warn(federation: &Federation, client: &Client, prefix: &str) -> Res
     let addresses: Vec<&str> = accounts
         .iter()
         .map(|account| account.address.as_str())
+        .chain(ETHEREUM_WALLETS)
         .collect();
     // A site's chain is embedded too, but it doesn't fund the test accounts.
     if client.status().await?.is_embedded

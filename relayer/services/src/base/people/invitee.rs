@@ -123,6 +123,16 @@ impl Invitee {
         self.dispatch().outcome_of(key)
     }
 
+    /// Whether the link with this public key was mailed before the group changed this person's address.
+    pub(crate) fn went_to_former_address(&self, key: &[u8]) -> bool {
+        self.delivery.is_empty() && self.delivered_key == hex::encode(key)
+    }
+
+    /// Whether the group has changed this person's address since `earlier` was read, and nothing has been sent since.
+    pub(crate) fn was_readdressed_since(&self, earlier: &Self) -> bool {
+        self.delivery.is_empty() && self.email != earlier.email
+    }
+
     pub(crate) fn dispatch(&self) -> Dispatch<'_> {
         Dispatch {
             place: self.place,

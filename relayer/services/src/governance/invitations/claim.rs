@@ -35,7 +35,7 @@ pub enum Usability {
     },
     UsedByCaller,
     UsedByAnother,
-    /// It has expired or was revoked.
+    /// It has expired, was revoked, or went to a former address.
     Closed,
     /// It works, but the caller is a member already.
     ForAnother,
@@ -59,6 +59,9 @@ pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error>
             let found = proofs.and_then(|proofs| proofs.of_place(invitee.place));
             match found.filter(|(invitation, _)| cx.now() < invitation.expires) {
                 None => Usability::Closed,
+                Some((invitation, _)) if invitee.went_to_former_address(&invitation.key) => {
+                    Usability::Closed
+                }
                 Some(_) if own_seat.is_some() => Usability::ForAnother,
                 Some((invitation, proof)) => Usability::Open { invitation, proof },
             }
@@ -80,7 +83,7 @@ pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error>
 }
 
 /// Whether the link with this public key is still worth mailing. While it waited, it may have expired, or been replaced or
-/// revoked, and its invitee may have been erased.
+/// revoked, and its invitee may have been erased or given another address.
 pub async fn is_usable(
     db: &Database,
     cache: &InvitationCache,
@@ -99,7 +102,11 @@ pub async fn is_usable(
         return Ok(false);
     };
     let stored = Invitee::of_token(db, &invitee.token).await?;
-    if stored.is_none_or(|stored| stored.email.is_empty() && !invitee.email.is_empty()) {
+    let is_outdated = |stored: Invitee| {
+        let is_erased = stored.email.is_empty() && !invitee.email.is_empty();
+        is_erased || stored.was_readdressed_since(invitee)
+    };
+    if stored.is_none_or(is_outdated) {
         return Ok(false);
     }
     let proofs = cache.proofs(db, group, batch).await?;

@@ -87,7 +87,8 @@ pub(super) async fn apply(
     Ok(())
 }
 
-/// Sends later links to the new address. Mail starts again, because whoever stopped it read the old address.
+/// Sends later links to the new address, and ends a link that was mailed to the old one. Mail starts again, because
+/// whoever stopped it read the old address.
 async fn readdress(
     db: &mut AnyConnection,
     group: &Group,
@@ -96,13 +97,18 @@ async fn readdress(
 ) -> sqlx::Result<()> {
     for place in entry.places {
         let list = place.list(group);
-        sqlx::query("UPDATE invitees SET email = $1, delivery = '' WHERE grp = $2 AND list = $3 AND place = $4")
-            .bind(email)
-            .bind(group.address())
-            .bind(&list)
-            .bind(i64::from(place.index))
-            .execute(&mut *db)
-            .await?;
+        // A key without a delivery is what `Invitee::went_to_former_address` looks for.
+        sqlx::query(
+            "UPDATE invitees SET email = $1, delivery = '', \
+             delivered_key = CASE WHEN delivery = 'printed' THEN '' ELSE delivered_key END \
+             WHERE grp = $2 AND list = $3 AND place = $4",
+        )
+        .bind(email)
+        .bind(group.address())
+        .bind(&list)
+        .bind(i64::from(place.index))
+        .execute(&mut *db)
+        .await?;
         raise_version(db, group.address(), &list).await?;
     }
     sqlx::query("DELETE FROM member_wishes WHERE grp = $1 AND number = $2 AND wish = 'no-mail'")

@@ -1,7 +1,8 @@
 //! Editing, ending, restoring and erasing an entry.
 
 use folkmoot_rules::SeatId;
-use folkmoot_services::invitations::{self, BatchView, Usability};
+use folkmoot_services::invitations::routes::PersonalLink;
+use folkmoot_services::invitations::{self, BatchView, Outcome, Usability};
 use folkmoot_services::members::mail::ChangeMail;
 use folkmoot_services::{members, personal_data};
 use serde_json::json;
@@ -26,6 +27,83 @@ impl Club {
             .await
             .unwrap()
     }
+
+    /// Issues new links, and returns Nora's.
+    async fn link_for_nora(&self) -> PersonalLink {
+        let mut links = self
+            .site
+            .issue_links("Hana", &self.address)
+            .await
+            .into_iter();
+        links.find(|link| link.name == "Nora").unwrap()
+    }
+
+    /// Records how a link that works has left the site.
+    async fn deliver(&self, link: &PersonalLink, outcome: Outcome) {
+        let visit = self.site.visit("Nora").await;
+        let cx = visit.context();
+        let opened = invitations::open(cx, token_of(link)).await.unwrap();
+        let Usability::Open { invitation, .. } = &opened.usability else {
+            panic!("the link doesn't work");
+        };
+        invitations::record_delivery(cx.db, &opened.invitee, &invitation.key, outcome, None)
+            .await
+            .unwrap();
+    }
+
+    async fn is_closed(&self, link: &PersonalLink) -> bool {
+        let visit = self.site.visit("Nora").await;
+        let opened = invitations::open(visit.context(), token_of(link)).await;
+        matches!(opened.unwrap().usability, Usability::Closed)
+    }
+}
+
+fn token_of(link: &PersonalLink) -> &str {
+    link.link.split(['/', '#']).nth_back(1).unwrap()
+}
+
+#[tokio::test]
+async fn a_new_address_ends_the_link_that_was_mailed_to_the_old_one() {
+    let (club, nora) = Club::with_absent_members().await;
+    let mailed = club.link_for_nora().await;
+    club.deliver(&mailed, Outcome::Sent).await;
+    for email in ["quinn@example.net", "quinn@example.com"] {
+        club.change(nora, json!({ "edit": { "email": email } }))
+            .await;
+        assert!(club.is_closed(&mailed).await);
+    }
+
+    let replacement = club.link_for_nora().await;
+    assert_eq!(replacement.email, "quinn@example.com");
+    club.site.join(&replacement).await;
+}
+
+#[tokio::test]
+async fn a_new_address_stops_a_link_that_is_waiting_to_be_mailed() {
+    let (club, nora) = Club::with_absent_members().await;
+    let link = club.link_for_nora().await;
+    let visit = club.site.visit("Nora").await;
+    let cx = visit.context();
+    let queued = invitations::open(cx, token_of(&link)).await.unwrap();
+    let Usability::Open { invitation, .. } = &queued.usability else {
+        panic!("the link doesn't work");
+    };
+    let (cache, key) = (cx.invitations(), &invitation.key);
+    let is_mailed = || invitations::is_usable(cx.db, cache, cx.chain, &queued.invitee, key);
+    assert!(is_mailed().await.unwrap());
+    let edit = json!({ "edit": { "email": "quinn@example.net" } });
+    club.change(nora, edit).await;
+    assert!(!is_mailed().await.unwrap());
+}
+
+#[tokio::test]
+async fn a_new_address_leaves_a_printed_link_working() {
+    let (club, nora) = Club::with_absent_members().await;
+    let printed = club.link_for_nora().await;
+    club.deliver(&printed, Outcome::Printed).await;
+    let edit = json!({ "edit": { "email": "quinn@example.net" } });
+    club.change(nora, edit).await;
+    assert!(!club.is_closed(&printed).await);
 }
 
 #[tokio::test]
@@ -107,8 +185,7 @@ async fn ending_stops_the_dues_and_keeps_the_debt_and_restoring_skips_the_gap() 
             .need_link,
         1
     );
-    let token = links[0].link.split(['/', '#']).nth_back(1).unwrap();
-    let opened = invitations::open(cx, token).await.unwrap();
+    let opened = invitations::open(cx, token_of(&links[0])).await.unwrap();
     assert!(
         matches!(opened.usability, Usability::Closed),
         "{}",

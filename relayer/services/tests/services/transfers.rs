@@ -226,6 +226,10 @@ async fn only_the_creditors_decision_ends_its_claim() {
     creditor.write_off(Choice::Yes).await.unwrap();
     assert!(site.books("Sam", &swimmers).await.debts[0].is_written_off);
     record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
+    let entry = site.books("Sue", &swimmers).await.to_confirm.remove(0);
+    assert!(entry.heading.contains("written-off debt"), "{entry:?}");
+    let details = entry.details.join(" ");
+    assert!(details.contains("won't find"), "{details}");
     site.confirm("Sue", &swimmers).await;
     assert!(site.tasks("Sam", &swimmers).await.is_empty());
     assert_eq!(site.balance("Sam", &swimmers).await, 100_000);

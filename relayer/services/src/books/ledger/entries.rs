@@ -204,8 +204,13 @@ pub(crate) fn list(
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let is_correction = record.as_ref().is_some_and(Income::is_correction);
+        let closes_debt = !entry.reversal
+            && open
+                .iter()
+                .any(|obligation| is_for(obligation, entry) && obligation.is_written_off());
         let key = match (record.map(|record| record.kind), entry.reversal) {
             _ if is_correction => "pending-correction",
+            _ if closes_debt => "pending-closed-debt",
             (Some(EntryKind::Charge), true) => "pending-charge",
             (Some(EntryKind::Charge), false) => "pending-charge-reversal",
             (Some(EntryKind::Return(_)), false) => "pending-return",
@@ -217,6 +222,7 @@ pub(crate) fn list(
         });
         let mut details = details(cx, group, recorded);
         details.extend(notes::on_entry(cx, group, recorded));
+        details.extend(closes_debt.then(|| say!(cx.words, "pending-closed-debt-about")));
         if group.address() != viewed.address() {
             details.push(say!(
                 cx.words,

@@ -386,6 +386,12 @@ impl<'a> Obligation<'a> {
         self.sides.iter().find(|side| side.role == role)
     }
 
+    /// Whether the payee has given up some or all of its claim.
+    pub(crate) fn is_written_off(&self) -> bool {
+        self.side(Role::Payee)
+            .is_some_and(|side| side.sum(TransferKind::WrittenOff) > 0)
+    }
+
     /// Whether this group or its bank account is on the given side.
     pub(crate) fn has(&self, role: Role, group: &Group) -> bool {
         self.side(role).is_some_and(|side| side.belongs_to(group))

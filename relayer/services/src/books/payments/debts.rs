@@ -20,7 +20,6 @@ use crate::books::obligations::after_restore::Repeats;
 use crate::books::obligations::differences::{enter, enter_difference};
 use crate::books::obligations::obligation::Obligation;
 use crate::books::obligations::transfer_steps::Target;
-use crate::books::obligations::transfers::TransferKind;
 use crate::books::obligations::types::{ObligationSide, Role};
 use crate::books::obligations::views::progress;
 use crate::books::obligations::{list as obligations, transfer_steps};
@@ -100,9 +99,7 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         account_holder: named(transfer.to_bank),
         needs_transfer: !transfer.is_internal(),
         is_reversal: transfer.entry.reversal,
-        is_written_off: obligation
-            .side(Role::Payee)
-            .is_some_and(|side| side.sum(TransferKind::WrittenOff) > 0),
+        is_written_off: obligation.is_written_off(),
         is_recorded: transfer.waiting().is_some(),
         step,
         warning: step.and_then(|_| repeats.warning(obligation)),

@@ -20,6 +20,7 @@ test("a nearly full group is warned, downloads its archive and deletes a former 
   await ann.press('Become the host');
   await ann.open('/found/group');
   await ann.sees('Group name');
+  await ann.page.selectOption('[name=currency]', 'USD');
   await ann.founds('Choir', 'worker-cooperative', [ann.wallet, ben.wallet], 'members');
   const { group } = ann;
 

@@ -62,7 +62,13 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   const election = ann.path;
   await ann.forward(8);
   await audit(ann, { polls: `${group}/polls`, election, budgets: `${group}/treasury` });
-  await auditForms(ann, ['spend-several', 'role'].map((kind) => `${site}${group}/propose/${kind}`));
+  await auditForms(ann, [`${site}${group}/propose/spend-several`]);
+  await audit(ann, {
+    'new-role': `${group}/propose/role`,
+    'election-rules': `${group}/propose/bylaws`,
+    'meeting-rules': `${group}/propose/meeting-rules`,
+    'add-wallet': `${group}/do/add-wallet`,
+  });
 
   await ann.open(poll);
   await ann.press('Turn this result into a proposal');

@@ -84,8 +84,9 @@ async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
     world.set_gas_price("0.2").await;
     world.clock.advance(Duration::from_secs(60));
     world.ready(&relay).await;
-    relay.settle().await.unwrap();
-    assert_eq!(fixture.status(id).await, Status::Executed);
+    // The job may have been retried just before the new price was read, and then waits for its next retry.
+    let is_executed = async || fixture.status(id).await == Status::Executed;
+    world.until("the payment is made", is_executed).await;
 }
 
 #[tokio::test]

@@ -1,7 +1,6 @@
 //! Two relayers that serve the same groups. They take turns, each takes over if the other is down, and a submitted
 //! ballot survives the loss of the disk that first stored it.
 
-use std::net::TcpListener;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,6 +16,7 @@ use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::ReceiptId;
 use futures::future::BoxFuture;
 use harness::builders::{account, charter, member, signer};
+use harness::port::ReservedPort;
 use harness::world::{DAY, DENOM, World};
 use serde_json::json;
 use test_support::effort::cases;
@@ -50,11 +50,11 @@ async fn create_group(world: &World) -> String {
     north
 }
 
-/// A group, and the addresses of its two relayers.
+/// A group, and the ports of its two relayers.
 struct Pair {
     world: World,
     north: String,
-    urls: [String; 2],
+    ports: [ReservedPort; 2],
 }
 
 impl Pair {
@@ -65,9 +65,16 @@ impl Pair {
     }
 
     fn of(world: World, north: String) -> Self {
-        let free = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-        let urls = free.map(|port| format!("http://{}", port.local_addr().unwrap()));
-        Self { world, north, urls }
+        let ports = [ReservedPort::any(), ReservedPort::any()];
+        Self {
+            world,
+            north,
+            ports,
+        }
+    }
+
+    fn url(&self, nth: usize) -> String {
+        format!("http://{}", self.ports[nth].address())
     }
 
     /// Starts relayer `nth` with the named database.
@@ -77,10 +84,10 @@ impl Pair {
 
     fn config(&self, nth: usize, database: &str) -> Config {
         let mut config = self.world.config(database);
-        config.listen = self.urls[nth].replace("http://", "").parse().unwrap();
+        config.listen = self.ports[nth].address();
         config.peers = PeerAddresses {
-            own: self.urls[nth].clone(),
-            others: vec![self.urls[1 - nth].clone()],
+            own: self.url(nth),
+            others: vec![self.url(1 - nth)],
         };
         config
     }

@@ -38,6 +38,10 @@ from_row!(Invitee {
     delivered_key,
 });
 
+/// The value of the column `delivery` from a change of address until the next link is sent. The column `delivered_key`
+/// then names the link that went to the former address, if any.
+const READDRESSED: &str = "readdressed";
+
 /// How a link reached its invitee, or failed to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
@@ -125,12 +129,12 @@ impl Invitee {
 
     /// Whether the link with this public key was mailed before the group changed this person's address.
     pub(crate) fn went_to_former_address(&self, key: &[u8]) -> bool {
-        self.delivery.is_empty() && self.delivered_key == hex::encode(key)
+        self.delivery == READDRESSED && self.delivered_key == hex::encode(key)
     }
 
     /// Whether the group has changed this person's address since `earlier` was read, and nothing has been sent since.
     pub(crate) fn was_readdressed_since(&self, earlier: &Self) -> bool {
-        self.delivery.is_empty() && self.email != earlier.email
+        self.delivery == READDRESSED && self.email != earlier.email
     }
 
     pub(crate) fn dispatch(&self) -> Dispatch<'_> {
@@ -198,6 +202,22 @@ impl Invitee {
             .map(drop)
     }
 
+    /// Ends a link that was just mailed, if the group has changed the address since this row was read.
+    async fn end_if_readdressed(
+        &self,
+        db: &mut AnyConnection,
+        key: &[u8],
+    ) -> Result<bool, sqlx::Error> {
+        let update = sqlx::query(
+            "UPDATE invitees SET delivered_key = $1 WHERE token = $2 AND delivery = $3 AND email <> $4",
+        )
+        .bind(hex::encode(key))
+        .bind(&self.token)
+        .bind(READDRESSED)
+        .bind(&self.email);
+        Ok(update.execute(db).await?.rows_affected() > 0)
+    }
+
     pub(crate) async fn store_outcome(
         &self,
         db: &mut AnyConnection,
@@ -225,17 +245,43 @@ pub async fn record_delivery(
 ) -> Result<(), sqlx::Error> {
     let mut transaction = db.begin_write().await?;
     let connection = transaction.connection();
-    invitee.store_outcome(connection, key, outcome).await?;
-    if let Some(email) = corrected_email {
-        sqlx::query("UPDATE invitees SET email = $1 WHERE token = $2")
-            .bind(email)
-            .bind(&invitee.token)
-            .execute(&mut *connection)
-            .await?;
-        note_change(connection, &invitee.group).await?;
+    if !invitee.end_if_readdressed(connection, key).await? {
+        invitee.store_outcome(connection, key, outcome).await?;
+        if let Some(email) = corrected_email {
+            sqlx::query("UPDATE invitees SET email = $1 WHERE token = $2")
+                .bind(email)
+                .bind(&invitee.token)
+                .execute(&mut *connection)
+                .await?;
+            note_change(connection, &invitee.group).await?;
+        }
     }
     raise_version(connection, &invitee.group, &invitee.list).await?;
     transaction.commit().await
+}
+
+/// Sends later links for a place to a new address, and ends a link that was mailed to the old one.
+pub(crate) async fn readdress(
+    db: &mut AnyConnection,
+    group: &str,
+    list: &str,
+    place: u32,
+    email: &str,
+) -> Result<(), sqlx::Error> {
+    sqlx::query(
+        "UPDATE invitees SET email = $1, delivery = $2, \
+         delivered_key = CASE WHEN delivery = $3 THEN '' ELSE delivered_key END \
+         WHERE grp = $4 AND list = $5 AND place = $6",
+    )
+    .bind(email)
+    .bind(READDRESSED)
+    .bind(Outcome::Printed.as_str())
+    .bind(group)
+    .bind(list)
+    .bind(i64::from(place))
+    .execute(&mut *db)
+    .await?;
+    raise_version(db, group, list).await
 }
 
 /// Returns a number that changes whenever a list's rows or keys do.

@@ -9,7 +9,7 @@ use super::erasure::{erase_entry, erase_unapproved_rows};
 use super::mail;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::people::invitee::raise_version;
+use crate::base::people::invitee;
 use crate::base::register::members::{
     ChangeRow, Entry, EntryChange, ListChange, MemberList, Status, note_change,
 };
@@ -97,19 +97,7 @@ async fn readdress(
 ) -> sqlx::Result<()> {
     for place in entry.places {
         let list = place.list(group);
-        // A key without a delivery is what `Invitee::went_to_former_address` looks for.
-        sqlx::query(
-            "UPDATE invitees SET email = $1, delivery = '', \
-             delivered_key = CASE WHEN delivery = 'printed' THEN '' ELSE delivered_key END \
-             WHERE grp = $2 AND list = $3 AND place = $4",
-        )
-        .bind(email)
-        .bind(group.address())
-        .bind(&list)
-        .bind(i64::from(place.index))
-        .execute(&mut *db)
-        .await?;
-        raise_version(db, group.address(), &list).await?;
+        invitee::readdress(db, group.address(), &list, place.index, email).await?;
     }
     sqlx::query("DELETE FROM member_wishes WHERE grp = $1 AND number = $2 AND wish = 'no-mail'")
         .bind(group.address())

@@ -97,6 +97,24 @@ async fn a_new_address_stops_a_link_that_is_waiting_to_be_mailed() {
 }
 
 #[tokio::test]
+async fn a_new_address_ends_a_link_that_is_just_being_mailed() {
+    let (club, nora) = Club::with_absent_members().await;
+    let link = club.link_for_nora().await;
+    let visit = club.site.visit("Nora").await;
+    let cx = visit.context();
+    let sent = invitations::open(cx, token_of(&link)).await.unwrap();
+    let Usability::Open { invitation, .. } = &sent.usability else {
+        panic!("the link doesn't work");
+    };
+    let edit = json!({ "edit": { "email": "quinn@example.net" } });
+    club.change(nora, edit).await;
+    invitations::record_delivery(cx.db, &sent.invitee, &invitation.key, Outcome::Sent, None)
+        .await
+        .unwrap();
+    assert!(club.is_closed(&link).await);
+}
+
+#[tokio::test]
 async fn a_new_address_leaves_a_printed_link_working() {
     let (club, nora) = Club::with_absent_members().await;
     let printed = club.link_for_nora().await;

@@ -309,12 +309,14 @@ impl Effects<'_> {
             }
         }
         for (account, change) in changes {
+            let name =
+                || members::MemberList::of(self.cx, self.group).label(self.cx.words, account);
             if change < 0 && self.ledger.capital(account).saturating_add(change) < 0 {
                 let amount = money(self.cx, self.group, change);
                 return Err(invalid(say!(
                     self.cx.words,
                     "fault-capital-negative",
-                    member = account.to_string(),
+                    member = name(),
                     amount = amount
                 )));
             }
@@ -326,7 +328,7 @@ impl Effects<'_> {
                 return Err(invalid(say!(
                     self.cx.words,
                     "fault-capital-repaying",
-                    member = account.to_string(),
+                    member = name(),
                     amount = money(self.cx, self.group, repaying)
                 )));
             }

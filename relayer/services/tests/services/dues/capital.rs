@@ -132,6 +132,7 @@ async fn a_vote_to_repay_shows_the_losses_and_stops_a_write_down() {
         club.answer("Hedy", true).await.unwrap_err(),
     ] {
         assert!(error.detail.contains("would repay $1,000"), "{error}");
+        assert!(error.detail.contains("Hedy"), "{error}");
     }
 
     club.site

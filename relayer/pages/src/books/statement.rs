@@ -49,6 +49,7 @@ struct Screen<'a> {
     questions: Rows,
     income: Rows,
     payments: Rows,
+    unrecorded: Rows,
     left_out: Rows,
     matched: Rows,
     in_opening: Rows,
@@ -74,6 +75,8 @@ struct Row {
     /// What it is in the books, or may be.
     entries: Vec<String>,
     can_change: bool,
+    /// The page on which a transfer between groups is recorded.
+    obligation_path: Option<String>,
     /// The value and the label of the button that credits it to the member whom it names.
     suggestion: Option<(String, String)>,
     /// False for a row that seems to be a joint group's, or a transfer between groups.
@@ -126,6 +129,7 @@ fn details(req: &RequestContext, directory: &Directory<'_>, row: &StatementRow) 
         .chain(
             row.obligation
                 .as_ref()
+                .filter(|_| row.state == RowState::New)
                 .map(|_| req.t("statement-quotes-reference")),
         );
     Vec::from_iter(details).join(" · ")
@@ -169,6 +173,10 @@ impl Rows {
                     (format!("{} {seat}", row.id), label)
                 }),
                 is_own: is_own(row),
+                obligation_path: row
+                    .obligation
+                    .as_ref()
+                    .map(|id| books::obligation_path(group, id)),
                 question: question(row),
                 can_change: row.state != RowState::OpeningBalance,
             }
@@ -392,9 +400,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         payments: Rows::new(&page, "unexplained", group, &view, |row| {
             is_new(row) && row.amount < 0
         }),
+        unrecorded: Rows::new(&page, "unrecorded", group, &view, |row| {
+            row.state == RowState::Matched && row.obligation.is_some()
+        }),
         left_out: rows("left-out", RowState::LeftOut),
         matched: Rows::new(&page, "matched", group, &view, |row| {
-            row.state == RowState::Matched && !row.is_in_opening
+            row.state == RowState::Matched && !row.is_in_opening && row.obligation.is_none()
         }),
         in_opening: Rows::new(&page, "in-opening", group, &view, |row| {
             row.state == RowState::Matched && row.is_in_opening

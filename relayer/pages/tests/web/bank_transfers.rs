@@ -237,6 +237,26 @@ async fn a_row_of_the_statement_chooses_its_books_or_its_obligation() {
 }
 
 #[tokio::test]
+async fn a_share_that_only_the_bank_shows_is_not_said_to_be_in_the_books() {
+    let (site, [mut hana, ..], _) = Box::pin(Venture::running()).await;
+    import(&mut hana, &site.hikers, "200.00", "1400.00")
+        .await
+        .shows(200, "Transfers between groups that")
+        .lacks("In the books:")
+        .lacks("form-record-missing");
+    save_page(&hana, "unrecorded-transfer");
+    let day = today(&mut hana, &site.hikers).await;
+    hana.open(&at(&site.hikers, "statement")).await;
+    open_in(&mut hana, &site.hikers, "unrecorded").await;
+    let fields = [("amount", "200"), ("date", day.as_str())];
+    hana.send(&form(&hana, "transfer-arrived"), &fields).await;
+    hana.open(&at(&site.hikers, "statement"))
+        .await
+        .shows(200, "1 row already matches")
+        .lacks("Transfers between groups that");
+}
+
+#[tokio::test]
 async fn a_share_that_bounced_returns_to_a_leavers_books() {
     let (sites, ([mut hana, ..], mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;

@@ -286,6 +286,7 @@ impl Report for StatementView {
         let mut lines = reading(self);
         for row in &self.rows {
             let state = match row.state {
+                RowState::Matched if row.obligation.is_some() => "Expected, but not recorded yet",
                 RowState::Matched => "In the books",
                 RowState::Question => "May be in the books (answer --same or --new)",
                 RowState::New if row.amount < 0 => "New payment",

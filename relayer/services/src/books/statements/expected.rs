@@ -75,6 +75,8 @@ pub(crate) struct Expected {
     pub(crate) role: Option<Role>,
     /// For a transfer between groups, the code in its reference and the obligation's ID.
     pub(crate) code: Option<(String, String)>,
+    /// The obligation's ID, if this is a transfer that nobody has recorded yet.
+    pub(super) unrecorded: Option<String>,
 }
 
 impl Expected {
@@ -99,6 +101,7 @@ impl Expected {
             line: None,
             role: None,
             code: None,
+            unrecorded: None,
         }
     }
 
@@ -412,6 +415,7 @@ impl Account<'_> {
         if side.owed() > 0 && (side.role == Role::Payee || obligation.handover.is_some()) {
             all.push(Expected {
                 is_confirmed: false,
+                unrecorded: Some(obligation.id()),
                 ..self.of_transfer(
                     obligation,
                     side,

@@ -33,7 +33,7 @@ pub(crate) struct Checked {
     pub(crate) state: RowState,
     /// The indices of the transactions that it is, or may be.
     pub(crate) entries: Vec<usize>,
-    /// The ID of the obligation whose reference a new row quotes.
+    /// The ID of the obligation whose transfer the row seems to be, and that the books lack.
     pub(super) obligation: Option<String>,
 }
 
@@ -216,7 +216,8 @@ impl<'a> Comparison<'a> {
         Ok(Some(comparison))
     }
 
-    /// A part payment has another amount than its obligation, so only its reference identifies it.
+    /// Finds the unrecorded transfers. A part payment has another amount than its obligation, so only its reference
+    /// identifies it.
     fn find_obligations(&mut self) {
         let codes = self
             .expected
@@ -230,6 +231,9 @@ impl<'a> Comparison<'a> {
                     .iter()
                     .find_map(|word| by_code.get(word).copied())
                     .cloned();
+            } else if checked.state == RowState::Matched {
+                let mut matched = checked.entries.iter().map(|index| &self.expected[*index]);
+                checked.obligation = matched.find_map(|transfer| transfer.unrecorded.clone());
             }
         }
     }
@@ -367,6 +371,7 @@ impl<'a> Comparison<'a> {
         }
         let is_settled = |checked: &Checked| {
             matches!(checked.state, RowState::Matched | RowState::OpeningBalance)
+                && checked.obligation.is_none()
         };
         let is_complete = absent.is_empty() && self.rows.iter().all(is_settled);
         let last_row = self.rows.last().filter(|_| !self.ends_before_books());

@@ -119,7 +119,8 @@ pub struct StatementRow {
     /// Whether the books' opening balance includes it. In a question, that is what is asked.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_opening: bool,
-    /// The ID of the obligation whose reference a new row quotes. Record it as a transfer for that, and not as income.
+    /// The ID of the obligation whose reference a new row quotes, or whose unrecorded transfer a row matches. Record it as
+    /// a transfer for that, and not as income.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub obligation: Option<String>,
     /// What it is in the books, or may be.
@@ -129,7 +130,7 @@ pub struct StatementRow {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RowState {
-    /// The books have it.
+    /// The books have it, or expect it for the row's `obligation`.
     Matched,
     /// It may be the row's `entries`. It can't be recorded until the treasurer has answered.
     Question,

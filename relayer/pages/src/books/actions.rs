@@ -153,6 +153,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
                 _ if debt.is_reversal => "submit-reverse",
                 Some(DebtStep::Pay) if debt.needs_transfer => "submit-mark-paid",
                 Some(DebtStep::Pay) => "submit-pay-share",
+                _ if debt.is_written_off && debt.needs_transfer => "adjustment-close-debt",
                 Some(DebtStep::Receive) | None => "submit-record-income",
             };
             return sign(req, order, name, summary).await.map(Some);

@@ -204,10 +204,8 @@ pub(crate) fn list(
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let is_correction = record.as_ref().is_some_and(Income::is_correction);
-        let closes_debt = !entry.reversal
-            && open
-                .iter()
-                .any(|obligation| is_for(obligation, entry) && obligation.is_written_off());
+        let owed = Vec::from_iter(open.iter().filter(|obligation| is_for(obligation, entry)));
+        let closes_debt = !entry.reversal && owed.iter().any(|debt| debt.is_written_off());
         let key = match (record.map(|record| record.kind), entry.reversal) {
             _ if is_correction => "pending-correction",
             _ if closes_debt => "pending-closed-debt",
@@ -217,9 +215,9 @@ pub(crate) fn list(
             (_, true) => "pending-reversal",
             (_, false) => "pending-income",
         };
-        let obligation = open.iter().find(|obligation| {
-            is_for(obligation, entry) && obligation.sides.iter().any(|side| side.due != 0)
-        });
+        let obligation = owed
+            .into_iter()
+            .find(|obligation| obligation.sides.iter().any(|side| side.due != 0));
         let mut details = details(cx, group, recorded);
         details.extend(notes::on_entry(cx, group, recorded));
         details.extend(closes_debt.then(|| say!(cx.words, "pending-closed-debt-about")));

@@ -12,8 +12,8 @@ use tokio::sync::{mpsc, oneshot};
 use self::tour::Subjects;
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Answer, DEMO_KEY_COOKIE, Reply, RequestContext};
-use crate::signing::demo_key::{key_of, parse};
+use crate::request::{Answer, DEMO_KEY_COOKIE, Reply, RequestContext, parse_demo_key};
+use crate::signing::demo_key::key_of;
 use crate::signing::start_session;
 use crate::site::PlaygroundCommand;
 use crate::site::demo_tasks::{DemoRepeat, DemoTask};
@@ -81,13 +81,13 @@ async fn enter(req: &RequestContext) -> Reply {
         Some(visits) => ask(visits, |reply_to| reply_to).await?,
         None => {
             let secret = random_token() + &random_token();
-            let wallet = Wallet::Ethereum(parse(&secret)?.address());
+            let wallet = Wallet::Ethereum(parse_demo_key(&secret)?.address());
             let seat = PlaygroundCommand::Seat(GUEST.to_owned(), wallet);
             ask(playground, |reply_to| (seat, reply_to)).await?;
             secret
         }
     };
-    let wallet = Wallet::Ethereum(parse(&secret)?.address());
+    let wallet = Wallet::Ethereum(parse_demo_key(&secret)?.address());
     let mut cookies = start_session(req, &wallet).await?;
     cookies.push((DEMO_KEY_COOKIE, secret));
     Ok(Answer::Redirect("/".to_owned(), cookies))

@@ -206,11 +206,10 @@ impl RequestContext {
         credentials.record(secret, self.signed_in(), &self.chain);
     }
 
-    /// Whether the visitor's wallet is known to have neither a seat nor a recovery on this site.
+    /// Whether the visitor's wallet has neither a seat nor a recovery on this site.
     fn is_stranger(&self) -> bool {
         let (chain, key) = (&self.chain, self.wallet.as_ref().map_or("", Wallet::key));
-        chain.position > 0
-            && chain.seats_of(key).next().is_none()
+        chain.seats_of(key).next().is_none()
             && chain
                 .groups
                 .values()

@@ -21,6 +21,6 @@ pub(crate) use bearer::bearer_of;
 pub(crate) use compression::{accepts_gzip, gzip};
 pub(crate) use context::{FILE, KEPT_FILE, RequestContext};
 pub(crate) use cookies::{NEW_PASSKEY_COOKIE, RETURN_COOKIE, SEED_COOKIE};
-pub(crate) use demo_key::DEMO_KEY_COOKIE;
+pub(crate) use demo_key::{DEMO_KEY_COOKIE, parse_demo_key};
 pub(crate) use unsent::{SECRET_FIELDS, is_secret};
 pub(crate) use values::{Submission, Values, value};

@@ -36,7 +36,3 @@ pub(crate) async fn sign_and_submit(
     let receipt = kind.submit(req, group, signatures).await?;
     Ok(Answer::redirect(format!("/receipts/{receipt}")))
 }
-
-pub(crate) fn parse(secret: &str) -> Result<EthereumSigner, Refusal> {
-    EthereumSigner::from_hex(&secret.into()).map_err(Refusal::refused)
-}

@@ -81,6 +81,22 @@ async fn a_sign_in_from_another_site_on_the_same_host_is_ignored() {
 }
 
 #[tokio::test]
+async fn a_sign_in_from_another_site_is_ignored_before_the_first_group_exists() {
+    let club = Club::open().await;
+    let config = super::Config {
+        pages: club.config.pages.clone(),
+        ..club.world.config("new.db")
+    };
+    let relay = club.world.relay_from(&config, &[]).await;
+    relay.settle().await.unwrap();
+    let mut visitor = Browser::of(&relay, "Eve").await;
+    let session = ("folkmoot-session".to_owned(), "ab".repeat(32));
+    visitor.cookies.extend([session]);
+    visitor.open("/").await;
+    visitor.shows(200, "Make decisions with your co-op");
+}
+
+#[tokio::test]
 async fn a_throwaway_key_from_another_demo_is_forgotten_although_it_has_a_seat_here() {
     let club = Club::open().await;
     let secret = format!("{:064x}", 1);

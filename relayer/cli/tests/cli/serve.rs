@@ -261,7 +261,8 @@ fn a_start_that_would_lose_something_is_refused() {
     assert!(!site.log().contains(&token) && !site.started.to_string().contains(&token));
 
     assert_has(&site.run(&["group", "list"]).error(), &["is not running"]);
-    assert_has(&site.run(&["doctor"]).stdout, &["start the site with"]);
+    let advice = ["the site is not running", "start the site with"];
+    assert_has(&site.run(&["doctor"]).stdout, &advice);
     let moved = serve(&site, &["--public-url", "https://other.example"]);
     assert_has(&moved, &["run `folkmoot site address "]);
     std::fs::remove_file(site.home().join("passphrase")).unwrap();

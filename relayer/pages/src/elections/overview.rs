@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::changes::Bylaw;
 use folkmoot_journal::Group;
+use folkmoot_services::rules::Rulebook;
 use folkmoot_words::say;
 
 use super::secrecy::Secrecy;
@@ -18,7 +19,8 @@ struct Screen<'a> {
     req: &'a RequestContext,
     call: Option<Text>,
     obstacle: Option<Obstacle<'a>>,
-    elects_openly: bool,
+    /// Says who can see the votes, unless they are secret.
+    openness: Option<String>,
     steps: [Step; 4],
     elections: Vec<ProposalCard>,
     pager: Pager,
@@ -75,7 +77,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         req,
         call: setup::can_elect(group).then(|| req.propose_link(group, "election", &[])),
         obstacle: Obstacle::of(req, group),
-        elects_openly: setup::can_elect(group) && !setup::elects_in_secret(group),
+        openness: openness(req, group),
         steps: setup::steps(req, group),
         elections: shown
             .into_iter()
@@ -91,4 +93,15 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .map(|ceremony| Secrecy::of_ceremony(req, group, ceremony)),
     });
     page.finish()
+}
+
+fn openness(req: &RequestContext, group: &Group) -> Option<String> {
+    if !setup::can_elect(group) || setup::elects_in_secret(group) {
+        return None;
+    }
+    if Rulebook::of(group).elects_in_room() {
+        return Some(req.t("elections-are-in-room"));
+    }
+    let sentences = ["elections-are-open", "elections-make-secret"];
+    Some(sentences.map(|key| req.t(key)).join(" "))
 }

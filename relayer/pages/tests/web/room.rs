@@ -6,6 +6,7 @@ use serde_json::json;
 use super::coop::{Coop, corner_shop};
 use super::first_officers::site;
 use super::meetings::{call, time};
+use super::remote_steps::save_page;
 use super::venture::at;
 use super::{Browser, DAY, between};
 
@@ -187,6 +188,21 @@ async fn a_meeting_from_paper_elects_raises_the_dues_and_is_confirmed_on_one_pag
         .await
         .shows(200, "value=\"40")
         .shows(200, "value=\"2027-01-01\"");
+}
+
+#[tokio::test]
+async fn a_group_that_elects_in_the_room_gets_no_advice_meant_for_other_groups() {
+    let answers = corner_shop("members").with(&[("election-ballots", "room")]);
+    let (coop, mut members) = Coop::gathered(answers).await;
+    let ada = &mut members[0];
+    ada.open(&coop.at("elections"))
+        .await
+        .shows(200, "elects in the room")
+        .lacks("Elections are secret");
+    save_page(ada, "room-elections");
+    let (status, rules) = ada.api_get(&format!("/api/v1{}", coop.at("rules"))).await;
+    assert_eq!(status, 200, "{rules}");
+    assert_eq!(rules.get("warnings"), None);
 }
 
 #[tokio::test]

@@ -240,6 +240,7 @@ menu-election = Members stand and vote. The winners take office.
 elections-explained = Members stand during a notice period, and then everybody votes. The winners take office automatically.
 elections-are-open = Your group elects by open ballot, so members can see each other's votes.
 elections-make-secret = To make every election secret, you need tellers and a rule change: choose “Change the election rules”, and tick “Elections are secret”.
+elections-are-in-room = Your group elects in the room, so add each election to a meeting's agenda. If you call an election on the site instead, members can see each other's votes.
 elections-first = Before you can call an election
 elections-setup = Set-up
 elections-ready = Ready

@@ -240,6 +240,7 @@ menu-election = Los miembros se presentan y votan. Quien gana asume el cargo.
 elections-explained = Los miembros se presentan durante el preaviso y después se vota. Quien gana asume el cargo automáticamente.
 elections-are-open = Tu grupo elige con voto público, así que los miembros ven qué ha votado cada uno.
 elections-make-secret = Para que toda elección sea secreta, hacen falta escrutadores y un cambio de reglas: elige «Cambiar las reglas electorales» y marca «Las elecciones son secretas».
+elections-are-in-room = Tu grupo elige en la sala, así que añade cada elección al orden del día de una reunión. Si convocas una elección en el sitio, los miembros ven qué ha votado cada uno.
 elections-first = Antes de convocar una elección
 elections-setup = Preparación
 elections-ready = Listo

@@ -37,7 +37,12 @@ pub fn warnings(words: &Words, rules: &Rulebook, members: u32) -> Vec<String> {
         ));
     }
     let procedures = rules.charter.procedures.iter().filter_map(Procedure::round);
-    let mut rounds = procedures.chain(rules.special.rules.iter().map(|rule| &rule.round));
+    // Confirming a room's election is meant to outlast the meeting.
+    let confirmation = rules.special.members_rule(&Topic::Elect);
+    let confirmation = confirmation.filter(|_| rules.elects_in_room());
+    let special = rules.special.rules.iter();
+    let special = special.filter(|rule| Some(*rule) != confirmation);
+    let mut rounds = procedures.chain(special.map(|rule| &rule.round));
     if rules.meetings.is_some() && rounds.any(lacks_quorum) {
         all.push(say!(words, "rules-warn-meetings"));
     }

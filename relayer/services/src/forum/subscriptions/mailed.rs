@@ -223,7 +223,7 @@ pub async fn mark_rejected(
     Ok(())
 }
 
-fn rejection_key(key: &str) -> String {
+pub(super) fn rejection_key(key: &str) -> String {
     format!("{REJECTED}{key}")
 }
 

@@ -13,7 +13,7 @@ use sqlx::AssertSqlSafe;
 
 use super::coverage::Coverage;
 use super::listed::{ListMail, Progress};
-use super::mail::Subscription;
+use super::mailed::rejection_key;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -78,24 +78,55 @@ pub(crate) enum Audience {
     WholeList,
 }
 
-/// Returns the keys of a group's members as a JSON array, for a query.
-fn wallets_of(group: &Group) -> String {
-    let seats = group.state.seats.held();
-    let wallets = Vec::from_iter(seats.flat_map(|seat| seat.holder.keys()));
-    json!(wallets).to_string()
-}
-
-/// Returns the wallets among `wallets` whose mail with a key is no longer waiting.
-async fn finished(cx: Context<'_>, wallets: &str, key: &str) -> Result<HashSet<String>, Error> {
+/// Returns the wallets among `wallets` for which no mail server has answered the mail with a key. Lists of wallets come
+/// back as one text with spaces, because the driver's cost per row would dominate in a large group.
+async fn unfinished(cx: Context<'_>, wallets: &[&str], key: &str) -> sqlx::Result<String> {
     let select = format!(
-        "SELECT wallet FROM mailed WHERE wallet IN (SELECT value FROM {}) AND what = $2 AND under_way IS NULL",
+        "SELECT coalesce(string_agg(value, ' '), '') FROM {} \
+         WHERE NOT EXISTS (SELECT 1 FROM mailed WHERE wallet = value AND what = $2 AND under_way IS NULL)",
         cx.db.dialect().json_strings(1)
     );
-    let select = sqlx::query_scalar(AssertSqlSafe(select))
-        .bind(wallets)
-        .bind(key);
+    sqlx::query_scalar(AssertSqlSafe(select))
+        .bind(json!(wallets).to_string())
+        .bind(key)
+        .fetch_one(cx.db.readers())
+        .await
+}
+
+/// Returns the wallets whose address the mail server rejected for the mail with a key.
+async fn rejected(cx: Context<'_>, key: &str) -> sqlx::Result<HashSet<String>> {
+    // The pattern lets the database use its index of rejections.
+    let select =
+        sqlx::query_scalar("SELECT wallet FROM mailed WHERE what LIKE 'rejected/%' AND what = $1");
+    let select = select.bind(rejection_key(key));
     let found: Vec<String> = select.fetch_all(cx.db.readers()).await?;
     Ok(found.into_iter().collect())
+}
+
+/// Returns the wallets among `wallets` that had subscribed to a group's mail by a Unix time, as one text with spaces.
+async fn subscribed(
+    cx: Context<'_>,
+    group: &Group,
+    wallets: &HashSet<&str>,
+    by: u64,
+) -> sqlx::Result<String> {
+    let select = format!(
+        "SELECT groups, string_agg(wallet, ' ') FROM subscriptions \
+         WHERE wallet IN (SELECT value FROM {}) AND since <= $2 GROUP BY groups",
+        cx.db.dialect().json_strings(1)
+    );
+    let rows: Vec<(String, String)> = sqlx::query_as(AssertSqlSafe(select))
+        .bind(json!(wallets).to_string())
+        .bind(by.cast_signed())
+        .fetch_all(cx.db.readers())
+        .await?;
+    let mut covered = Vec::new();
+    for (groups, wallets) in rows {
+        if Coverage::from(groups).covers(cx.chain, group.address()) {
+            covered.push(wallets);
+        }
+    }
+    Ok(covered.join(" "))
 }
 
 /// Reports on the notice with a key. Only members who had subscribed by the Unix time `subscribed_by` are due to get it.
@@ -105,33 +136,24 @@ async fn unreached(
     key: &str,
     subscribed_by: u64,
 ) -> Result<Unreached, Error> {
-    let wallets = wallets_of(group);
-    let attempted = finished(cx, &wallets, key).await?;
-    let rejected = finished(cx, &wallets, &format!("rejected/{key}")).await?;
-    let select = format!(
-        "SELECT * FROM subscriptions WHERE wallet IN (SELECT value FROM {}) AND since <= $2",
-        cx.db.dialect().json_strings(1)
-    );
-    let subscriptions: Vec<Subscription> = sqlx::query_as(AssertSqlSafe(select))
-        .bind(&wallets)
-        .bind(subscribed_by.cast_signed())
-        .fetch_all(cx.db.readers())
-        .await?;
-    let mut subscribed = HashSet::new();
-    for subscription in subscriptions {
-        if subscription.groups.covers(cx.chain, group.address()) {
-            subscribed.insert(subscription.wallet);
-        }
-    }
+    let people = || {
+        let seats = group.state.seats.held();
+        seats.filter(|seat| !seat.holder.is_group())
+    };
+    let wallets = Vec::from_iter(people().flat_map(|person| person.holder.keys()));
+    let unfinished = unfinished(cx, &wallets, key).await?;
+    let unfinished = HashSet::from_iter(unfinished.split_whitespace());
+    let rejected = rejected(cx, key).await?;
+    let subscribed = subscribed(cx, group, &unfinished, subscribed_by).await?;
+    let subscribed: HashSet<&str> = subscribed.split_whitespace().collect();
     let mut unreached = Unreached::default();
-    let seats = group.state.seats.held();
-    for person in seats.filter(|seat| !seat.holder.is_group()) {
+    for person in people() {
         let mut keys = person.holder.keys();
         keys.retain(|wallet| !rejected.contains(*wallet));
-        if keys.iter().any(|wallet| attempted.contains(*wallet)) {
+        if keys.iter().any(|wallet| !unfinished.contains(wallet)) {
             continue;
         }
-        match keys.iter().any(|wallet| subscribed.contains(*wallet)) {
+        match keys.iter().any(|wallet| subscribed.contains(wallet)) {
             true => unreached.waiting.push(person.seat),
             false => unreached.without_mail.push(person.seat),
         }

@@ -123,7 +123,9 @@ to-confirm = To confirm
 to-confirm-about = A second member checks each entry against the bank account.
 pending-income = { $name } recorded { $amount } of income
 pending-closed-debt = { $name } closed a written-off debt of { $amount }
-pending-closed-debt-about = You won't find the written-off part in the bank account. It already counts as spending, so the balance is right once you confirm this entry.
+pending-closed-debt-about = { $arrived } has arrived. You won't find the rest in the bank account. It already counts as spending, so the balance is right once you confirm this entry.
+pending-closed-debt-unpaid = You won't find this amount in the bank account. It already counts as spending, so the balance is right once you confirm this entry.
+pending-unknown-payer = If the ledger shows that this debt was written off, you won't find that part in the bank account.
 pending-reversal = { $name } reversed { $amount } of income
 pending-charge = { $name } recorded { $amount } of bank charges or direct debits
 pending-charge-reversal = { $name } reversed a charge of { $amount }
@@ -331,6 +333,7 @@ debt-owed = We owe { $amount } to { $group }, approved { $day }
 debt-due = { $group } owes us { $amount }, approved { $day }
 submit-record-received = It has arrived: record it
 payment-from-group = Payment from { $group }
+payment-from-unknown-group = Payment from a group on another site
 
 # Paying in coins from another account
 field-paying-account = Pay from

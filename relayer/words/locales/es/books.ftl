@@ -123,7 +123,9 @@ to-confirm = Por confirmar
 to-confirm-about = Un segundo miembro comprueba cada apunte con la cuenta bancaria.
 pending-income = { $name } registró un ingreso de { $amount }
 pending-closed-debt = { $name } cerró una deuda de { $amount } dada de baja
-pending-closed-debt-about = La parte dada de baja no aparece en la cuenta bancaria. Ya cuenta como gasto, así que el saldo será correcto cuando confirmes este apunte.
+pending-closed-debt-about = Ha llegado { $arrived }. El resto no aparece en la cuenta bancaria. Ya cuenta como gasto, así que el saldo será correcto cuando confirmes este apunte.
+pending-closed-debt-unpaid = Este importe no aparece en la cuenta bancaria. Ya cuenta como gasto, así que el saldo será correcto cuando confirmes este apunte.
+pending-unknown-payer = Si el libro muestra que esta deuda se dio de baja, esa parte no aparece en la cuenta bancaria.
 pending-reversal = { $name } anuló un ingreso de { $amount }
 pending-charge = { $name } ha registrado { $amount } de comisiones o recibos domiciliados
 pending-charge-reversal = { $name } ha anulado un cargo de { $amount }
@@ -331,6 +333,7 @@ debt-owed = Debemos { $amount } a { $group }, aprobado { $day }
 debt-due = { $group } nos debe { $amount }, aprobado { $day }
 submit-record-received = Ha llegado: registrarlo
 payment-from-group = Pago de { $group }
+payment-from-unknown-group = Pago de un grupo de otro sitio
 
 # Paying in coins from another account
 field-paying-account = Pagar desde

@@ -7,7 +7,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, RecordedEntry};
 use folkmoot_words::say;
 
-use super::records::{EntryKind, Income, describe};
+use super::records::{EntryKind, Income, describe, has_unknown_payer};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -23,6 +23,7 @@ use crate::books::common::types::{EntryToConfirm, Order};
 use crate::books::joint::{former, periods};
 use crate::books::obligations::list as obligations;
 use crate::books::obligations::obligation::Obligation;
+use crate::books::obligations::types::Role;
 
 /// The way in which the caller can confirm an entry.
 enum Confirmer<'a> {
@@ -146,7 +147,14 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
             }))
         }
         Some(income) => income.in_words(cx, group, &entry.amount.denom),
-        None => vec![cx.words.foreign(&describe(cx, &entry.reference))],
+        None => {
+            let mut details = vec![cx.words.foreign(&describe(cx, &entry.reference))];
+            // Only the payer's site knows whether the entry closes a written-off debt.
+            if !entry.reversal && has_unknown_payer(cx, &entry.reference) {
+                details.push(say!(cx.words, "pending-unknown-payer"));
+            }
+            details
+        }
     }
 }
 
@@ -195,6 +203,17 @@ fn note_for_third_partner(
     is_uninvolved.then(|| say!(cx.words, "parts-entry-of-other"))
 }
 
+/// The entry is for the whole debt, so this says how much of it the bank shows.
+fn note_on_closed_debt(cx: Context<'_>, debt: &Obligation<'_>) -> String {
+    match debt.side(Role::Payee).map_or(0, |side| side.paid()) {
+        0 => say!(cx.words, "pending-closed-debt-unpaid"),
+        paid => {
+            let arrived = cx.words.money(&debt.coin(paid));
+            say!(cx.words, "pending-closed-debt-about", arrived = arrived)
+        }
+    }
+}
+
 pub(crate) fn list(
     cx: Context<'_>,
     viewed: &Group,
@@ -205,10 +224,11 @@ pub(crate) fn list(
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let is_correction = record.as_ref().is_some_and(Income::is_correction);
         let owed = Vec::from_iter(open.iter().filter(|obligation| is_for(obligation, entry)));
-        let closes_debt = !entry.reversal && owed.iter().any(|debt| debt.is_written_off());
+        let mut debts = owed.iter().copied();
+        let closed_debt = debts.find(|debt| !entry.reversal && debt.is_written_off());
         let key = match (record.map(|record| record.kind), entry.reversal) {
             _ if is_correction => "pending-correction",
-            _ if closes_debt => "pending-closed-debt",
+            _ if closed_debt.is_some() => "pending-closed-debt",
             (Some(EntryKind::Charge), true) => "pending-charge",
             (Some(EntryKind::Charge), false) => "pending-charge-reversal",
             (Some(EntryKind::Return(_)), false) => "pending-return",
@@ -220,7 +240,7 @@ pub(crate) fn list(
             .find(|obligation| obligation.sides.iter().any(|side| side.due != 0));
         let mut details = details(cx, group, recorded);
         details.extend(notes::on_entry(cx, group, recorded));
-        details.extend(closes_debt.then(|| say!(cx.words, "pending-closed-debt-about")));
+        details.extend(closed_debt.map(|debt| note_on_closed_debt(cx, debt)));
         if group.address() != viewed.address() {
             details.push(say!(
                 cx.words,

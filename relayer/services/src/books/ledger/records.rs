@@ -8,6 +8,7 @@ use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
+use super::key::Key;
 use crate::base::context::Context;
 use crate::base::permissions::Operation;
 use crate::base::register::Reference;
@@ -356,6 +357,13 @@ pub(crate) fn payer_of<'a>(cx: Context<'a>, reference: &str) -> Option<&'a Group
     cx.chain.group(address)
 }
 
+/// Whether an entry confirms the payment of a group that only another site knows.
+pub(crate) fn has_unknown_payer(cx: Context<'_>, reference: &str) -> bool {
+    Key::of_entry(reference, "", Uint256::zero()).is_some_and(|(payer, _)| {
+        payer.starts_with(&format!("{}1", cx.prefix)) && cx.chain.group(payer).is_none()
+    })
+}
+
 /// Describes an entry that has no private record.
 pub(crate) fn describe(cx: Context<'_>, reference: &str) -> String {
     match payer_of(cx, reference) {
@@ -364,6 +372,7 @@ pub(crate) fn describe(cx: Context<'_>, reference: &str) -> String {
             "payment-from-group",
             group = cx.words.quoted(group.name())
         ),
+        None if has_unknown_payer(cx, reference) => say!(cx.words, "payment-from-unknown-group"),
         None => cx.resolver().shown(reference),
     }
 }

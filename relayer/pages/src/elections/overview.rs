@@ -19,8 +19,8 @@ struct Screen<'a> {
     req: &'a RequestContext,
     call: Option<Text>,
     obstacle: Option<Obstacle<'a>>,
-    /// Says who can see the votes, unless they are secret.
-    openness: Option<String>,
+    /// The paragraphs that say how this group elects.
+    introduction: Vec<String>,
     steps: [Step; 4],
     elections: Vec<ProposalCard>,
     pager: Pager,
@@ -77,7 +77,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         req,
         call: setup::can_elect(group).then(|| req.propose_link(group, "election", &[])),
         obstacle: Obstacle::of(req, group),
-        openness: openness(req, group),
+        introduction: introduction(req, group),
         steps: setup::steps(req, group),
         elections: shown
             .into_iter()
@@ -95,13 +95,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn openness(req: &RequestContext, group: &Group) -> Option<String> {
-    if !setup::can_elect(group) || setup::elects_in_secret(group) {
-        return None;
-    }
+fn introduction(req: &RequestContext, group: &Group) -> Vec<String> {
     if Rulebook::of(group).elects_in_room() {
-        return Some(req.t("elections-are-in-room"));
+        return vec![req.t("elections-are-in-room")];
     }
-    let sentences = ["elections-are-open", "elections-make-secret"];
-    Some(sentences.map(|key| req.t(key)).join(" "))
+    let mut paragraphs = vec![req.t("elections-explained")];
+    if setup::can_elect(group) && !setup::elects_in_secret(group) {
+        let sentences = ["elections-are-open", "elections-make-secret"];
+        paragraphs.push(sentences.map(|key| req.t(key)).join(" "));
+    }
+    paragraphs
 }

@@ -198,6 +198,7 @@ async fn a_group_that_elects_in_the_room_gets_no_advice_meant_for_other_groups()
     ada.open(&coop.at("elections"))
         .await
         .shows(200, "elects in the room")
+        .lacks("take office automatically")
         .lacks("Elections are secret");
     save_page(ada, "room-elections");
     let (status, rules) = ada.api_get(&format!("/api/v1{}", coop.at("rules"))).await;

@@ -68,6 +68,8 @@ const ROWS: &str = r#"
     INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1);
     INSERT INTO bank_statements VALUES ('g', '[]', '{}', 'AA==');
     INSERT INTO books_settings VALUES ('g', 'layouts', '[]');
+    INSERT INTO account_lines (grp, id, number, revision, kind, accounts, amount) VALUES ('g', 1, 1, 1, 'charge', '1-40,42-42', -3000);
+    INSERT INTO unreadable_rows VALUES ('g', 'account_lines/12', 'digest', '{"cut', 0);
     INSERT INTO endorsements VALUES ('g', 'account/1', 1, 0, 1, 0, '{}');
     INSERT INTO bookmarks VALUES ('checkpoints', '[]');
     INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);

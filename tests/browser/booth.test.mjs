@@ -8,8 +8,8 @@ import { browser, watched } from './lib/person.mjs';
 import { PHONE } from './lib/screen.mjs';
 
 const inRepository = (path) => new URL(`../../${path}`, import.meta.url);
-const FOLDER = inRepository('relayer/audit/dist').href;
-const sample = (name) => JSON.parse(readFileSync(inRepository(`relayer/booth/tests/records/${name}.json`)));
+const FOLDER = inRepository('relayer/app/audit/dist').href;
+const sample = (name) => JSON.parse(readFileSync(inRepository(`relayer/app/booth/tests/records/${name}.json`)));
 const CODES = sample('teller-codes');
 
 const newPage = async (options = {}) => watched(await browser.newContext({ ...PHONE, ...options }), FOLDER);
@@ -158,7 +158,7 @@ test('unreadable files and wrong results are refused', async () => {
 });
 
 test('the smaller wasm for voters encrypts the same ballot', async (t) => {
-  const read = (path) => readFileSync(inRepository(`relayer/audit/${path}`));
+  const read = (path) => readFileSync(inRepository(`relayer/app/audit/${path}`));
   const { loadBooth } = await import(`data:text/javascript;base64,${read('assets/booth.js').toString('base64')}`);
   t.mock.method(crypto, 'getRandomValues', (bytes) => bytes.fill(1));
   const [booth, record] = [await loadBooth(read('dist/voter.wasm')), sample('secret-vote')];

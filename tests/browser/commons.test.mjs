@@ -1,7 +1,7 @@
 // The three flows of the ICN document, by keyboard. In PostgreSQL and with Keycloak where scripts/commons-tests names them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { connect, ok, signIn } from '../../relayer/client/typescript/dist/index.js';
+import { connect, ok, signIn } from '../../relayer/resources/client/typescript/dist/index.js';
 import { addUser, issuer, password } from '../commons/keycloak.mjs';
 import { audit, auditSent } from './lib/audit.mjs';
 import { Person, browser, othersVote } from './lib/person.mjs';

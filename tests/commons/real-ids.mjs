@@ -1,9 +1,9 @@
 // Random ids only ever get a 404. This configuration takes Schemathesis past the lookup of each operation.
-import { ok } from '../../relayer/client/typescript/dist/index.js';
+import { ok } from '../../relayer/resources/client/typescript/dist/index.js';
 
 /**
  * Returns a `schemathesis.toml` that gives every path with an id one that the client may read.
- * @param {ReturnType<typeof import('../../relayer/client/typescript/dist/index.js').connect>} client
+ * @param {ReturnType<typeof import('../../relayer/resources/client/typescript/dist/index.js').connect>} client
  */
 export async function realIds(client) {
   const first = async (kind) => (await ok(client.GET('/api/v1/aggregates', { params: { query: { kind } } }))).items[0].id;

@@ -2,7 +2,7 @@
 //! `cli/harness.rs`.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
-#[path = "../../wallets/tests/doubles/mod.rs"]
+#[path = "../../core/wallets/tests/doubles/mod.rs"]
 mod doubles;
 
 mod cli {

@@ -19,7 +19,7 @@ function showCount() {
   counter.className = isExcess ? 'fault' : '';
 }
 
-/** @returns {import('../../audit/assets/booth.js').Selection} */
+/** @returns {import('../../app/audit/assets/booth.js').Selection} */
 function selection() {
   if (blank?.checked) return 'abstain';
   const values = chosen().map((input) => input.value);

@@ -1,8 +1,8 @@
 // Connects pages to the voting booth. It is large, so it is loaded on first use.
 import { Notice } from './in-place.js';
 
-/** @typedef {typeof import('../../audit/assets/booth.js')} Library */
-/** @typedef {import('../../audit/assets/booth.js').Booth & { explain: (problem: unknown) => string }} Booth */
+/** @typedef {typeof import('../../app/audit/assets/booth.js')} Library */
+/** @typedef {import('../../app/audit/assets/booth.js').Booth & { explain: (problem: unknown) => string }} Booth */
 
 /** @type {Promise<Booth> | undefined} */
 let loading;

@@ -14,7 +14,7 @@ const FOLDERS: [(&str, &[&str]); 2] = [
         "relayer/cli/files",
         &["relayer/operations", "docs/examples", "scripts"],
     ),
-    ("relayer/daemon/files", &["relayer/embedded/wasm"]),
+    ("relayer/host/daemon/files", &["relayer/host/embedded/wasm"]),
 ];
 
 /// Returns the path of each copy with the content of its original. To embed another file, copy it into the folder once.

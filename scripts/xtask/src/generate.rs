@@ -56,8 +56,14 @@ fn grpc(root: &Path) -> Result<[(String, Vec<u8>); 2]> {
         .out_dir(folder.path())
         .compile_fds(descriptors)?;
     let code = fs::read(folder.path().join("icn.rs"))?;
-    Ok([("icn.rs", code), ("icn.bin", encoded)]
-        .map(|(name, content)| (format!("relayer/gateway/generated/{name}"), content)))
+    Ok(
+        [("icn.rs", code), ("icn.bin", encoded)].map(|(name, content)| {
+            (
+                format!("relayer/resources/gateway/generated/{name}"),
+                content,
+            )
+        }),
+    )
 }
 
 fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {

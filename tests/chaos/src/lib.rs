@@ -18,7 +18,7 @@
 )]
 
 mod chain_params;
-#[path = "../../../relayer/wallets/tests/doubles/mod.rs"]
+#[path = "../../../relayer/core/wallets/tests/doubles/mod.rs"]
 mod doubles;
 mod draw;
 mod machine;

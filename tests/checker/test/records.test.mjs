@@ -8,8 +8,8 @@ import { test } from 'node:test';
 import { checkRecord } from '../src/record.mjs';
 import { flip, readJson } from './helpers.mjs';
 
-const vote = () => readJson('../../../relayer/booth/tests/records/secret-vote.json');
-const election = () => readJson('../../../relayer/booth/tests/records/secret-election.json');
+const vote = () => readJson('../../../relayer/app/booth/tests/records/secret-vote.json');
+const election = () => readJson('../../../relayer/app/booth/tests/records/secret-election.json');
 
 /** @param {string} name @param {RegExp} reason @param {(record: any) => unknown} tamper */
 function refuses(name, reason, tamper, record = vote()) {

@@ -548,10 +548,10 @@ fn pure_crates_have_no_storage_clock_or_network() {
         "contracts/api/src",
         "contracts/counting/src",
         "contracts/group/src",
-        "relayer/plan/src",
-        "relayer/balance/src",
-        "relayer/commons/src",
-        "relayer/presets/src",
+        "relayer/core/plan/src",
+        "relayer/app/balance/src",
+        "relayer/resources/commons/src",
+        "relayer/app/presets/src",
     ] {
         for file in sources(&root().join(folder)) {
             let text = std::fs::read_to_string(&file).unwrap();

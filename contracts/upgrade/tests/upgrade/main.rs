@@ -10,7 +10,7 @@ mod batches;
 mod budgets;
 mod chain;
 mod elections;
-#[path = "../../../../relayer/embedded/src/interpreter/mod.rs"]
+#[path = "../../../../relayer/host/embedded/src/interpreter/mod.rs"]
 mod interpreter;
 mod motions;
 mod old_names;

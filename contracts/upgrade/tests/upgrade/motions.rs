@@ -7,8 +7,8 @@ use crate::chain::Chain;
 use crate::recording::{Recording, recordings};
 
 const RELEASED: [&[u8]; 2] = [
-    include_bytes!("../../../../relayer/embedded/releases/0.4.1/folkmoot_group.wasm"),
-    include_bytes!("../../../../relayer/embedded/releases/0.4.1/folkmoot_ballot_box.wasm"),
+    include_bytes!("../../../../relayer/host/embedded/releases/0.4.1/folkmoot_group.wasm"),
+    include_bytes!("../../../../relayer/host/embedded/releases/0.4.1/folkmoot_ballot_box.wasm"),
 ];
 
 /// Whether a difference from the release is intended. Amendments no longer finish early, and carry their minimum turnout.

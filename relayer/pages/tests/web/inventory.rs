@@ -10,7 +10,7 @@ use sqlx::{AnyConnection, AssertSqlSafe};
 
 use super::between;
 
-const ADVICE: &str = "classify it in relayer/services/src/overview/personal_data/inventory";
+const ADVICE: &str = "classify it in relayer/app/services/src/overview/personal_data/inventory";
 
 pub(super) async fn connect(file: &Path) -> AnyConnection {
     let source = Source::File(file.to_owned());
@@ -98,7 +98,7 @@ async fn every_table_is_classified_and_backups_copy_those_that_are_said_to_be() 
         assert_eq!(
             BTreeSet::from_iter(copied.iter().map(ToString::to_string)),
             classified(classes, ToString::to_string, is_saved),
-            "{name}: list the table in relayer/backup/src/component.rs"
+            "{name}: list the table in relayer/host/backup/src/component.rs"
         );
     }
 
@@ -160,7 +160,7 @@ async fn every_kind_of_text_post_and_token_is_classified() {
     assert_eq!(allowed_kinds(&mut db, "posts").await, posts, "{ADVICE}");
 
     let mut kinds = BTreeSet::new();
-    for sources in ["src", "../mail/src", "../services/src"] {
+    for sources in ["src", "../app/mail/src", "../app/services/src"] {
         token_kinds(
             &Path::new(env!("CARGO_MANIFEST_DIR")).join(sources),
             &mut kinds,

@@ -28,7 +28,7 @@ fn marker(name: &str) -> String {
 
 /// Returns the path of every form for a proposal or a direct action, from the catalogs.
 fn forms() -> BTreeSet<String> {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../words/locales/en");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../app/words/locales/en");
     let mut paths = BTreeSet::new();
     for file in std::fs::read_dir(folder).unwrap() {
         let catalog = std::fs::read_to_string(file.unwrap().path()).unwrap();

@@ -9,10 +9,10 @@ use super::elections::vote;
 use super::{Action, Club, Config, Mailbox, QueryMsg, Site, World, charter, member, signer};
 
 const EARLIER_BOX: &[u8] =
-    include_bytes!("../../../embedded/releases/0.4.0/folkmoot_ballot_box.wasm");
+    include_bytes!("../../../host/embedded/releases/0.4.0/folkmoot_ballot_box.wasm");
 const EQUIVALENT_BOX: &[u8] =
-    include_bytes!("../../../embedded/releases/0.4.2/folkmoot_ballot_box.wasm");
-const CURRENT_BOX: &[u8] = include_bytes!("../../../embedded/wasm/folkmoot_ballot_box.wasm");
+    include_bytes!("../../../host/embedded/releases/0.4.2/folkmoot_ballot_box.wasm");
+const CURRENT_BOX: &[u8] = include_bytes!("../../../host/embedded/wasm/folkmoot_ballot_box.wasm");
 const ACCOUNTS: [&str; 4] = ["founder", "carrier", "club's relayer", "Ann"];
 const OFFERS: [&str; 2] = ["propose/software-update", "propose/new-ballot-box"];
 

@@ -56,7 +56,7 @@ pub struct Options {
     /// Measure this build of the contract instead of artifacts/folkmoot_group.wasm.
     #[arg(long, value_name = "FILE")]
     wasm: Option<PathBuf>,
-    /// Measure this build of the ballot box instead of the one in relayer/embedded/wasm.
+    /// Measure this build of the ballot box instead of the one in relayer/host/embedded/wasm.
     #[arg(long, value_name = "FILE")]
     box_wasm: Option<PathBuf>,
 }
@@ -70,7 +70,7 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
     let network = Network::of(options.network.as_deref())?;
     let artifact = || root.join("artifacts/folkmoot_group.wasm");
     let wasm = options.wasm.clone().unwrap_or_else(artifact);
-    let embedded = || root.join("relayer/embedded/wasm/folkmoot_ballot_box.wasm");
+    let embedded = || root.join("relayer/host/embedded/wasm/folkmoot_ballot_box.wasm");
     let box_wasm = options.box_wasm.clone().unwrap_or_else(embedded);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()

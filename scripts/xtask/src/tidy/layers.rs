@@ -7,7 +7,7 @@ use anyhow::Result;
 use super::cycles::local_imports;
 
 const WEB_APP: &str = "relayer/pages/src";
-const SERVICES: &str = "relayer/services/src";
+const SERVICES: &str = "relayer/app/services/src";
 
 /// The layers of the services, from the lowest.
 const LAYERS: &[&str] = &[

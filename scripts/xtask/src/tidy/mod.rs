@@ -58,7 +58,7 @@ pub fn run(root: &Path) -> Result<()> {
 
 /// The books read the journal's movements through one module, so that they agree on what a payment is.
 fn check_movements(root: &Path, problems: &mut Vec<String>) -> Result<()> {
-    let books = root.join("relayer/services/src/books");
+    let books = root.join("relayer/app/services/src/books");
     for file in files(&books, &["rs"])? {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
         let code = String::from_iter(text.split_whitespace());

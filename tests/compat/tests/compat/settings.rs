@@ -32,11 +32,11 @@ fn released_settings_exist() {
 #[test]
 fn released_environment_variables_are_still_in_the_source() {
     let mut source = String::new();
-    let crates = std::fs::read_dir(repository().join("relayer")).unwrap();
-    let folders = crates.map(|entry| entry.unwrap().path().join("src"));
-    for folder in folders.filter(|folder| folder.is_dir()) {
-        for file in files_below(&folder) {
-            source += &std::fs::read_to_string(file).unwrap_or_default();
+    let relayer = repository().join("relayer");
+    for file in files_below(&relayer) {
+        let mut folders = file.strip_prefix(&relayer).unwrap().iter();
+        if folders.any(|folder| folder == "src") && file.extension() == Some("rs".as_ref()) {
+            source += &std::fs::read_to_string(file).unwrap();
         }
     }
     for release in Release::all() {

@@ -33,7 +33,7 @@ fn each_released_wasm_is_still_embedded_and_a_new_one_has_a_new_version() {
         let recorded = release.text("wasm.sha256");
         let files = recorded.lines().filter_map(|line| line.split_once("  "));
         let gone = files.filter(|(checksum, _)| !embedded.iter().any(|kept| kept == checksum));
-        let advice = "has changed: keep the release's files in relayer/embedded/releases";
+        let advice = "has changed: keep the release's files in relayer/host/embedded/releases";
         release.assert_kept("wasm", gone.map(|(_, file)| format!("{file} {advice}")));
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The wasm's build has passes of our own, whose faults no native test would see.
 
-#[path = "../../../../../relayer/embedded/src/interpreter/mod.rs"]
+#[path = "../../../../../relayer/host/embedded/src/interpreter/mod.rs"]
 mod interpreter;
 
 use std::cell::RefCell;
@@ -22,7 +22,7 @@ use self::interpreter::Interpreted;
 
 pub type Code = Box<dyn Contract<Empty>>;
 
-/// Paths are relative to `relayer/embedded`.
+/// Paths are relative to `relayer/host/embedded`.
 pub const GROUP: &str = "wasm/folkmoot_group.wasm";
 
 /// Adds the wasm only if `FOLKMOOT_SHIPPED_WASM` is 1, because the interpreter is slow.
@@ -56,7 +56,7 @@ fn load(file: &'static str) -> Rc<Interpreted> {
     thread_local! {
         static MODULES: RefCell<BTreeMap<&'static str, Rc<Interpreted>>> = RefCell::default();
     }
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../relayer/embedded");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../relayer/host/embedded");
     let read = || &*std::fs::read(folder.join(file)).expect(file).leak();
     let bytes = *FILES.lock().unwrap().entry(file).or_insert_with(read);
     MODULES.with_borrow_mut(|modules| {

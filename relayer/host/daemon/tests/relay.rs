@@ -1,0 +1,47 @@
+//! Integration tests of the relayer on the embedded chain, over real sockets and with real signatures.
+//!
+//! The harness is in `tests/harness`, and `relay/venture.rs` sets up a joint group.
+#![expect(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    reason = "a test ends at the first surprise"
+)]
+
+#[path = "../../../core/wallets/tests/doubles/mod.rs"]
+mod doubles;
+
+mod relay {
+    mod api;
+    mod backup;
+    mod ballot_box;
+    mod ballots;
+    mod decisions;
+    mod disk;
+    mod docs;
+    mod failing_orders;
+    mod failing_transactions;
+    mod faults;
+    mod faulty_nodes;
+    mod fees;
+    mod journal;
+    mod large_groups;
+    mod links;
+    mod members;
+    mod openapi;
+    mod operator_requests;
+    mod orders;
+    mod oversight;
+    mod peers;
+    mod polling;
+    mod proposal_lists;
+    mod query_load;
+    mod rate_limits;
+    mod receipts;
+    mod releases;
+    mod restarts;
+    mod rollbacks;
+    mod units;
+    mod venture;
+    mod venture_endings;
+    mod wallets;
+}

@@ -17,6 +17,7 @@ use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_services::{api_tokens, file_store, restores};
 use tokio::sync::{Notify, mpsc, watch};
 
+use crate::site::SiteState;
 use crate::site::database::{Database, DatabaseError};
 use crate::site::demo_tasks::DemoTour;
 use crate::site::host::Host;
@@ -81,7 +82,7 @@ impl Pages {
         let outbox = Arc::new(outbox);
         let watched = Arc::clone(&outbox);
         checks.watch(health::NAME, move || health::check(&watched));
-        Ok(Self(Arc::new(Site {
+        Ok(Self(Arc::new(Site::from(SiteState {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(&db),
             member_credentials: MemberCredentials::default(),
@@ -112,7 +113,7 @@ impl Pages {
             demo_visits: OnceLock::new(),
             demo_tour: DemoTour::default(),
             endpoints: watch::Sender::new(None),
-        })))
+        }))))
     }
 
     /// Internal. Gives the host's page access to the site's backups. Only the first call has an effect.

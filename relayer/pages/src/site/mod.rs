@@ -17,12 +17,14 @@ pub(crate) mod token;
 pub(crate) mod transfer_progress;
 pub(crate) mod user_agent;
 
+use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Node;
+use folkmoot_hub::internal::Opaque;
 use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
 use folkmoot_mail::{Mail, Mailer, Outbox};
@@ -122,7 +124,24 @@ pub type DemoVisits = mpsc::Receiver<DemoVisit>;
 #[derive(Clone)]
 pub struct Pages(pub(crate) Arc<Site>);
 
-pub(crate) struct Site {
+/// The state that all requests share. [`Opaque`] keeps the handlers quick to compile.
+pub(crate) struct Site(Opaque<SiteState>);
+
+impl Deref for Site {
+    type Target = SiteState;
+
+    fn deref(&self) -> &SiteState {
+        &self.0
+    }
+}
+
+impl From<SiteState> for Site {
+    fn from(state: SiteState) -> Self {
+        Self(Opaque::new(state))
+    }
+}
+
+pub(crate) struct SiteState {
     pub(crate) settings: Settings,
     pub(crate) model: watch::Receiver<Arc<Model>>,
     /// Also has the groups in `dropped_groups`.

@@ -2,4 +2,5 @@
 
 pub use crate::blocking::DedicatedThreads;
 pub use crate::event_store::id_filter::IdFilter;
+pub use crate::opaque::Opaque;
 pub use crate::relayer::to_refusal;

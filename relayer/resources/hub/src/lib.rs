@@ -26,6 +26,7 @@ mod identity;
 pub mod internal;
 mod metrics;
 mod on_demand;
+mod opaque;
 mod permissions;
 mod projections;
 mod queries;

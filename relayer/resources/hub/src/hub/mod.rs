@@ -27,6 +27,7 @@ use crate::federation::{FederationClient, FederationServer, Importer, Peers};
 use crate::governance::Governance;
 use crate::identity::{Authenticator, Members};
 use crate::metrics::Metrics;
+use crate::opaque::Opaque;
 use crate::projections::Projector;
 use crate::queries::Queries;
 use crate::reconciler::Reconciler;
@@ -73,22 +74,22 @@ pub struct Hub {
     pub journal: Arc<dyn Store>,
     clock: Arc<dyn Clock>,
     heavy: HeavyLimiter,
-    chain: Arc<ChainReader>,
-    accounts: Arc<GroupAccounts>,
-    store: Arc<EventStore>,
-    checkpoints: Arc<Checkpoints>,
-    audit: Arc<AuditLog>,
-    governance: Governance,
-    authenticator: Authenticator,
-    members: Arc<Members>,
-    federation_client: Arc<FederationClient>,
-    federation_server: FederationServer,
-    commands: Commands,
-    queries: Queries,
-    reports: Reports,
-    downloads: DownloadSigner,
-    reconciler: Reconciler,
-    projector: Projector,
+    chain: Opaque<Arc<ChainReader>>,
+    accounts: Opaque<Arc<GroupAccounts>>,
+    store: Opaque<Arc<EventStore>>,
+    checkpoints: Opaque<Arc<Checkpoints>>,
+    audit: Opaque<Arc<AuditLog>>,
+    governance: Opaque<Governance>,
+    authenticator: Opaque<Authenticator>,
+    members: Opaque<Arc<Members>>,
+    federation_client: Opaque<Arc<FederationClient>>,
+    federation_server: Opaque<FederationServer>,
+    commands: Opaque<Commands>,
+    queries: Opaque<Queries>,
+    reports: Opaque<Reports>,
+    downloads: Opaque<DownloadSigner>,
+    reconciler: Opaque<Reconciler>,
+    projector: Opaque<Projector>,
 }
 
 impl Hub {
@@ -142,10 +143,10 @@ impl Hub {
         ));
         Self {
             heavy: HeavyLimiter::new(),
-            authenticator: Authenticator::new(
+            authenticator: Opaque::new(Authenticator::new(
                 &settings, http, &chain, &accounts, &store, &audit, &clock,
-            ),
-            federation_server: FederationServer::new(
+            )),
+            federation_server: Opaque::new(FederationServer::new(
                 origin,
                 &chain,
                 &accounts,
@@ -153,32 +154,45 @@ impl Hub {
                 &checkpoints,
                 &audit,
                 &clock,
-            ),
-            commands: Commands::new(&chain, &accounts, &store, motions, &federation_client),
-            queries: Queries::new(&chain, &store),
-            reports: Reports::new(&store),
-            downloads: DownloadSigner::new(&chain, &accounts, &store),
-            reconciler: Reconciler::new(&metrics, &chain, &accounts, &store, &governance, &members),
-            projector: Projector::new(
+            )),
+            commands: Opaque::new(Commands::new(
+                &chain,
+                &accounts,
+                &store,
+                motions,
+                &federation_client,
+            )),
+            queries: Opaque::new(Queries::new(&chain, &store)),
+            reports: Opaque::new(Reports::new(&store)),
+            downloads: Opaque::new(DownloadSigner::new(&chain, &accounts, &store)),
+            reconciler: Opaque::new(Reconciler::new(
+                &metrics,
+                &chain,
+                &accounts,
+                &store,
+                &governance,
+                &members,
+            )),
+            projector: Opaque::new(Projector::new(
                 &metrics,
                 &chain,
                 &store,
                 &governance.proposals,
                 &members,
                 &clock,
-            ),
+            )),
             settings,
             metrics,
             journal,
             clock,
-            chain,
-            accounts,
-            store,
-            checkpoints,
-            audit,
-            governance,
-            members,
-            federation_client,
+            chain: Opaque::new(chain),
+            accounts: Opaque::new(accounts),
+            store: Opaque::new(store),
+            checkpoints: Opaque::new(checkpoints),
+            audit: Opaque::new(audit),
+            governance: Opaque::new(governance),
+            members: Opaque::new(members),
+            federation_client: Opaque::new(federation_client),
         }
     }
 }

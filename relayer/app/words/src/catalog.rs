@@ -1,13 +1,14 @@
 //! The supported languages and their Fluent catalogs.
 
-use std::sync::LazyLock;
+use std::collections::HashMap;
+use std::sync::{LazyLock, OnceLock};
 
 use fluent_bundle::FluentResource;
 use fluent_bundle::concurrent::FluentBundle;
 
-macro_rules! catalog {
+macro_rules! files {
     ($code:literal) => {
-        concat!(
+        &[
             include_str!(concat!("../locales/", $code, "/basics.ftl")),
             include_str!(concat!("../locales/", $code, "/charter.ftl")),
             include_str!(concat!("../locales/", $code, "/rules.ftl")),
@@ -50,7 +51,7 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/commons.ftl")),
             include_str!(concat!("../locales/", $code, "/reasons.ftl")),
             include_str!(concat!("../locales/", $code, "/commons-reasons.ftl")),
-        )
+        ]
     };
 }
 
@@ -90,37 +91,89 @@ impl Language {
         })
     }
 
-    pub(crate) const fn source(self) -> &'static str {
+    const fn files(self) -> &'static [&'static str] {
         match self {
-            Self::English => catalog!("en"),
-            Self::Spanish => catalog!("es"),
+            Self::English => files!("en"),
+            Self::Spanish => files!("es"),
         }
     }
 
-    pub(crate) fn bundle(self) -> &'static FluentBundle<FluentResource> {
-        static ENGLISH: LazyLock<FluentBundle<FluentResource>> =
-            LazyLock::new(|| Language::English.load());
-        static SPANISH: LazyLock<FluentBundle<FluentResource>> =
-            LazyLock::new(|| Language::Spanish.load());
+    /// Returns the lines of the files that every language has.
+    pub(crate) fn lines(self) -> impl Iterator<Item = &'static str> {
+        self.files().iter().flat_map(|file| file.lines())
+    }
+
+    pub(crate) fn catalog(self) -> &'static Catalog {
+        static ENGLISH: LazyLock<Catalog> = LazyLock::new(|| Catalog::new(Language::English));
+        static SPANISH: LazyLock<Catalog> = LazyLock::new(|| Catalog::new(Language::Spanish));
         match self {
             Self::English => &ENGLISH,
             Self::Spanish => &SPANISH,
         }
     }
+}
+
+type Bundle = FluentBundle<FluentResource>;
+
+/// A language's messages. Each file is parsed when it is first needed, because most commands print only a few
+/// messages. A message can therefore refer only to messages in its own file.
+pub(crate) struct Catalog {
+    language: Language,
+    /// Each message's index in `files`.
+    file_by_key: HashMap<&'static str, usize>,
+    files: Vec<(&'static str, OnceLock<Bundle>)>,
+}
+
+impl Catalog {
+    fn new(language: Language) -> Self {
+        let mut sources = language.files().to_vec();
+        if language == Language::English {
+            sources.push(CONTRACT_ERRORS);
+        }
+        let mut file_by_key = HashMap::new();
+        let mut files = Vec::new();
+        for (index, source) in sources.into_iter().enumerate() {
+            for key in source.lines().filter_map(key_defined_by) {
+                file_by_key.insert(key, index);
+            }
+            files.push((source, OnceLock::new()));
+        }
+        Self {
+            language,
+            file_by_key,
+            files,
+        }
+    }
+
+    pub(crate) fn has_message(&self, key: &str) -> bool {
+        self.file_by_key.contains_key(key)
+    }
+
+    /// Returns the parsed file that defines a message.
+    pub(crate) fn bundle_with(&self, key: &str) -> Option<&Bundle> {
+        let (source, bundle) = &self.files[*self.file_by_key.get(key)?];
+        Some(bundle.get_or_init(|| self.parse(source)))
+    }
 
     /// Ignores syntax errors, because a test checks that the catalogs have none.
-    fn load(self) -> FluentBundle<FluentResource> {
-        let mut source = self.source().to_owned();
-        if self == Self::English {
-            source.push_str(CONTRACT_ERRORS);
-        }
-        let resource = FluentResource::try_new(source).unwrap_or_else(|(readable, _)| readable);
-        let mut bundle = FluentBundle::new_concurrent(self.code().parse().into_iter().collect());
+    fn parse(&self, source: &str) -> Bundle {
+        let resource =
+            FluentResource::try_new(source.to_owned()).unwrap_or_else(|(readable, _)| readable);
+        let locales = self.language.code().parse().into_iter().collect();
+        let mut bundle = FluentBundle::new_concurrent(locales);
         // Only members' text is isolated, and only where it contains right-to-left characters.
         bundle.set_use_isolating(false);
         bundle.add_resource_overriding(resource);
         bundle
     }
+}
+
+/// Returns the key if this line starts a message. Other lines are empty, indented or comments.
+fn key_defined_by(line: &str) -> Option<&str> {
+    if !line.as_bytes().first()?.is_ascii_alphabetic() {
+        return None;
+    }
+    line.split_once(' ').map(|(key, _)| key)
 }
 
 #[cfg(test)]
@@ -133,7 +186,6 @@ mod tests {
     fn messages(language: Language) -> BTreeMap<&'static str, BTreeSet<&'static str>> {
         let (mut all, mut key) = (BTreeMap::new(), "");
         for line in language
-            .source()
             .lines()
             .filter(|line| !line.is_empty() && !line.starts_with('#'))
         {
@@ -157,13 +209,47 @@ mod tests {
     fn all_catalogs_have_the_same_keys_and_arguments() {
         let english = messages(Language::English);
         for language in Language::ALL {
-            let faults = FluentResource::try_new(language.source().to_owned()).err();
-            assert_eq!(faults.map(|(_, faults)| faults), None);
+            for (source, _) in &language.catalog().files {
+                let faults = FluentResource::try_new((*source).to_owned()).err();
+                assert_eq!(faults.map(|(_, faults)| faults), None);
+            }
             let own = messages(language);
             for key in own.keys().chain(english.keys()) {
                 assert_eq!(own.get(key), english.get(key), "{key} in {language:?}");
             }
         }
+    }
+
+    #[test]
+    fn every_message_is_found_and_refers_only_to_its_own_file() {
+        for language in Language::ALL {
+            let catalog = language.catalog();
+            for key in messages(language).keys() {
+                let bundle = catalog.bundle_with(key).expect(key);
+                assert!(bundle.has_message(key), "{key} in {language:?}");
+            }
+            for (source, _) in &catalog.files {
+                let keys: BTreeSet<_> = source.lines().filter_map(key_defined_by).collect();
+                let lines = source.lines().filter(|line| !line.starts_with('#'));
+                for placeable in lines.flat_map(|line| line.split('{').skip(1)) {
+                    let name = placeable.trim_start().split([' ', '}']).next().unwrap();
+                    let is_reference = name.starts_with(|first: char| first.is_lowercase());
+                    assert!(
+                        !is_reference || keys.contains(name),
+                        "{name} is used outside its file in {language:?}"
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn only_the_file_of_a_requested_message_is_parsed() {
+        let catalog = Catalog::new(Language::English);
+        assert!(catalog.bundle_with("nothing").is_some());
+        assert!(catalog.bundle_with("no-such-message").is_none());
+        let parsed = catalog.files.iter().filter_map(|(_, bundle)| bundle.get());
+        assert_eq!(parsed.count(), 1);
     }
 
     #[test]

@@ -10,11 +10,7 @@ pub(crate) const MARK: &str = " (unix seconds)";
 
 /// The templates, with the longest literal text first so that the most specific one matches.
 pub(crate) static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
-    let mut all: Vec<_> = Language::English
-        .source()
-        .lines()
-        .filter_map(Template::of)
-        .collect();
+    let mut all: Vec<_> = Language::English.lines().filter_map(Template::of).collect();
     all.sort_by_cached_key(|one| Reverse(one.words.concat().len()));
     all
 });

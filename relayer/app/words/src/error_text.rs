@@ -337,7 +337,7 @@ mod tests {
     #[test]
     fn each_plain_message_rewords_an_error_however_the_chain_wraps_it() {
         let words = Words::default();
-        let lines = Language::English.source().lines();
+        let lines = Language::English.lines();
         for (key, _) in lines.filter_map(|line| line.strip_prefix("plain-why-")?.split_once(" =")) {
             let template = TEMPLATES.iter().find(|one| one.key == format!("why-{key}"));
             let error = template.expect(key).words.join("7");

@@ -157,7 +157,7 @@ impl Words {
 impl Words {
     /// Whether the catalog has a message with this key.
     pub fn knows(&self, key: &str) -> bool {
-        self.language.bundle().has_message(key)
+        self.language.catalog().has_message(key)
     }
 
     /// Formats a message. Prefer the [`say!`](crate::say) macro. An unknown key is returned unchanged, or panics in a
@@ -167,17 +167,17 @@ impl Words {
         key: &impl AsRef<str>,
         arguments: &[(&'static str, &dyn Argument)],
     ) -> String {
-        let (key, bundle) = (key.as_ref(), self.language.bundle());
+        let key = key.as_ref();
         let arguments: FluentArgs<'_> = arguments
             .iter()
             .map(|(name, argument)| (*name, argument.value()))
             .collect();
         let mut errors = Vec::new();
-        let pattern = bundle.get_message(key).and_then(|message| message.value());
-        let said = pattern.map(|pattern| {
-            bundle
-                .format_pattern(pattern, Some(&arguments), &mut errors)
-                .into_owned()
+        let bundle = self.language.catalog().bundle_with(key);
+        let said = bundle.and_then(|bundle| {
+            let pattern = bundle.get_message(key)?.value()?;
+            let text = bundle.format_pattern(pattern, Some(&arguments), &mut errors);
+            Some(text.into_owned())
         });
         debug_assert!(
             said.is_some() && errors.is_empty(),

@@ -1,21 +1,41 @@
 //! The HTTP client for requests to nodes and relayers.
 
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
+
+use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
 
 /// How long an idle connection stays in the pool. CometBFT and the relayer both close one after ten seconds, and a
 /// request sent at that moment gets no response.
 const IDLE: Duration = Duration::from_secs(5);
+
+/// Shared by all clients, because reading the system's certificates takes longer than a request to a local node.
+static TLS: LazyLock<Result<ClientConfig, rustls::Error>> = LazyLock::new(|| {
+    let mut roots = RootCertStore::empty();
+    roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let mut config = ClientConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()?
+        .with_root_certificates(roots)
+        .with_no_client_auth();
+    config.alpn_protocols = vec![b"http/1.1".to_vec()];
+    Ok(config)
+});
 
 /// Builds an HTTP client whose requests time out after `timeout`.
 ///
 /// # Errors
 /// Fails if TLS or the DNS resolver can't be initialised.
 pub fn http(timeout: Duration) -> Result<reqwest::Client, reqwest::Error> {
-    reqwest::Client::builder()
+    let mut builder = reqwest::Client::builder()
         .user_agent(concat!("folkmoot/", env!("CARGO_PKG_VERSION")))
         // A websocket can only be opened over HTTP/1.1.
         .http1_only()
         .timeout(timeout)
-        .pool_idle_timeout(IDLE)
-        .build()
+        .pool_idle_timeout(IDLE);
+    // Without a configuration, reqwest sets up TLS itself, and reports why that fails.
+    if let Ok(tls) = &*TLS {
+        builder = builder.use_preconfigured_tls(tls.clone());
+    }
+    builder.build()
 }

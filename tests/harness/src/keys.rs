@@ -3,6 +3,9 @@
 //! The members of the shared set-ups have passkeys, as on a default site. Everybody else has an Ethereum wallet, which
 //! [`signer`](crate::builders::signer) seats and `World::cast` signs with.
 
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use folkmoot_group::wallet::Wallet;
@@ -40,7 +43,13 @@ pub struct Passkey(SigningKey);
 
 impl Passkey {
     pub fn of(name: &str) -> Self {
-        Self(SigningKey::from_slice(&Sha256::digest(name)).unwrap())
+        // Deriving the public key costs as much as a signature, and tests ask for the same few keys many times.
+        static KEYS: Mutex<BTreeMap<String, SigningKey>> = Mutex::new(BTreeMap::new());
+        let mut keys = KEYS.lock().unwrap();
+        let key = keys
+            .entry(name.to_owned())
+            .or_insert_with(|| SigningKey::from_slice(&Sha256::digest(name)).unwrap());
+        Self(key.clone())
     }
 
     pub fn key(&self) -> String {

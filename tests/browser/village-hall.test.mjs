@@ -1,5 +1,5 @@
 // Two years of a club of 32 on `folkmoot serve`. Sixteen members ignore their invitations, and five of those have no email.
-// The club decides in the room, as docs/guides/room.md describes. The tests are one story.
+// The club decides in the room, as docs/guides/decide-in-the-room.md describes. The tests are one story.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { check } from './lib/audit.mjs';

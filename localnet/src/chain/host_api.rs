@@ -34,9 +34,10 @@ type Recovered = Result<Vec<u8>, RecoverPubkeyError>;
 impl Api for CachingApi {
     fn secp256k1_verify(&self, hash: &[u8], signature: &[u8], key: &[u8]) -> Verified {
         // After a failure, the slower check supplies the error that a chain gives.
-        match folkmoot_ecdsa::verify(hash, signature, key) {
-            true => Ok(true),
-            false => self.inner.secp256k1_verify(hash, signature, key),
+        if folkmoot_ecdsa::verify(hash, signature, key) {
+            Ok(true)
+        } else {
+            self.inner.secp256k1_verify(hash, signature, key)
         }
     }
 

@@ -38,10 +38,10 @@ impl Subscriptions {
     pub fn remove(&mut self, text: &str) -> Result<Value, RpcError> {
         let before = self.0.len();
         self.0.retain(|subscription| subscription.text != text);
-        match self.0.len() < before {
-            true => Ok(json!({})),
-            false => Err(RpcError::internal("subscription not found")),
+        if self.0.len() >= before {
+            return Err(RpcError::internal("subscription not found"));
         }
+        Ok(json!({}))
     }
 
     /// Removes all subscriptions. Fails if there are none.

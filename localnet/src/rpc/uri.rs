@@ -30,9 +30,10 @@ pub fn value(method: &str, name: &str, text: &str) -> Result<Value, String> {
     }
     if let Some(digits) = text.strip_prefix("0x") {
         let bytes = hex::decode(digits).map_err(|error| format!("encoding/hex: {error}"))?;
-        return Ok(match in_hex {
-            true => Value::from(hex::encode(bytes)),
-            false => Value::from(STANDARD.encode(bytes)),
+        return Ok(if in_hex {
+            Value::from(hex::encode(bytes))
+        } else {
+            Value::from(STANDARD.encode(bytes))
         });
     }
     let is_wanted_number = matches!(

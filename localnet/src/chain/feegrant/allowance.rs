@@ -163,9 +163,10 @@ fn renew(allowance: &mut PeriodicAllowance, now: i64) {
     let total = allowance.basic.clone().unwrap_or_default().spend_limit;
     let period = allowance.period.as_ref().map_or(0, |period| period.seconds);
     let limit = coins::parse(&allowance.period_spend_limit).unwrap_or_default();
-    allowance.period_can_spend = match total.is_empty() || minus(&total, &limit).is_some() {
-        true => allowance.period_spend_limit.clone(),
-        false => total,
+    allowance.period_can_spend = if total.is_empty() || minus(&total, &limit).is_some() {
+        allowance.period_spend_limit.clone()
+    } else {
+        total
     };
     let next = reset.saturating_add(period);
     let next = if now > next {

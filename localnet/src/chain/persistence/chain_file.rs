@@ -129,9 +129,10 @@ impl ChainFile {
         let (mut low, mut high) = (0, self.height());
         while low < high {
             let middle = high - (high - low) / 2;
-            match self.ledger.block(middle)?.nanos <= nanos {
-                true => low = middle,
-                false => high = middle - 1,
+            if self.ledger.block(middle)?.nanos <= nanos {
+                low = middle;
+            } else {
+                high = middle - 1;
             }
         }
         Some((low, self.ledger.block(low)?.nanos))

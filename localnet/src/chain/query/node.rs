@@ -15,9 +15,10 @@ pub fn answer(machine: &Machine, name: &str) -> Result<Vec<u8>, AbciError> {
             // The SDK prints all 18 decimal places.
             let digits = format!("{atomics:0>19}");
             let (whole, rest) = digits.split_at(digits.len() - 18);
-            let minimum_gas_price = match price.is_zero() {
-                true => String::new(),
-                false => format!("{whole}.{rest}{}", machine.params.denom),
+            let minimum_gas_price = if price.is_zero() {
+                String::new()
+            } else {
+                format!("{whole}.{rest}{}", machine.params.denom)
             };
             let config = ConfigResponse {
                 minimum_gas_price,

@@ -39,9 +39,10 @@ pub fn paginate<T>(
     let as_count = |count: u64| usize::try_from(count).unwrap_or(usize::MAX);
     let count = as_count(end.saturating_sub(start));
     let part = all.into_iter().skip(as_count(start)).take(count).collect();
-    let next_key = match end < total {
-        true => end.to_be_bytes().to_vec(),
-        false => Vec::new(),
+    let next_key = if end < total {
+        end.to_be_bytes().to_vec()
+    } else {
+        Vec::new()
     };
     let counted = req.key.is_empty() && (req.count_total || req.limit == 0);
     let total = if counted { total } else { 0 };

@@ -91,10 +91,10 @@ pub fn funds(funds: &[Coin]) -> Result<(), AbciError> {
 
 /// A contract message must be valid JSON.
 pub fn payload(message: &[u8]) -> Result<(), AbciError> {
-    match json(message) {
-        true => Ok(()),
-        false => Err(AbciError::bare(Kind::Invalid).within("payload msg")),
+    if !json(message) {
+        return Err(AbciError::bare(Kind::Invalid).within("payload msg"));
     }
+    Ok(())
 }
 
 /// Whether the bytes are one JSON value.

@@ -20,13 +20,13 @@ pub async fn read_evidence(
     stored: Vec<BoxBallot>,
 ) -> Result<Vec<RecordedBallot>, AuditError> {
     let chain = node.status().await?.chain_id;
-    let heights = BTreeSet::from_iter(stored.iter().map(|ballot| ballot.height.0));
+    let heights: BTreeSet<_> = stored.iter().map(|ballot| ballot.height.0).collect();
     let blocks = stream::iter(heights).map(|height| async move {
         let events = events_at(node, height).await?;
         let requests = events
             .iter()
             .filter_map(|event| request(event, ballot_box, asked));
-        Ok::<_, ChainError>((height, Vec::from_iter(requests)))
+        Ok::<_, ChainError>((height, requests.collect::<Vec<_>>()))
     });
     let published: BTreeMap<_, _> = blocks
         .buffer_unordered(CONCURRENT_BLOCKS)

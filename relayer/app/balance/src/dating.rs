@@ -28,9 +28,10 @@ pub fn period_of(
         .take_while(|pair| is_founding(&pair[0].period, &pair[1].period));
     let dated = period_at(periods, dated_at).max(founding.count());
     let ended_at = periods.get(dated).and_then(|held| held.period.ended_at);
-    match ended_at.is_some_and(|end| recorded_at <= end.saturating_add(MAX_DELAY_SECONDS)) {
-        true => dated.min(counted_in),
-        false => counted_in,
+    if ended_at.is_some_and(|end| recorded_at <= end.saturating_add(MAX_DELAY_SECONDS)) {
+        dated.min(counted_in)
+    } else {
+        counted_in
     }
 }
 

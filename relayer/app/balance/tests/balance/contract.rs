@@ -117,7 +117,7 @@ impl Contract {
         let accounts = self.accounts.current.accounts.iter();
         let leavers = accounts
             .filter(|account| account.stays() && club.is_none_or(|club| club == account.group));
-        let seats = Vec::from_iter(leavers.map(|account| account.seat));
+        let seats: Vec<_> = leavers.map(|account| account.seat).collect();
         self.accounts.end_period(&seats, exit, now);
     }
 

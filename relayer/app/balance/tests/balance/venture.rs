@@ -90,9 +90,10 @@ impl Venture {
     }
 
     pub fn balance(&self, club: &str) -> i64 {
-        match club == self.holder() {
-            true => 0,
-            false => self.fair().balance(club, &self.transfers),
+        if club == self.holder() {
+            0
+        } else {
+            self.fair().balance(club, &self.transfers)
         }
     }
 

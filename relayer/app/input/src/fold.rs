@@ -8,9 +8,10 @@ const MIN_STEM: usize = 5;
 /// Returns the words in lower case and without accents. `NetAmount` and `Address1` have two words each.
 pub fn words(text: &str) -> Vec<String> {
     let is_accent = |mark: &char| ('\u{300}'..='\u{36f}').contains(mark);
-    let plain: String = match text.is_ascii() {
-        true => text.to_owned(),
-        false => text.nfd().filter(|one| !is_accent(one)).nfc().collect(),
+    let plain: String = if text.is_ascii() {
+        text.to_owned()
+    } else {
+        text.nfd().filter(|one| !is_accent(one)).nfc().collect()
     };
     let mut spaced = String::with_capacity(plain.len());
     let mut previous = ' ';

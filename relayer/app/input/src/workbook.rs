@@ -146,7 +146,7 @@ fn xlsx(file: &[u8]) -> Result<Vec<Sheet>, WorkbookError> {
         sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet
     });
     // Many sheets can name the same file, which is then parsed for each.
-    let names = Vec::from_iter(visible.take(24).map(|sheet| sheet.name.clone()));
+    let names: Vec<_> = visible.take(24).map(|sheet| sheet.name.clone()).collect();
     let mut budget = Budget::new();
     let mut sheets = Vec::new();
     for name in names {

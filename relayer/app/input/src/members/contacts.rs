@@ -111,9 +111,10 @@ impl Property {
 
     /// Returns the parts between unescaped semicolons.
     fn parts(&self) -> Vec<String> {
-        let value = match self.is_quoted_printable() {
-            true => decode_quoted_printable(&self.value),
-            false => self.value.clone(),
+        let value = if self.is_quoted_printable() {
+            decode_quoted_printable(&self.value)
+        } else {
+            self.value.clone()
         };
         let mut parts = Vec::new();
         let mut part = String::new();
@@ -184,7 +185,12 @@ fn vcards(text: &str, list: &mut MemberList) {
         let joined = || {
             let parts = named("N").next()?.parts();
             let given_first = [parts.get(1), parts.first()].into_iter().flatten();
-            Some(Vec::from_iter(given_first.map(|part| part.trim())).join(" "))
+            Some(
+                given_first
+                    .map(|part| part.trim())
+                    .collect::<Vec<_>>()
+                    .join(" "),
+            )
         };
         let name = whole.filter(|name| !name.trim().is_empty()).or_else(joined);
         let addresses = named("EMAIL").filter(|email| !email.value.trim().is_empty());

@@ -58,7 +58,7 @@ pub fn name_columns(headings: &Headings<'_>, rows: &[Row], email: Option<usize>)
             && different * 2 > rows.len().min(20)
             && !heading_mentions(headings, *column, NOT_THE_MEMBER)
     };
-    let mut candidates = Vec::from_iter((0..width(rows)).filter(holds_names));
+    let mut candidates: Vec<_> = (0..width(rows)).filter(holds_names).collect();
     // People's addresses usually contain a part of their name, which their town's doesn't.
     let is_in_addresses = |column: &usize| {
         let is_echoed = |row: &&Row| {
@@ -77,7 +77,7 @@ pub fn name_columns(headings: &Headings<'_>, rows: &[Row], email: Option<usize>)
     if candidates.iter().any(is_named) {
         candidates.retain(is_named);
     }
-    let echoed = Vec::from_iter(candidates.iter().copied().filter(is_in_addresses));
+    let echoed: Vec<_> = candidates.iter().copied().filter(is_in_addresses).collect();
     match (&candidates[..], &echoed[..]) {
         (&[only], _) => vec![only],
         (_, &[only]) if is_whole(&only) => vec![only],

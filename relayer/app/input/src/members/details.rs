@@ -67,18 +67,22 @@ pub fn filled(row: &Row, column: usize) -> Option<&str> {
 
 /// Returns the columns that have one of these headings, the best first. A heading may end in a currency or a date.
 fn headed(headings: &Headings<'_>, list: &str) -> Vec<usize> {
-    let keys = Vec::from_iter(headings.cells.iter().map(|heading| {
-        let mut words = words(heading.split('(').next().unwrap_or_default());
-        // As in `Arrears at 31 Dec 2026`.
-        let date_start = words
-            .iter()
-            .position(|word| is_listed("at as al per", word));
-        if let Some(start) = date_start.filter(|_| heading.contains(char::is_numeric)) {
-            words.truncate(start);
-        }
-        words.retain(|word| !is_listed(CURRENCIES, word) && word.parse::<u16>().is_err());
-        words.concat()
-    }));
+    let keys: Vec<_> = headings
+        .cells
+        .iter()
+        .map(|heading| {
+            let mut words = words(heading.split('(').next().unwrap_or_default());
+            // As in `Arrears at 31 Dec 2026`.
+            let date_start = words
+                .iter()
+                .position(|word| is_listed("at as al per", word));
+            if let Some(start) = date_start.filter(|_| heading.contains(char::is_numeric)) {
+                words.truncate(start);
+            }
+            words.retain(|word| !is_listed(CURRENCIES, word) && word.parse::<u16>().is_err());
+            words.concat()
+        })
+        .collect();
     let mut columns = Vec::new();
     for wanted in list.split_ascii_whitespace() {
         columns.extend((0..keys.len()).filter(|column| keys[*column] == wanted));

@@ -33,15 +33,14 @@ pub fn decode_list(file: &[u8]) -> Result<Decoded, ListFileError> {
         return Ok(decode(file)?);
     }
     let sheets = workbook::sheets(file)?;
-    let texts = Vec::from_iter(sheets.iter().map(text_of));
+    let texts: Vec<_> = sheets.iter().map(text_of).collect();
     let has_people =
         |text: &str| text.contains('@') || has_wallet_cell(text) || Headings::find(text).is_some();
-    let lists = Vec::from_iter(
-        sheets
-            .iter()
-            .zip(&texts)
-            .filter(|(_, text)| has_people(text)),
-    );
+    let lists: Vec<_> = sheets
+        .iter()
+        .zip(&texts)
+        .filter(|(_, text)| has_people(text))
+        .collect();
     let text = match lists[..] {
         [] => texts.first().cloned().unwrap_or_default(),
         [(_, only)] => only.clone(),
@@ -52,7 +51,7 @@ pub fn decode_list(file: &[u8]) -> Result<Decoded, ListFileError> {
                     sheet.name.replace(char::is_control, " ")
                 )
             });
-            Vec::from_iter(marked).concat()
+            marked.collect::<Vec<_>>().concat()
         }
     };
     Ok(Decoded {
@@ -88,7 +87,12 @@ pub fn without_hidden_marks(text: &str) -> (String, Vec<usize>) {
 fn text_of(sheet: &Sheet) -> String {
     let mut text = String::new();
     for (index, row) in sheet.rows.iter().enumerate() {
-        text.push_str(&Vec::from_iter(row.iter().map(|cell| quoted(cell))).join("\t"));
+        text.push_str(
+            &row.iter()
+                .map(|cell| quoted(cell))
+                .collect::<Vec<_>>()
+                .join("\t"),
+        );
         if sheet.hidden_rows.contains(&index) && !row.is_empty() {
             text.push_str(HIDDEN_MARK);
         }
@@ -99,8 +103,9 @@ fn text_of(sheet: &Sheet) -> String {
 
 fn quoted(cell: &str) -> String {
     let cell = cell.replace(['\n', '\r', '\t'], " ");
-    match cell.contains('"') {
-        true => format!("\"{}\"", cell.replace('"', "\"\"")),
-        false => cell,
+    if cell.contains('"') {
+        format!("\"{}\"", cell.replace('"', "\"\""))
+    } else {
+        cell
     }
 }

@@ -80,7 +80,7 @@ pub fn choose(
     chooser: Chooser<'_>,
 ) -> Vec<ListColumn> {
     // A column such as `Role` may also have offices or other statuses, which a standing can't hold.
-    let loose = Vec::from_iter(headings.columns(MAYBE_STANDING));
+    let loose: Vec<_> = headings.columns(MAYBE_STANDING).collect();
     meanings.0.retain(|(column, _)| !loose.contains(column));
     let filled = filled_columns(rows);
     meanings
@@ -127,9 +127,10 @@ fn name_by_heading(headings: &Headings<'_>, rows: &[Row]) -> Vec<usize> {
                 cells.any(|cell| cell.contains(char::is_alphabetic))
             };
             let person = headings.columns(PERSON).find(has_letters);
-            return Vec::from_iter(
-                person.or_else(|| named(PERSON).filter(|_| named(WALLET).is_some())),
-            );
+            return person
+                .or_else(|| named(PERSON).filter(|_| named(WALLET).is_some()))
+                .into_iter()
+                .collect();
         }
         (None, first, last) => (first, last),
     };

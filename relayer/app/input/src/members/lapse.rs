@@ -101,9 +101,12 @@ impl<'a> Column<'a> {
 
     /// Returns `None` for past dates under a heading such as `Paid until`, which needn't end a membership.
     pub fn guess(&self, rows: &[Row], today: Date) -> Option<Meaning> {
-        let cells = BTreeSet::from_iter(rows.iter().filter_map(|row| filled(row, self.index)));
+        let cells: BTreeSet<_> = rows
+            .iter()
+            .filter_map(|row| filled(row, self.index))
+            .collect();
         if self.has_last_day {
-            let days = Vec::from_iter(cells.iter().filter_map(|cell| last_day(cell)));
+            let days: Vec<_> = cells.iter().filter_map(|cell| last_day(cell)).collect();
             match self.kind {
                 Kind::Lapsed if days.len() == cells.len() => return Some(Meaning::LeftOn),
                 Kind::Lapsed => return Some(Meaning::Status),

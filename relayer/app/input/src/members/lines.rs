@@ -24,11 +24,14 @@ pub fn read(text: &str, is_pairs: bool, list: &mut MemberList) {
     while let Some(text) = cursor.peek_line().map(str::trim) {
         let line = cursor.line;
         if text.starts_with('#') {
-            match has_wallet(text) || emails(text).next().is_some() {
-                true if !is_pairs && pair(text).is_none() => list.add(line, Err(Fault::Commented)),
-                true if has_wallet(text) => commented.push(line),
-                true => skipped.push(line),
-                false => {}
+            if has_wallet(text) || emails(text).next().is_some() {
+                if !is_pairs && pair(text).is_none() {
+                    list.add(line, Err(Fault::Commented));
+                } else if has_wallet(text) {
+                    commented.push(line);
+                } else {
+                    skipped.push(line);
+                }
             }
         } else if let Some(member) = pair(text) {
             list.add(line, Ok(member));
@@ -61,9 +64,10 @@ fn pair(line: &str) -> Option<Member> {
 
 /// Picks the delimiter from the characters outside quotes.
 fn delimiter(line: &str) -> char {
-    let outside: String = match line.starts_with('"') {
-        true => line.split('"').step_by(2).collect(),
-        false => line.to_owned(),
+    let outside: String = if line.starts_with('"') {
+        line.split('"').step_by(2).collect()
+    } else {
+        line.to_owned()
     };
     // A bar is more likely part of a name than a delimiter.
     let mut used = DELIMITERS

@@ -69,10 +69,10 @@ impl MemberList {
     /// Every row that can't be read, in order.
     pub fn members(mut self) -> Result<(Vec<Member>, Vec<Notice>), Vec<Problem>> {
         self.problems.sort_by_key(|problem| problem.line);
-        match self.problems.is_empty() {
-            true => Ok((self.members, self.notices)),
-            false => Err(self.problems),
+        if !self.problems.is_empty() {
+            return Err(self.problems);
         }
+        Ok((self.members, self.notices))
     }
 
     /// Removes and returns the rows that have an email address but no wallet. Those people need an invitation.
@@ -123,7 +123,7 @@ impl MemberList {
     #[doc(hidden)]
     pub fn repeated_invitees(&self) -> Vec<Notice> {
         let rows = self.members.iter().chain(&self.without_email);
-        let invitees = Vec::from_iter(rows.filter(|row| row.wallet.is_none()).cloned());
+        let invitees: Vec<_> = rows.filter(|row| row.wallet.is_none()).cloned().collect();
         let mut list = Self::default();
         list.note(Notice::RepeatedNames, repeated_names(&invitees));
         let address = |member: &Member| member.email.as_deref().map(str::to_lowercase);
@@ -168,8 +168,9 @@ impl MemberList {
         self.notices
             .retain(|notice| !matches!(notice, Notice::Lapsed(_)));
         let all = self.members.iter_mut().chain(&mut self.without_email);
-        let mut lines =
-            Vec::from_iter(all.filter_map(|member| member.lapsed.take().map(|_| member.line)));
+        let mut lines: Vec<_> = all
+            .filter_map(|member| member.lapsed.take().map(|_| member.line))
+            .collect();
         lines.sort_unstable();
         lines
     }

@@ -67,7 +67,7 @@ fn pair(part: &str) -> Option<Vec<ListedOffice>> {
 
 /// Splits `Director (Vice chair)` and `Chair (2025)`. Other words in brackets change the title, as in `Treasurer (former)`.
 fn split_brackets(part: &str) -> Vec<&str> {
-    let pieces = Vec::from_iter(part.split(['(', ')']));
+    let pieces: Vec<_> = part.split(['(', ')']).collect();
     let is_remark = |inner: &&str| {
         let words = words(inner);
         let has_word = words

@@ -43,7 +43,7 @@ pub fn of_unread(headings: &Headings<'_>, index: usize, rows: &[Row]) -> Vec<Sta
     let mut all = questions(headings, index, rows);
     all.retain(|question| !is_date(&question.value));
     let keys = all.iter().map(|question| key(&question.value));
-    let filled = Vec::from_iter(keys.filter(|value| !value.is_empty()));
+    let filled: Vec<_> = keys.filter(|value| !value.is_empty()).collect();
     let is_yes_or_no = filled
         .iter()
         .all(|value| is_listed(YES, value) || is_listed(NO, value));

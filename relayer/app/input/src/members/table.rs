@@ -96,11 +96,12 @@ fn add_rows(
     let allows_paper =
         columns.wallet.is_none() && (columns.email.is_some() || !list.columns.is_empty());
     for row in rows {
-        let member = match row.has_hash && !is_numbered {
-            true => Err(Fault::Commented),
-            false => columns
+        let member = if row.has_hash && !is_numbered {
+            Err(Fault::Commented)
+        } else {
+            columns
                 .member(headings, row)
-                .and_then(|member| check(member, row)),
+                .and_then(|member| check(member, row))
         };
         if let Ok(member) = &member
             && allows_paper
@@ -186,11 +187,10 @@ fn rows(headings: &Headings<'_>, skipped: &mut Vec<usize>, list: &mut MemberList
 
 impl Columns {
     fn new(meanings: Meanings) -> Self {
-        let name = Vec::from_iter(
-            meanings
-                .all(Meaning::Name)
-                .chain(meanings.all(Meaning::LastName)),
-        );
+        let name: Vec<_> = meanings
+            .all(Meaning::Name)
+            .chain(meanings.all(Meaning::LastName))
+            .collect();
         Self {
             name,
             wallet: meanings.first(Meaning::Wallet),

@@ -19,13 +19,13 @@ fn has_account_number(text: &str) -> bool {
 
 /// Finds an unused column that may give each row one of several accounts.
 pub fn likely_column(table: &Table, layout: &Layout) -> Option<usize> {
-    let rows = Vec::from_iter(table.rows.iter().filter(|row| row.is_data()));
+    let rows: Vec<_> = table.rows.iter().filter(|row| row.is_data()).collect();
     let mut candidates = Vec::new();
     for (index, heading) in table.headings.iter().enumerate() {
         if layout.roles[index] != Role::Ignored {
             continue;
         }
-        let values = BTreeSet::from_iter(rows.iter().map(|row| key(row.cell(index))));
+        let values: BTreeSet<_> = rows.iter().map(|row| key(row.cell(index))).collect();
         if values.contains("") || values.len() > MAX_ACCOUNTS {
             continue;
         }
@@ -76,7 +76,7 @@ impl AccountRows {
     }
 
     fn new(table: &Table, first: &str, named_in: impl Fn(&Row) -> Option<String>) -> Self {
-        let shortened = |name: &str| String::from_iter(name.trim().chars().take(80));
+        let shortened = |name: &str| name.trim().chars().take(80).collect::<String>();
         let mut current = shortened(first);
         // Spaces and stray quotation marks don't make another account.
         let mut spellings = HashMap::from([(key(first), current.clone())]);
@@ -95,7 +95,11 @@ impl AccountRows {
     }
 
     pub fn choices(&self) -> Vec<String> {
-        let named = BTreeSet::from_iter(self.0.iter().filter(|account| !account.is_empty()));
+        let named: BTreeSet<_> = self
+            .0
+            .iter()
+            .filter(|account| !account.is_empty())
+            .collect();
         named.into_iter().cloned().collect()
     }
 

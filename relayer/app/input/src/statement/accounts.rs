@@ -72,9 +72,12 @@ pub fn checked_date(
 
 /// Returns the accounts' numbers, each once.
 pub fn names(parts: &[Part]) -> Vec<String> {
-    Vec::from_iter(BTreeSet::from_iter(
-        parts.iter().map(|part| part.account.clone()),
-    ))
+    parts
+        .iter()
+        .map(|part| part.account.clone())
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .collect()
 }
 
 pub fn read(mut parts: Vec<Part>, format: Format, layout: &Layout) -> Result<Reading, Stop> {

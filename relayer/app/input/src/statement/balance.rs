@@ -45,11 +45,11 @@ pub struct Mismatch {
 
 /// Returns the orders that a bank may have meant. The first two are by date, with each day read down or up.
 pub fn orders(steps: &[Step]) -> [Vec<usize>; 4] {
-    let mut likely = Vec::from_iter(0..steps.len());
+    let mut likely: Vec<_> = (0..steps.len()).collect();
     if steps.first().map(|step| step.date) > steps.last().map(|step| step.date) {
         likely.reverse();
     }
-    let opposite = Vec::from_iter(likely.iter().rev().copied());
+    let opposite: Vec<_> = likely.iter().rev().copied().collect();
     let by_date = |order: &[usize]| {
         let mut order = order.to_vec();
         order.sort_by_key(|index| steps[*index].date);
@@ -113,8 +113,8 @@ fn follow(steps: &[Step], order: &[usize], stated: Stated) -> Result<Option<i64>
 
 /// Returns the opening balance of a file whose rows are in any order within each day.
 fn by_days(steps: &[Step], order: &[usize], stated: Stated) -> Option<i64> {
-    let sorted = Vec::from_iter(order.iter().map(|index| steps[*index]));
-    let days = Vec::from_iter(sorted.chunk_by(|one, next| one.date == next.date));
+    let sorted: Vec<_> = order.iter().map(|index| steps[*index]).collect();
+    let days: Vec<_> = sorted.chunk_by(|one, next| one.date == next.date).collect();
     let change = |day: &[Step]| sum(day.iter().map(|step| step.change));
     let fits = |opening: &i64| {
         let mut balance = *opening;
@@ -143,8 +143,12 @@ fn is_chain(day: &[Step], start: i64, end: i64) -> bool {
     let before = day
         .iter()
         .map(|step| step.balance.map(|after| after.saturating_sub(step.change)));
-    let mut before = Vec::from_iter(before.chain([Some(end)]));
-    let mut after = Vec::from_iter(day.iter().map(|step| step.balance).chain([Some(start)]));
+    let mut before: Vec<_> = before.chain([Some(end)]).collect();
+    let mut after: Vec<_> = day
+        .iter()
+        .map(|step| step.balance)
+        .chain([Some(start)])
+        .collect();
     before.sort_unstable();
     after.sort_unstable();
     !before.contains(&None) && before == after

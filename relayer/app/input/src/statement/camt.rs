@@ -100,8 +100,9 @@ impl Parser<'_> {
         );
         let written = written.unwrap_or_default();
         let day = checked_date(date(written), line, written, self.books)?;
-        let details =
-            Vec::from_iter(children(entry, "NtryDtls").flat_map(|all| children(all, "TxDtls")));
+        let details: Vec<_> = children(entry, "NtryDtls")
+            .flat_map(|all| children(all, "TxDtls"))
+            .collect();
         let shares = details.iter().map(|detail| self.share(*detail, amount));
         match shares.collect::<Option<Vec<i64>>>() {
             // A bank may book a day's dues as one entry.
@@ -139,7 +140,10 @@ fn transaction(day: Date, amount: i64, detail: Option<Node<'_, '_>>, remark: &st
     let remittance = children(detail, "RmtInf").flat_map(|all| all.descendants());
     let is_text =
         |node: &Node<'_, '_>| matches!(node.tag_name().name(), "Ustrd" | "Ref" | "AddtlRmtInf");
-    let mut texts = Vec::from_iter(remittance.filter(is_text).filter_map(|node| node.text()));
+    let mut texts: Vec<_> = remittance
+        .filter(is_text)
+        .filter_map(|node| node.text())
+        .collect();
     if texts.is_empty() {
         texts.extend(text(detail, &["AddtlTxInf"]));
         texts.push(remark);
@@ -153,9 +157,10 @@ fn other_party<'a>(detail: Node<'a, '_>, amount: i64) -> Option<&'a str> {
     let parties = find(detail, "RltdPties")?;
     let above = |path| detail.ancestors().find_map(|node| text(node, &[path]));
     let name = |side| text(find(parties, side)?, &["Nm", "Pty/Nm"]);
-    let (usual, original, account) = match amount > 0 {
-        true => ("Dbtr", "Cdtr", "CdtrAcct/Id/IBAN"),
-        false => ("Cdtr", "Dbtr", "DbtrAcct/Id/IBAN"),
+    let (usual, original, account) = if amount > 0 {
+        ("Dbtr", "Cdtr", "CdtrAcct/Id/IBAN")
+    } else {
+        ("Cdtr", "Dbtr", "DbtrAcct/Id/IBAN")
     };
     let entry = detail.parent()?.parent()?;
     let is_return =

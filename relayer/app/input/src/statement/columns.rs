@@ -26,12 +26,14 @@ struct Guess<'a> {
 /// Returns a role for each column, and whether the roles are certain enough to go on without asking.
 pub fn infer(table: &Table, books: Books<'_>) -> (Vec<Role>, bool) {
     let sample = || table.rows.iter().take(SAMPLE);
-    let mut rows = Vec::from_iter(sample().filter(|row| row.is_data()));
+    let mut rows: Vec<_> = sample().filter(|row| row.is_data()).collect();
     if rows.is_empty() {
         rows.extend(sample());
     }
     let headings = table.headings.iter().enumerate();
-    let profiles = Vec::from_iter(headings.map(|(at, heading)| Profile::new(at, heading, &rows)));
+    let profiles: Vec<_> = headings
+        .map(|(at, heading)| Profile::new(at, heading, &rows))
+        .collect();
     let mut guess = Guess {
         profiles: &profiles,
         roles: vec![Role::Ignored; profiles.len()],
@@ -150,7 +152,7 @@ impl<'a> Guess<'a> {
         let fees = self.named(Role::Fee);
         let is_charged =
             |fee: &&Profile<'_>| fee.values().iter().flatten().any(|value| *value != 0);
-        let charged = Vec::from_iter(fees.iter().copied().filter(is_charged));
+        let charged: Vec<_> = fees.iter().copied().filter(is_charged).collect();
         self.is_sure &= charged.len() <= 1;
         self.assign(Role::Fee, charged.first().or(fees.first()).copied());
     }
@@ -169,11 +171,11 @@ impl<'a> Guess<'a> {
     fn is_constant_balance(&self, balance: &Profile<'_>) -> bool {
         let dates = self.column(Role::Date).map(|column| &column.cells[..]);
         let rows = dates.unwrap_or_default().iter().zip(&balance.cells);
-        let days = BTreeSet::from_iter(
-            rows.filter(|(_, cell)| !cell.is_empty())
-                .map(|(day, _)| day),
-        );
-        days.len() >= 3 && BTreeSet::from_iter(balance.filled()).len() == 1
+        let days: BTreeSet<_> = rows
+            .filter(|(_, cell)| !cell.is_empty())
+            .map(|(day, _)| day)
+            .collect();
+        days.len() >= 3 && balance.filled().collect::<BTreeSet<_>>().len() == 1
     }
 
     /// Finds the amounts and the balance under unknown headings.
@@ -181,7 +183,7 @@ impl<'a> Guess<'a> {
         let numbers = self
             .unused()
             .filter(|one| one.kind == Kind::Numbers && one.may_hold_money());
-        let mut numbers = Vec::from_iter(numbers.filter(|one| one.money_role().is_none()));
+        let mut numbers: Vec<_> = numbers.filter(|one| one.money_role().is_none()).collect();
         let looks_like_money =
             |column: &&Profile<'_>| column.amounts().any(Money::looks_like_money);
         let all = numbers.clone();
@@ -190,15 +192,16 @@ impl<'a> Guess<'a> {
         }
         numbers.truncate(MAX_CANDIDATES);
         let sides = [Role::Amount, Role::MoneyIn, Role::MoneyOut];
-        let known = Vec::from_iter(
-            sides
-                .into_iter()
-                .filter_map(|role| Some((role, self.column(role)?))),
-        );
+        let known: Vec<_> = sides
+            .into_iter()
+            .filter_map(|role| Some((role, self.column(role)?)))
+            .collect();
         let mut choices = vec![known.clone()];
         if known.is_empty() {
             let full = numbers.iter().filter(|column| !column.cells.contains(&""));
-            choices = Vec::from_iter(full.map(|column| vec![(Role::Amount, *column)]));
+            choices = full
+                .map(|column| vec![(Role::Amount, *column)])
+                .collect::<Vec<_>>();
             for (first, second) in numbers
                 .iter()
                 .flat_map(|one| numbers.iter().map(move |other| (*one, *other)))
@@ -210,13 +213,13 @@ impl<'a> Guess<'a> {
         }
         let balances = match self.column(Role::Balance) {
             Some(balance) => vec![balance],
-            None => Vec::from_iter(all.into_iter().take(2 * MAX_CANDIDATES)),
+            None => all.into_iter().take(2 * MAX_CANDIDATES).collect::<Vec<_>>(),
         };
         let explained = |choice: &Vec<(Role, &'a Profile<'a>)>| {
             let balance = balances.iter().find(|balance| explains(choice, balance))?;
             Some((choice.clone(), *balance))
         };
-        let proven = Vec::from_iter(choices.iter().filter_map(explained));
+        let proven: Vec<_> = choices.iter().filter_map(explained).collect();
         let choice = match &proven[..] {
             [(choice, balance)] => {
                 self.assign(Role::Balance, Some(balance));
@@ -237,9 +240,9 @@ impl<'a> Guess<'a> {
         let mut named = BTreeSet::new();
         for (row, value) in column.values().into_iter().enumerate() {
             if value.is_some_and(|value| value != 0) {
-                let words = Vec::from_iter(texts().flat_map(|text| words(text.cells[row])));
+                let words: Vec<_> = texts().flat_map(|text| words(text.cells[row])).collect();
                 let listed = known::PURCHASES.split_ascii_whitespace();
-                let found = Vec::from_iter(listed.filter(|word| mentions(&words, word)));
+                let found: Vec<_> = listed.filter(|word| mentions(&words, word)).collect();
                 rows += usize::from(!found.is_empty());
                 named.extend(found);
             }
@@ -264,9 +267,10 @@ impl<'a> Guess<'a> {
             [first, second] if are_exclusive(first, second) => {
                 let is_second_out = self.is_money_out(second, first);
                 self.is_sure &= is_second_out || self.is_money_out(first, second);
-                match is_second_out {
-                    true => vec![(Role::MoneyIn, first), (Role::MoneyOut, second)],
-                    false => vec![(Role::MoneyOut, first), (Role::MoneyIn, second)],
+                if is_second_out {
+                    vec![(Role::MoneyIn, first), (Role::MoneyOut, second)]
+                } else {
+                    vec![(Role::MoneyOut, first), (Role::MoneyIn, second)]
                 }
             }
             [first, ..] => {
@@ -363,7 +367,7 @@ impl<'a> Guess<'a> {
         let is_text = |column: &&Profile<'_>| {
             !matches!(column.kind, Kind::Dates | Kind::Currencies) && !column.is_identifier()
         };
-        let columns = Vec::from_iter(self.unused().filter(is_text));
+        let columns: Vec<_> = self.unused().filter(is_text).collect();
         // Beside `Counterparty name`, a plain `Name` is the account's owner.
         let has_party_name =
             (columns.iter()).any(|one| one.mentions(known::PARTY) && one.mentions(known::NAME));

@@ -23,8 +23,9 @@ pub fn check<'a>(
         },
     };
     let is_foreign = |unit: &&str| !stands_for(unit, books.currency);
-    let money =
-        Vec::from_iter((0..roles.len()).filter(|column| Role::MONEY.contains(&roles[*column])));
+    let money: Vec<_> = (0..roles.len())
+        .filter(|column| Role::MONEY.contains(&roles[*column]))
+        .collect();
     for heading in money.iter().map(|column| &table.headings[*column]) {
         if let Some(unit) = unit_in(heading).filter(is_foreign) {
             return Err(refuse(table.headings_line, heading, unit));
@@ -55,7 +56,7 @@ pub fn check<'a>(
         .titles
         .iter()
         .filter_map(|title| Some((title, title_unit(title)?)));
-    let titled = Vec::from_iter(titled);
+    let titled: Vec<_> = titled.collect();
     match titled.first() {
         Some((title, unit)) if titled.iter().all(|(_, unit)| is_foreign(unit)) => {
             Err(refuse(title.line, &title.text(), unit))

@@ -78,7 +78,7 @@ impl Written {
             }
         }
         let number = |digits: &str| digits.parse::<i16>().ok();
-        let lengths = Vec::from_iter(numbers.iter().map(|digits| digits.len()));
+        let lengths: Vec<_> = numbers.iter().map(|digits| digits.len()).collect();
         let at = |index: usize| number(numbers[index]);
         match (month, &lengths[..]) {
             (Some(month), [4, 1 | 2]) => Some(Self::Evident([at(0)?, month, at(1)?])),
@@ -194,7 +194,7 @@ pub fn read_all(
         let dates = dates.collect::<Option<_>>()?;
         Some(Candidate { order, dates })
     };
-    let mut candidates = Vec::from_iter(ORDERS.into_iter().filter_map(in_order));
+    let mut candidates: Vec<_> = ORDERS.into_iter().filter_map(in_order).collect();
     let given = candidates.iter().find(|one| Some(one.order) == *order);
     let given = given.cloned();
     narrow(&mut candidates, &written, others, books);

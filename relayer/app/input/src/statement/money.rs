@@ -153,9 +153,10 @@ impl<'a> Money<'a> {
 
     fn scaled(self, decimal_mark: char) -> Option<u128> {
         let format = AmountFormat::new("", PRECISION, decimal_mark);
-        match self.is_ambiguous() && !self.number.contains(decimal_mark) {
-            true => format.read(&self.number.replace(['.', ','], "")).ok(),
-            false => format.read(self.number).ok(),
+        if self.is_ambiguous() && !self.number.contains(decimal_mark) {
+            format.read(&self.number.replace(['.', ','], "")).ok()
+        } else {
+            format.read(self.number).ok()
         }
     }
 

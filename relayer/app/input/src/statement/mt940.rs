@@ -76,7 +76,9 @@ pub fn parse(text: &str, books: Books<'_>) -> Result<Vec<Part>, ReadError> {
                 let following = fields[index + 1..]
                     .iter()
                     .take_while(|next| matches!(next.tag, "86" | "NS"));
-                let details = Vec::from_iter(following.flat_map(|next| next.lines.iter().copied()));
+                let details: Vec<_> = following
+                    .flat_map(|next| next.lines.iter().copied())
+                    .collect();
                 let transaction = transaction(field, &details, part, books)?;
                 part.transactions.push(transaction);
             }

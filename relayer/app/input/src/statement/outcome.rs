@@ -142,7 +142,10 @@ impl Transaction {
     pub(super) fn new(date: Date, amount: i64, party: &str, texts: &[&str]) -> Self {
         let on_one_line = |text: &str| {
             let words = text.split(|one: char| one.is_whitespace() || one.is_control());
-            Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
+            words
+                .filter(|word| !word.is_empty())
+                .collect::<Vec<_>>()
+                .join(" ")
         };
         let party = on_one_line(party);
         let mut parts = vec![party.clone()];
@@ -166,7 +169,7 @@ impl Transaction {
 
     /// Adds a reference to the description, unless it is there already or only says that there is none.
     pub(super) fn with_reference(mut self, reference: &str) -> Self {
-        let reference = Vec::from_iter(reference.split_whitespace()).join(" ");
+        let reference = reference.split_whitespace().collect::<Vec<_>>().join(" ");
         let letters = key(&reference);
         if !is_listed("notprovided nonref eref kref marf pref", &letters)
             && !key(&self.description).contains(&letters)
@@ -202,7 +205,7 @@ pub struct LeftOut {
 
 impl LeftOut {
     pub(super) fn new(line: usize, reason: Reason, text: &str) -> Self {
-        let text = Vec::from_iter(text.split_whitespace()).join(" ");
+        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         Self {
             line,
             reason,

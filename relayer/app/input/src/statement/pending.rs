@@ -34,9 +34,12 @@ pub fn booking_column(table: &Table, layout: &Layout) -> Option<usize> {
             .filter(|used| !is_booking(*used))?,
     );
     let unused = (0..layout.roles.len()).filter(|column| layout.roles[*column] == Role::Ignored);
-    let candidates = unused.filter(|column| match is_booking(*column) {
-        true => dates(*column) > 0,
-        false => dates(*column) * 2 > dated,
+    let candidates = unused.filter(|column| {
+        if is_booking(*column) {
+            dates(*column) > 0
+        } else {
+            dates(*column) * 2 > dated
+        }
     });
     candidates.min_by_key(|column| !is_booking(*column))
 }
@@ -48,8 +51,9 @@ pub fn trusting_balance(table: &Table, layout: &Layout, is_newest_first: bool) -
     let balance = layout.column(Role::Balance)?;
     let balance_at = |index: usize| table.rows[index].cell(balance);
     let status_at = |index: usize| table.rows[index].cell(status).to_lowercase();
-    let mut order =
-        Vec::from_iter((0..table.rows.len()).filter(|index| !balance_at(*index).is_empty()));
+    let mut order: Vec<_> = (0..table.rows.len())
+        .filter(|index| !balance_at(*index).is_empty())
+        .collect();
     if is_newest_first {
         order.reverse();
     }

@@ -30,8 +30,11 @@ pub struct Profile<'a> {
 
 impl<'a> Profile<'a> {
     pub fn new(index: usize, heading: &'a str, rows: &[&'a Row]) -> Self {
-        let cells = Vec::from_iter(rows.iter().map(|row| row.cell(index)));
-        let filled = Vec::from_iter(cells.iter().filter(|cell| !matches!(**cell, "" | "-")));
+        let cells: Vec<_> = rows.iter().map(|row| row.cell(index)).collect();
+        let filled: Vec<_> = cells
+            .iter()
+            .filter(|cell| !matches!(**cell, "" | "-"))
+            .collect();
         let is_mostly = |test: fn(&str) -> bool| {
             filled.iter().filter(|cell| test(cell)).count() * 2 > filled.len()
         };
@@ -139,9 +142,10 @@ impl<'a> Profile<'a> {
                 .iter()
                 .any(|list| is_listed(list, &key(cell)))
         };
-        match self.is_prose() {
-            true => self.mentions(known::STATUS) && cells.iter().any(is_status),
-            false => cells.len() <= 8 && cells.iter().any(is_status),
+        if self.is_prose() {
+            self.mentions(known::STATUS) && cells.iter().any(is_status)
+        } else {
+            cells.len() <= 8 && cells.iter().any(is_status)
         }
     }
 

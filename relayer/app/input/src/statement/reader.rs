@@ -115,13 +115,13 @@ impl<'a> Reader<'a> {
             columns: Vec::new(),
             settled: Vec::new(),
         };
-        let result = match is_zip(file) {
-            true if is_plain_zip(file) => self.read_archive(file, &mut progress),
-            true => self.read_workbook(file, &mut progress),
-            false => {
-                size::check_files([file], self.books)?;
-                self.read_text(&self.decode(file)?, &mut progress)
-            }
+        let result = if !is_zip(file) {
+            size::check_files([file], self.books)?;
+            self.read_text(&self.decode(file)?, &mut progress)
+        } else if is_plain_zip(file) {
+            self.read_archive(file, &mut progress)
+        } else {
+            self.read_workbook(file, &mut progress)
         };
         match result {
             Ok(reading) => Ok(Outcome::Read(Reading {
@@ -170,7 +170,10 @@ impl<'a> Reader<'a> {
         let text = clean(text);
         let (format, parts) = if ofx::is_ofx(&text) {
             let parsed = ofx::parse(&text, self.books)?;
-            let accounts = Vec::from_iter(parsed.iter().map(|(part, _)| part.account.clone()));
+            let accounts: Vec<_> = parsed
+                .iter()
+                .map(|(part, _)| part.account.clone())
+                .collect();
             progress.recognise(accounts_id(&accounts));
             if progress.layout.signs.is_some() {
                 progress
@@ -211,7 +214,7 @@ impl<'a> Reader<'a> {
         let tables = sheets
             .into_iter()
             .filter_map(|sheet| Some((sheet.name, Table::of_sheet(sheet.rows)?)));
-        let tables = Vec::from_iter(tables);
+        let tables: Vec<_> = tables.collect();
         let table = match &tables[..] {
             [] => return Err(ReadError::NotAStatement.into()),
             [(_, table)] => {
@@ -219,11 +222,10 @@ impl<'a> Reader<'a> {
                 table
             }
             _ => {
-                let ids = Vec::from_iter(
-                    tables
-                        .iter()
-                        .map(|(name, table)| format!("{name} {}", table.id())),
-                );
+                let ids: Vec<_> = tables
+                    .iter()
+                    .map(|(name, table)| format!("{name} {}", table.id()))
+                    .collect();
                 progress.recognise(layout_id(&ids.join("|")));
                 let layout = &mut progress.layout;
                 // Release 0.1.1 stored the sheet as the account.

@@ -85,7 +85,7 @@ pub fn read<'a>(
     currency::check(table, &cells.roles, kept.iter().map(|one| one.row), books)?;
     let decimal_mark = cells.decimal_mark(&kept, books, layout)?;
     let dated = kept.iter().filter(|one| !one.date.is_empty());
-    let dated = Vec::from_iter(dated.map(|one| (one.row.line, one.date)));
+    let dated: Vec<_> = dated.map(|one| (one.row.line, one.date)).collect();
     let dates = dates::read_all(&dated, &cells.other_dates(), books, &mut layout.date_order)?;
     let mut dates = dates.into_iter();
     let mut entries = Vec::new();
@@ -261,12 +261,12 @@ impl<'a> Cells<'a> {
             !is_dated && is_date(first.trim_matches('"'))
         };
         let is_suspect = row.is_broken || has_extra && !is_harmless;
-        match is_suspect && (is_dated || row.is_data())
+        if is_suspect && (is_dated || row.is_data())
             || self.roles.first() == Some(&Role::Date) && is_unsplit()
         {
-            true => Err(ReadError::Cells { line: row.line }),
-            false => Ok(()),
+            return Err(ReadError::Cells { line: row.line });
         }
+        Ok(())
     }
 
     fn label(&self, row: &'a Row, is_dated: bool) -> Option<Label> {
@@ -279,7 +279,7 @@ impl<'a> Cells<'a> {
         }
         texts.retain(|text| text.contains(char::is_alphabetic));
         // A payment's reference can be `Final balance`. Such a row also names its payee, or changes the balance.
-        let labels = Vec::from_iter(texts.into_iter().map(label));
+        let labels: Vec<_> = texts.into_iter().map(label).collect();
         let label = labels
             .first()
             .copied()
@@ -345,13 +345,15 @@ impl<'a> Cells<'a> {
         let cells = kept
             .iter()
             .flat_map(|one| Role::MONEY.map(|role| self.cell(one.row, role)));
-        let amounts = Vec::from_iter(cells.filter_map(|cell| Some((cell, Money::parse(cell)?))));
+        let amounts: Vec<_> = cells
+            .filter_map(|cell| Some((cell, Money::parse(cell)?)))
+            .collect();
         let is_shown = |mark: &char| {
             amounts
                 .iter()
                 .any(|(_, money)| money.decimal_mark() == Some(*mark))
         };
-        if let [mark] = Vec::from_iter(['.', ','].into_iter().filter(is_shown))[..] {
+        if let [mark] = ['.', ','].into_iter().filter(is_shown).collect::<Vec<_>>()[..] {
             layout.decimal_mark = Some(mark);
         }
         let ambiguous = amounts.iter().find(|(_, money)| money.is_ambiguous());

@@ -60,10 +60,10 @@ fn settle_roles(table: &Table, books: Books<'_>, layout: &mut Layout) -> Result<
             }
         }
     }
-    match is_sure && columns::is_complete(&layout.roles) {
-        true => Ok(()),
-        false => Err(Doubt::Columns.into()),
+    if !is_sure || !columns::is_complete(&layout.roles) {
+        return Err(Doubt::Columns.into());
     }
+    Ok(())
 }
 
 /// Counts pending rows only if the balances are wrong without them, and right with them.

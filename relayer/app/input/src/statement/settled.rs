@@ -27,7 +27,7 @@ pub fn in_table(table: &Table, layout: &Layout) -> Vec<Settled> {
     if layout.decimal_mark.is_some() {
         doubts.extend(decimal_mark(table, layout));
     }
-    let mut all = Vec::from_iter(doubts.into_iter().map(Settled::from));
+    let mut all: Vec<_> = doubts.into_iter().map(Settled::from).collect();
     all.extend(words(table, layout).into_iter().take(MAX_WORDS));
     all
 }

@@ -79,13 +79,17 @@ fn negated(amounts: &[i64]) -> Vec<i64> {
 impl Signer<'_> {
     /// Adds the direction words that it works out to the layout.
     pub fn options(&self, layout: &mut Layout) -> Result<Options, Doubt> {
-        let written = Vec::from_iter(self.entries.iter().map(|entry| entry.transaction.amount));
+        let written: Vec<_> = self
+            .entries
+            .iter()
+            .map(|entry| entry.transaction.amount)
+            .collect();
         self.limit_answers_to_file(layout);
         if let Some(amounts) = self.by_rows(layout)? {
             return Ok(Options::certain(amounts));
         }
         let Some(amount_column) = layout.column(Role::Amount) else {
-            let money_out = Vec::from_iter(self.entries.iter().map(|entry| entry.money_out));
+            let money_out: Vec<_> = self.entries.iter().map(|entry| entry.money_out).collect();
             return Ok(self.two_sides(&written, &money_out, layout));
         };
         if let Some(direction) = layout.column(Role::Direction) {
@@ -156,7 +160,9 @@ impl Signer<'_> {
     /// Forgets the answers about another file without signs, and ties any coming answer to this one.
     fn limit_answers_to_file(&self, layout: &mut Layout) {
         let rows = self.table.rows.iter();
-        let rows = Vec::from_iter(rows.map(|row| format!("{} {}", row.line, row.cells.join("\t"))));
+        let rows: Vec<_> = rows
+            .map(|row| format!("{} {}", row.line, row.cells.join("\t")))
+            .collect();
         let file = layout_id(&rows.join("\n"));
         if layout
             .unsigned_file
@@ -216,9 +222,10 @@ impl Signer<'_> {
 
     /// Asks what the amount column means. One row can settle that only if the file has signs.
     pub fn ask_amounts(&self, amounts: &[i64], layout: &Layout) -> Doubt {
-        match self.is_unsigned(layout) {
-            true => self.ask_income(),
-            false => self.ask_signs(amounts),
+        if self.is_unsigned(layout) {
+            self.ask_income()
+        } else {
+            self.ask_signs(amounts)
         }
     }
 
@@ -299,7 +306,8 @@ impl Signer<'_> {
         }
         let signed = |in_factor: i64, out_factor: i64| {
             let rows = money_in.iter().zip(money_out);
-            Vec::from_iter(rows.map(|(came, went)| came * in_factor + went * out_factor))
+            rows.map(|(came, went)| came * in_factor + went * out_factor)
+                .collect::<Vec<_>>()
         };
         let mut amounts = vec![signed(in_factor, out_factor)];
         amounts.extend((negative > 0).then(|| signed(in_factor, -out_factor)));
@@ -332,7 +340,11 @@ impl Signer<'_> {
 
     /// Works out single letters from each other, a blank from the only mark, and any word from the balance.
     fn learn_words(&self, column: usize, written: &[i64], layout: &mut Layout) {
-        let used = BTreeSet::from_iter(self.entries.iter().map(|entry| entry.word.as_str()));
+        let used: BTreeSet<_> = self
+            .entries
+            .iter()
+            .map(|entry| entry.word.as_str())
+            .collect();
         let is_explicit = is_listed(known::DIRECTION, &key(&self.table.headings[column]));
         let mut learned = Vec::new();
         for [money_in, money_out] in known::LETTER_PAIRS {
@@ -342,7 +354,7 @@ impl Signer<'_> {
                 learned.extend([(money_in, Meaning::In), (money_out, Meaning::Out)]);
             }
         }
-        match Vec::from_iter(used.iter().copied())[..] {
+        match used.iter().copied().collect::<Vec<_>>()[..] {
             ["", "cr" | "credit" | "+"] => learned.push(("", Meaning::Out)),
             ["", "dr" | "debit" | "-"] => learned.push(("", Meaning::In)),
             _ => {}
@@ -457,9 +469,10 @@ impl Signer<'_> {
         let is_plain = written.len() <= MAX_UNSIGNED_ROWS
             && prices == 0
             && !self.entries.iter().any(has_unread_words);
-        let is_usual = match layout.has_minus_signs {
-            true => prices == 0,
-            false => is_plain,
+        let is_usual = if layout.has_minus_signs {
+            prices == 0
+        } else {
+            is_plain
         };
         !is_named && !layout.has_minus_signs
             || disagreeing > 0

@@ -80,7 +80,7 @@ impl Table {
             cells,
             is_broken: false,
         });
-        let rows = Vec::from_iter(rows.filter(|row| row.filled().next().is_some()));
+        let rows: Vec<_> = rows.filter(|row| row.filled().next().is_some()).collect();
         Self::of_one_column(&rows).or_else(|| Self::of_rows(rows, false))
     }
 
@@ -113,9 +113,10 @@ impl Table {
         let (start, has_headings) = find_start(&rows[..rows.len().min(SAMPLE)])?;
         let mut body = rows.split_off(start);
         let headings_line = body.first()?.line;
-        let headings = match has_headings {
-            true => body.remove(0).cells,
-            false => vec![String::new(); body.iter().map(|row| row.cells.len()).max()?],
+        let headings = if has_headings {
+            body.remove(0).cells
+        } else {
+            vec![String::new(); body.iter().map(|row| row.cells.len()).max()?]
         };
         body.retain(|row| {
             !row.filled()
@@ -132,7 +133,7 @@ impl Table {
 
     /// Files without headings are told apart by their width and by where their dates are.
     pub fn id(&self) -> String {
-        let mut parts = Vec::from_iter(self.headings.iter().map(|heading| key(heading)));
+        let mut parts: Vec<_> = self.headings.iter().map(|heading| key(heading)).collect();
         if parts.iter().all(String::is_empty) {
             let first = self.rows.iter().find(|row| row.is_data());
             let cells = first.iter().flat_map(|row| &row.cells);
@@ -159,8 +160,10 @@ impl Table {
 
 /// Returns the index of the headings, or else of the first transaction, and whether there are headings.
 fn find_start(rows: &[Row]) -> Option<(usize, bool)> {
-    let is_data = Vec::from_iter(rows.iter().map(Row::is_data));
-    let known = Vec::from_iter((0..rows.len()).filter(|at| rows[*at].has_known_headings()));
+    let is_data: Vec<_> = rows.iter().map(Row::is_data).collect();
+    let known: Vec<_> = (0..rows.len())
+        .filter(|at| rows[*at].has_known_headings())
+        .collect();
     // A summary above the transactions can have headings of its own. The transactions' are the widest.
     let widest = known
         .iter()
@@ -172,11 +175,10 @@ fn find_start(rows: &[Row]) -> Option<(usize, bool)> {
     {
         return Some((at, true));
     }
-    let mut widths = Vec::from_iter(
-        (0..rows.len())
-            .filter(|at| is_data[*at])
-            .map(|at| rows[at].cells.len()),
-    );
+    let mut widths: Vec<_> = (0..rows.len())
+        .filter(|at| is_data[*at])
+        .map(|at| rows[at].cells.len())
+        .collect();
     widths.sort_unstable();
     let width = *widths.get(widths.len() / 2)?;
     let is_headings = |at: &usize| {
@@ -202,9 +204,10 @@ fn split(text: &str, delimiter: char, limit: usize) -> Vec<Row> {
         let cells = after.row(delimiter).ok();
         let cells = cells.filter(|cells| !cells.iter().any(|cell| swallows_rows(cell, delimiter)));
         let is_broken = cells.is_none();
-        match is_broken {
-            true => cursor.skip_line(),
-            false => cursor = after,
+        if is_broken {
+            cursor.skip_line();
+        } else {
+            cursor = after;
         }
         let cells = cells.unwrap_or_else(|| plain_cells(first_line, delimiter));
         if cells
@@ -223,7 +226,9 @@ fn split(text: &str, delimiter: char, limit: usize) -> Vec<Row> {
 
 fn plain_cells(line: &str, delimiter: char) -> Vec<String> {
     let cells = line.split(delimiter);
-    Vec::from_iter(cells.map(|cell| cell.trim().trim_matches('"').to_owned()))
+    cells
+        .map(|cell| cell.trim().trim_matches('"').to_owned())
+        .collect()
 }
 
 /// Whether two stray quotation marks have turned other transactions into one cell.

@@ -229,7 +229,7 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
         }
     }
     let likely = &options.amounts[0];
-    let opposite = Vec::from_iter(likely.iter().map(|amount| -amount));
+    let opposite: Vec<_> = likely.iter().map(|amount| -amount).collect();
     let has_plain_signs =
         layout.roles.contains(&Role::Amount) && !layout.roles.contains(&Role::Direction);
     if has_plain_signs && layout.signs.is_none() && check(signer, &opposite, layout).is_ok() {
@@ -248,20 +248,23 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
                 found,
                 ..
             }),
-        ) => match layout.roles.contains(&Role::Balance) {
-            true => Doubt::Balance {
-                line,
-                expected,
-                found,
+        ) => {
+            if layout.roles.contains(&Role::Balance) {
+                Doubt::Balance {
+                    line,
+                    expected,
+                    found,
+                }
+                .into()
+            } else {
+                ReadError::Unbalanced {
+                    line,
+                    expected,
+                    found,
+                }
+                .into()
             }
-            .into(),
-            false => ReadError::Unbalanced {
-                line,
-                expected,
-                found,
-            }
-            .into(),
-        },
+        }
         (None, None) => Doubt::Columns.into(),
     })
 }
@@ -276,7 +279,7 @@ fn with_gaps(signer: &Signer<'_>, amounts: &[i64]) -> Option<Solution> {
     let decimals = signer.whole_unit.ilog10() as usize;
     let written = cells.filter_map(|cell| Money::parse(cell));
     let written = written.flat_map(|money| ['.', ','].map(|mark| money.units(decimals, mark)));
-    let written = BTreeSet::from_iter(written.flatten().map(i64::abs));
+    let written: BTreeSet<_> = written.flatten().map(i64::abs).collect();
     let may_be_misread = |(index, missing): &(usize, i64)| {
         *missing == -2 * amounts[*index] || written.contains(&missing.saturating_abs())
     };
@@ -299,14 +302,18 @@ fn with_gaps(signer: &Signer<'_>, amounts: &[i64]) -> Option<Solution> {
 /// Checks amounts against the balances. Fees may or may not be part of the amounts.
 fn check(signer: &Signer<'_>, amounts: &[i64], layout: &Layout) -> Result<Solution, Mismatch> {
     // Banks write fees with either sign. The rarer sign is a refund.
-    let written = Vec::from_iter(signer.entries.iter().map(|entry| entry.fee));
+    let written: Vec<_> = signer.entries.iter().map(|entry| entry.fee).collect();
     let factor = if sum(written.iter().map(|fee| fee.signum())) < 0 {
         1
     } else {
         -1
     };
-    let fees = Vec::from_iter(written.iter().map(|fee| fee * factor));
-    let changes = Vec::from_iter(amounts.iter().zip(&fees).map(|(amount, fee)| amount + fee));
+    let fees: Vec<_> = written.iter().map(|fee| fee * factor).collect();
+    let changes: Vec<_> = amounts
+        .iter()
+        .zip(&fees)
+        .map(|(amount, fee)| amount + fee)
+        .collect();
     let solution = |fees, fit| Solution {
         amounts: amounts.to_vec(),
         fees,

@@ -147,5 +147,5 @@ fn a_party_that_is_quoted_inside_every_name_is_split_off() {
         ("Al \"Sandy\" BELL", Some("Labour, Co-op")),
         ("Jo KERR", None),
     ];
-    assert_eq!(Vec::from_iter(read), expected);
+    assert_eq!(read.collect::<Vec<_>>(), expected);
 }

@@ -27,7 +27,7 @@ fn the_same_people_are_read_from_every_export() {
             ("Ida Roß", "ida@example.org"),
             ("Seán O'Neil", "s.o'neil+x@example.org"),
         ];
-        assert_eq!(Vec::from_iter(read), expected, "{list}");
+        assert_eq!(read.collect::<Vec<_>>(), expected, "{list}");
     }
 }
 
@@ -54,7 +54,7 @@ fn an_unclear_list_gets_one_error_and_a_nameless_row_is_named() {
         let found = problems
             .into_iter()
             .map(|problem| (problem.line, problem.fault));
-        assert_eq!(Vec::from_iter(found), [(line, fault)], "{list}");
+        assert_eq!(found.collect::<Vec<_>>(), [(line, fault)], "{list}");
     }
 }
 
@@ -76,7 +76,7 @@ fn lapsed_and_repeated_rows_are_named() {
         .iter()
         .map(|one| one.lapse(end_of_2026).unwrap_or_default());
     assert_eq!(
-        Vec::from_iter(lapses),
+        lapses.collect::<Vec<_>>(),
         ["", "Expired", "Is Deceased: 1", "2026-06-30"]
     );
 }

@@ -65,7 +65,10 @@ fn a_column_of_roles_keeps_its_other_meanings() {
     );
     let questions = guessed(&list.replace("Observer", "Junior")).take_questions();
     assert_eq!(
-        Vec::from_iter(questions.iter().map(|question| question.value.as_str())),
+        questions
+            .iter()
+            .map(|question| question.value.as_str())
+            .collect::<Vec<_>>(),
         ["Junior"]
     );
 }
@@ -173,7 +176,11 @@ fn only_a_safe_guess_is_preselected() {
         let meanings = list.columns()[2..]
             .iter()
             .map(|column| column.meaning.map_or("?", Meaning::name));
-        assert_eq!(Vec::from_iter(meanings).join(" "), expected, "{headings}");
+        assert_eq!(
+            meanings.collect::<Vec<_>>().join(" "),
+            expected,
+            "{headings}"
+        );
     }
 }
 
@@ -209,7 +216,7 @@ fn people_need_no_address() {
         "Name\nSuma Rao\nAl",
     ] {
         let on_paper = guessed(text).take_without_email();
-        let names = Vec::from_iter(on_paper.iter().map(|person| person.name.as_str()));
+        let names: Vec<_> = on_paper.iter().map(|person| person.name.as_str()).collect();
         assert_eq!(names, ["Suma Rao", "Al"], "{text}");
     }
 }

@@ -36,7 +36,7 @@ fn values_that_may_withhold_a_vote_are_asked_about() {
                 question.value, question.need, question.lines
             )
         });
-        assert_eq!(Vec::from_iter(open).join("; "), expected, "{heading}");
+        assert_eq!(open.collect::<Vec<_>>().join("; "), expected, "{heading}");
     }
 }
 
@@ -54,7 +54,7 @@ fn any_column_can_be_explained_and_the_strictest_answer_applies() {
     }
     let read = list.people().map(|person| (&*person.name, person.standing));
     assert_eq!(
-        Vec::from_iter(read),
+        read.collect::<Vec<_>>(),
         [("Ida", Standing::Core), ("Al", Standing::Observer)]
     );
 }

@@ -73,7 +73,7 @@ fn many_purchases_show_which_unnamed_column_is_money_out() {
             .repeat(4)
             .into_iter()
             .map(|shop| format!("17.03.2026;{shop};{cells}\n"));
-        format!("{}18.03.2026;Ida;{other}", String::from_iter(rows))
+        format!("{}18.03.2026;Ida;{other}", rows.collect::<String>())
     };
     for (cells, other) in [("2,50;", ";45,00"), (";2,50", "45,00;")] {
         let reading = read(file(["LIDL 12", "ATM High St", "IKEA"], cells, other));

@@ -100,7 +100,7 @@ fn a_batch_of_dues_is_split_and_a_later_balance_is_not_used() {
         .iter()
         .map(|one| (&*one.party, one.amount));
     assert_eq!(
-        Vec::from_iter(payers),
+        payers.collect::<Vec<_>>(),
         [("Ida Ross", 3000), ("Al Bell", 1500), ("", -12000)]
     );
     assert_eq!(

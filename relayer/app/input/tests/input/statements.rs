@@ -45,7 +45,7 @@ pub fn summary(reading: &Reading) -> String {
         .transactions
         .iter()
         .map(|one| format!("{} {}", one.date, one.amount));
-    let rows = Vec::from_iter(rows).join(", ").replace("2026-", "");
+    let rows = rows.collect::<Vec<_>>().join(", ").replace("2026-", "");
     match reading.opening_balance.zip(reading.closing_balance) {
         Some((opening, closing)) => format!("{rows}; {opening} to {closing}"),
         None => rows,
@@ -176,10 +176,13 @@ fn dates_are_read_in_the_order_that_the_file_shows() {
         (&["26-03-17", "26-03-20"], &["2026-03-17", "2026-03-20"]),
         (&["03.04.2026"], &["2026-04-03"]),
     ] {
-        let rows = String::from_iter(cells.iter().map(|cell| format!("{cell},Van,-1\n")));
+        let rows: String = cells
+            .iter()
+            .map(|cell| format!("{cell},Van,-1\n"))
+            .collect();
         let reading = read_with(format!("Date,Text,Amount\n{rows}"), "CAD", &[]);
         let dates = reading.transactions.iter().map(|one| one.date.to_string());
-        assert_eq!(Vec::from_iter(dates), expected, "{cells:?}");
+        assert_eq!(dates.collect::<Vec<_>>(), expected, "{cells:?}");
     }
 }
 
@@ -214,7 +217,7 @@ fn rows_that_moved_no_money_are_left_out_and_named() {
         let reading = read(file);
         assert_eq!(summary(&reading), "03-17 4500", "{file}");
         let left_out = reading.left_out.iter().map(|row| (row.line, row.reason));
-        assert_eq!(Vec::from_iter(left_out), [(3, reason)], "{file}");
+        assert_eq!(left_out.collect::<Vec<_>>(), [(3, reason)], "{file}");
     }
     let purchases = "Date,Text,Amount\n2026-03-17,Ida,45\n2026-03-18,TOTAL,-120";
     assert_eq!(summary(&read(purchases)), USUAL);

@@ -50,11 +50,10 @@ fn xlsx(rows: &str) -> Vec<u8> {
 }
 
 fn xlsx_texts(cells: &[&str]) -> String {
-    String::from_iter(
-        cells
-            .iter()
-            .map(|cell| format!(r#"<c t="inlineStr"><is><t>{cell}</t></is></c>"#)),
-    )
+    cells
+        .iter()
+        .map(|cell| format!(r#"<c t="inlineStr"><is><t>{cell}</t></is></c>"#))
+        .collect()
 }
 
 fn ods(rows: &str) -> Vec<u8> {
@@ -65,11 +64,10 @@ fn ods(rows: &str) -> Vec<u8> {
 }
 
 fn ods_texts(cells: &[&str]) -> String {
-    String::from_iter(
-        cells
-            .iter()
-            .map(|cell| format!("<table-cell><p>{cell}</p></table-cell>")),
-    )
+    cells
+        .iter()
+        .map(|cell| format!("<table-cell><p>{cell}</p></table-cell>"))
+        .collect()
 }
 
 #[test]
@@ -112,7 +110,7 @@ fn members_keep_the_numbers_of_their_rows() {
         let read = members
             .iter()
             .map(|one| (one.line, &*one.name, one.email.as_deref()));
-        assert_eq!(Vec::from_iter(read), [(4, ida[0], Some(ida[1]))]);
+        assert_eq!(read.collect::<Vec<_>>(), [(4, ida[0], Some(ida[1]))]);
     }
 }
 
@@ -127,9 +125,11 @@ fn a_small_file_that_unpacks_to_a_huge_one_is_refused() {
         ),
         (ods(repeated), too_large),
         (
-            xlsx(&String::from_iter((1..200).map(|row| {
-                format!(r#"<row><c r="XFD{row}"><v>1</v></c></row>"#)
-            }))),
+            xlsx(
+                &(1..200)
+                    .map(|row| format!(r#"<row><c r="XFD{row}"><v>1</v></c></row>"#))
+                    .collect::<String>(),
+            ),
             too_large,
         ),
         (
@@ -150,10 +150,10 @@ fn a_small_file_that_unpacks_to_a_huge_one_is_refused() {
 fn ods_sheets(sheets: &[(&str, &str)]) -> Vec<u8> {
     let mut content = r#"<document><automatic-styles><style name="off"><table-properties display="false"/></style></automatic-styles><body><spreadsheet>"#.to_owned();
     for (attributes, rows) in sheets {
-        let rows = Vec::from_iter(
-            rows.lines()
-                .map(|row| ods_texts(&Vec::from_iter(row.split(',')))),
-        );
+        let rows: Vec<_> = rows
+            .lines()
+            .map(|row| ods_texts(&row.split(',').collect::<Vec<_>>()))
+            .collect();
         let rows = rows.join("</table-row><table-row>");
         content = format!("{content}<table {attributes}><table-row>{rows}</table-row></table>");
     }
@@ -181,7 +181,7 @@ fn every_visible_sheet_of_people_is_offered() {
     let sizes = sheets_in(&text)
         .into_iter()
         .map(|(name, list)| (name, MemberList::parse(list).members().unwrap().0.len()));
-    assert_eq!(Vec::from_iter(sizes), [("Spring", 2), ("Autumn", 1)]);
+    assert_eq!(sizes.collect::<Vec<_>>(), [("Spring", 2), ("Autumn", 1)]);
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn a_hidden_row_looks_lapsed() {
         let read = list
             .people()
             .map(|person| (&*person.name, person.lapsed.is_some()));
-        assert_eq!(Vec::from_iter(read), [("Ida", true), ("Al", false)]);
+        assert_eq!(read.collect::<Vec<_>>(), [("Ida", true), ("Al", false)]);
     }
 }
 

@@ -144,7 +144,11 @@ impl Message<'_> {
             _ => return None,
         };
         let is_booked = |coin: &&str| coin.parse().is_ok_and(|coin| is_booked(&coin));
-        let coins = Vec::from_iter(coins.split(',').filter(is_booked)).join(",");
+        let coins = coins
+            .split(',')
+            .filter(is_booked)
+            .collect::<Vec<_>>()
+            .join(",");
         (!coins.is_empty()).then(|| {
             event.data.insert("coins".to_owned(), coins);
             event

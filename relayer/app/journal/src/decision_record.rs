@@ -134,10 +134,10 @@ impl Record {
 
     fn check_content(&self) -> Result<(), RecordError> {
         let hash = &self.receipt.content_hash;
-        match has_hash(self.version, &self.title, &self.content, hash) {
-            true => Ok(()),
-            false => Err(RecordError::Content(hash.clone())),
+        if !has_hash(self.version, &self.title, &self.content, hash) {
+            return Err(RecordError::Content(hash.clone()));
         }
+        Ok(())
     }
 
     fn check_outcome(&self) -> Result<(), RecordError> {

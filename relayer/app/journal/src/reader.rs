@@ -115,9 +115,10 @@ impl Reader<'_> {
             Some(state) => Arc::clone(&state.notices),
             None => Arc::new(self.notices(&about).await?),
         };
-        let wanted: Vec<_> = match stale.all {
-            true => (1..=about.group.proposals).map(ProposalId).collect(),
-            false => stale.proposals.iter().copied().collect(),
+        let wanted: Vec<_> = if stale.all {
+            (1..=about.group.proposals).map(ProposalId).collect()
+        } else {
+            stale.proposals.iter().copied().collect()
         };
         let proposals = before
             .map(|state| state.proposals.clone())

@@ -128,9 +128,10 @@ fn unreported_movements(group: &str, history: &History) -> Vec<Difference> {
         .filter(|one| one.cause == Movement::UNEXPLAINED);
     let all = unexplained.map(|one| {
         let (held, amount) = (one.balance.unwrap_or_default(), one.coin.amount);
-        let kept = match one.is_incoming {
-            true => held.checked_sub(amount),
-            false => held.checked_add(amount),
+        let kept = if one.is_incoming {
+            held.checked_sub(amount)
+        } else {
+            held.checked_add(amount)
         };
         Difference {
             group: group.to_owned(),

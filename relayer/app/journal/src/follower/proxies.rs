@@ -156,7 +156,11 @@ impl Proxies {
 /// Returns the groups in a group's links, and in its unsettled proposals and those after the first `searched`.
 fn linked_addresses<'a>(state: &'a State, unsettled: &[ProposalId], searched: u64) -> Vec<&'a str> {
     let about = &state.about;
-    let mut found = Vec::from_iter(about.uplinks.iter().map(|link| link.group.as_str()));
+    let mut found: Vec<_> = about
+        .uplinks
+        .iter()
+        .map(|link| link.group.as_str())
+        .collect();
     let oversight = about.houses.iter().chain(&about.reviewed);
     found.extend(oversight.map(|link| link.group.as_str()));
     found.extend(state.seats.of_groups().flat_map(|seat| seat.holder.keys()));
@@ -196,7 +200,7 @@ impl Contract {
         let profile: Option<Profile> = client.smart(address, &ProxyQuery::Profile {}).await?;
         let known = self.proxy.iter().flat_map(|proxy| &proxy.requests);
         let current = known.filter(|request| request.number <= self.statements_read);
-        let mut requests = Vec::from_iter(current.cloned());
+        let mut requests: Vec<_> = current.cloned().collect();
         let mut read = self.statements_read;
         while read < position.sent.number {
             let query = ProxyQuery::Statements {

@@ -86,9 +86,9 @@ impl Proposal {
     #[doc(hidden)]
     #[must_use]
     pub fn without_people(&self, group: &Group) -> Self {
-        let asked = Vec::from_iter(self.asks.iter().map(|ask| ask.seat));
+        let asked: Vec<_> = self.asks.iter().map(|ask| ask.seat).collect();
         let ballots = asked.iter().filter_map(|seat| group.ballot(self, *seat));
-        let mut ballots = Vec::from_iter(ballots);
+        let mut ballots: Vec<_> = ballots.collect();
         ballots.sort_by_key(|ballot| ballot.seat);
         let vote = self.electorate.vote.as_deref().map(totals);
         Self {

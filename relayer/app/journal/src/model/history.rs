@@ -384,12 +384,13 @@ impl History {
             .split(',')
             .filter_map(|coin| coin.parse::<Coin>().ok())
         {
-            let balance = self
-                .balance(&coin.denom)
-                .and_then(|before| match is_incoming {
-                    true => before.checked_add(coin.amount).ok(),
-                    false => before.checked_sub(coin.amount).ok(),
-                });
+            let balance = self.balance(&coin.denom).and_then(|before| {
+                if is_incoming {
+                    before.checked_add(coin.amount).ok()
+                } else {
+                    before.checked_sub(coin.amount).ok()
+                }
+            });
             Arc::make_mut(&mut self.movements).push(Movement {
                 at: event.at,
                 height: event.height,

@@ -123,7 +123,7 @@ impl Group {
 
     /// Returns the unfinished proposals, and those to which anything happened at this Unix time or later.
     pub fn changed_since(&self, at: u64) -> impl DoubleEndedIterator<Item = &Proposal> {
-        let mut found = Vec::from_iter(self.lookup(Key::ChangedAt, at..=UNFINISHED));
+        let mut found: Vec<_> = self.lookup(Key::ChangedAt, at..=UNFINISHED).collect();
         found.sort_by_key(|one| one.view.proposal);
         found.into_iter()
     }

@@ -143,7 +143,7 @@ impl<'a> Resolver<'a> {
             seat.is_some_and(|seat| !self.texts.is_missing(&seat.name))
         };
         let arrived = missing.iter().filter(has_arrived);
-        let mut chunks = Vec::from_iter(arrived.map(|seat| chunk_number(*seat)));
+        let mut chunks: Vec<_> = arrived.map(|seat| chunk_number(*seat)).collect();
         if let Some(earlier) = earlier
             && chunks.is_empty()
             && Arc::ptr_eq(earlier.on_chain, seats)

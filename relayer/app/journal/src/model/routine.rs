@@ -74,7 +74,7 @@ impl Group {
         let about = Arc::make_mut(&mut expected.state.about);
         let both = about.delegations.iter().chain(delegations);
         let changed = both.filter(|delegation| seats.contains(&delegation.seat));
-        let delegates = Vec::from_iter(changed.map(|delegation| delegation.to));
+        let delegates: Vec<_> = changed.map(|delegation| delegation.to).collect();
         seats.extend(delegates);
         about.delegations.clone_from(delegations);
         expected.history.delegation_changes = Arc::clone(&now.delegation_changes);
@@ -84,7 +84,9 @@ impl Group {
     fn copy_newcomers(&self, expected: &mut Self) -> Vec<SeatId> {
         let now = &self.state.seats;
         let last = expected.state.seats.table.last();
-        let newcomers = Vec::from_iter(now.starting_at(last.map_or(SeatId(0), SeatId::next)));
+        let newcomers: Vec<_> = now
+            .starting_at(last.map_or(SeatId(0), SeatId::next))
+            .collect();
         if newcomers.is_empty() {
             return Vec::new();
         }

@@ -103,15 +103,16 @@ impl From<SeatsRow> for Seats {
 impl From<Seats> for SeatsRow {
     fn from(seats: Seats) -> Self {
         let all = seats.iter().cloned().collect();
-        let keys = Vec::from_iter(seats.keys.map().iter().cloned());
+        let keys: Vec<_> = seats.keys.map().iter().cloned().collect();
         let has_no_lists = keys.is_empty()
             && seats.departures.is_empty()
             && seats.batches.is_empty()
             && seats.silent.is_empty();
         let has_no_books = seats.joint_books.is_none() && seats.funding.is_none();
-        match has_no_lists && has_no_books && seats.bylaws.is_none() && seats.governance.is_none() {
-            true => Self::Plain(all),
-            false => Self::Full {
+        if has_no_lists && has_no_books && seats.bylaws.is_none() && seats.governance.is_none() {
+            Self::Plain(all)
+        } else {
+            Self::Full {
                 all,
                 keys,
                 departures: seats.departures,
@@ -122,7 +123,7 @@ impl From<Seats> for SeatsRow {
                 accounts: seats.accounts,
                 funding: seats.funding,
                 governance: seats.governance,
-            },
+            }
         }
     }
 }
@@ -341,9 +342,10 @@ impl From<SeatSetRow> for SeatSet {
 
 impl From<SeatSet> for SeatSetRow {
     fn from(SeatSet { ranges, vote, rule }: SeatSet) -> Self {
-        match vote.is_none() && rule.is_none() {
-            true => Self::Plain(ranges),
-            false => Self::Full { ranges, vote, rule },
+        if vote.is_none() && rule.is_none() {
+            Self::Plain(ranges)
+        } else {
+            Self::Full { ranges, vote, rule }
         }
     }
 }

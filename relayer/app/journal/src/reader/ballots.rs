@@ -20,7 +20,13 @@ pub(super) async fn read(
     stale: &Stale,
 ) -> Result<Vec<BallotView>, ChainError> {
     let id = view.proposal;
-    let mut voters = Vec::from_iter(stale.voters.get(&id).into_iter().flatten().copied());
+    let mut voters: Vec<_> = stale
+        .voters
+        .get(&id)
+        .into_iter()
+        .flatten()
+        .copied()
+        .collect();
     let can_update = |before: &&Proposal| {
         let known = before.ballots.len();
         let is_cheaper = known >= QUERY_COST && voters.len() <= known / QUERY_COST;
@@ -40,7 +46,10 @@ pub(super) async fn read(
     let mut ballots = Vec::with_capacity(before.ballots.len() + voters.len());
     ballots.extend_from_slice(&before.ballots);
     for seats in voters.chunks(concurrency) {
-        let queries = Vec::from_iter(seats.iter().map(|seat| contract.ballot(id, *seat)));
+        let queries: Vec<_> = seats
+            .iter()
+            .map(|seat| contract.ballot(id, *seat))
+            .collect();
         for ballot in try_join_all(queries).await?.into_iter().flatten() {
             match ballots.binary_search_by_key(&ballot.seat, |known| known.seat) {
                 Ok(place) => ballots[place] = ballot,

@@ -116,9 +116,10 @@ impl VoteReader<'_> {
     async fn motion(&self) -> Read<Option<Motion>> {
         let id = self.proposal.proposal;
         let before = self.state.proposals.get(&id);
-        match self.has_motions() && before.is_none_or(|before| before.motion().is_some()) {
-            true => self.contract.motion(id).await,
-            false => Ok(None),
+        if self.has_motions() && before.is_none_or(|before| before.motion().is_some()) {
+            self.contract.motion(id).await
+        } else {
+            Ok(None)
         }
     }
 
@@ -148,17 +149,19 @@ impl VoteReader<'_> {
         {
             tellers = Some(ballot_box.ceremony(appointed_by).await?.tellers);
         }
-        let result = match formalities.election.is_some() && view.stage == VoteStage::Counted {
+        let result = if formalities.election.is_some() && view.stage == VoteStage::Counted {
             // A large count can exceed the node's gas limit for queries.
-            true => if_readable(ballot_box.winners(id).await)?,
-            false => None,
+            if_readable(ballot_box.winners(id).await)?
+        } else {
+            None
         };
         let ballots = self.ballots(ballot_box, &view, before).await?;
-        let seating =
-            match formalities.election.is_some() && self.proposal.status == Status::Executed {
-                true => if_readable(self.contract.seating(id).await)?.flatten(),
-                false => None,
-            };
+        let seating = if formalities.election.is_some() && self.proposal.status == Status::Executed
+        {
+            if_readable(self.contract.seating(id).await)?.flatten()
+        } else {
+            None
+        };
         Ok(BoxVote {
             view,
             ballots,

@@ -21,7 +21,10 @@ pub(super) async fn add_asks(
     if proposal.view.group_electorate.seats == 0 {
         return Ok(());
     }
-    let former = Vec::from_iter(seats.of_groups().filter(|seat| took_part(proposal, seat)));
+    let former: Vec<_> = seats
+        .of_groups()
+        .filter(|seat| took_part(proposal, seat))
+        .collect();
     let known_asks = known.map_or(&[][..], |known| &known.asks);
     for seat in former {
         let ask = match known_asks.iter().find(|ask| ask.seat == seat.seat) {

@@ -31,9 +31,10 @@ pub(super) async fn refresh(
 
 async fn read(contract: GroupReader<'_>) -> Result<Option<Box<Governance>>, ChainError> {
     let special_rules = or_empty(contract.special_rules().await)?;
-    let offices = match special_rules.rules.iter().any(|rule| rule.office.is_some()) {
-        true => contract.offices().await?,
-        false => Vec::new(),
+    let offices = if special_rules.rules.iter().any(|rule| rule.office.is_some()) {
+        contract.offices().await?
+    } else {
+        Vec::new()
     };
     let founding = or_empty(contract.founding().await)?;
     let governance = Governance {

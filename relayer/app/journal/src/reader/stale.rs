@@ -172,9 +172,10 @@ impl Stale {
         self.delegations |= self.seat_changes.all
             || DELEGATION_EVENTS.contains(&kind)
             || event.text("what") == "wallet_dropping";
-        match TOTALS_EVENTS.contains(&kind) {
-            true => self.sums = true,
-            false => self.treasury = true,
+        if TOTALS_EVENTS.contains(&kind) {
+            self.sums = true;
+        } else {
+            self.treasury = true;
         }
         let staker = match kind {
             "stake_received" => "seat",
@@ -245,7 +246,7 @@ impl Stale {
         };
         let proposals = unsettled.iter().filter_map(|id| state.proposals.get(id));
         let changed = proposals.filter(|one| has_changed(one));
-        let changed = Vec::from_iter(changed.map(|one| one.view.proposal));
+        let changed: Vec<_> = changed.map(|one| one.view.proposal).collect();
         self.proposals.extend(changed);
     }
 }
@@ -255,7 +256,7 @@ fn governance_deadlines(state: &State) -> Vec<u64> {
     let Some(governance) = &state.seats.governance else {
         return Vec::new();
     };
-    let mut deadlines = Vec::from_iter(governance.founding.changes_at);
+    let mut deadlines: Vec<_> = governance.founding.changes_at.into_iter().collect();
     deadlines.extend(governance.founding.waits_until);
     for office in &governance.offices {
         deadlines.extend([office.people_until, office.spent_until]);

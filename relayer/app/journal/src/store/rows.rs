@@ -154,7 +154,7 @@ impl Writer {
     fn list<T: Serialize + Eq + OfSeat>(&mut self, name: &str, now: &[T], before: &[T]) -> Written {
         let now = chunks_of(now);
         let before = chunks_of(before);
-        for number in BTreeSet::from_iter(now.keys().chain(before.keys())) {
+        for number in now.keys().chain(before.keys()).collect::<BTreeSet<_>>() {
             let chunk = now.get(number).copied().unwrap_or_default();
             if before.get(number) != Some(&chunk) {
                 self.part(&format!("{name}/{number}"), chunk, None)?;

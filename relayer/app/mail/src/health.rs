@@ -34,9 +34,10 @@ pub fn check(outbox: &Outbox) -> Check {
             let when = say!(words, "outbox-since", since = since, detail = detail);
             with_waiting(words, format!("{} {when}", cause.sentence(words)), waiting)
         };
-        return match cause.is_fault() || cause == Cause::DailyQuota || now > since + MAX_LIMITED {
-            true => Check::warning(NAME, found, move |words| remedy(words, cause)),
-            false => Check::ok(NAME, found),
+        return if cause.is_fault() || cause == Cause::DailyQuota || now > since + MAX_LIMITED {
+            Check::warning(NAME, found, move |words| remedy(words, cause))
+        } else {
+            Check::ok(NAME, found)
         };
     }
     if let Some(check) = refusals(&schedule, waiting, now) {
@@ -75,9 +76,10 @@ fn refusals(schedule: &Schedule, waiting: usize, now: u64) -> Option<Check> {
     let needs_host = worst.is_some_and(|unsent| unsent.is_permanent)
         || in_a_row > MAX_REFUSED_IN_A_ROW
         || schedule.is_sender_blamed;
-    Some(match needs_host {
-        true => Check::warning(NAME, found, |words| say!(words, "outbox-remedy-refusing")),
-        false => Check::ok(NAME, found),
+    Some(if needs_host {
+        Check::warning(NAME, found, |words| say!(words, "outbox-remedy-refusing"))
+    } else {
+        Check::ok(NAME, found)
     })
 }
 
@@ -89,8 +91,9 @@ fn with_waiting(words: &Words, found: String, waiting: usize) -> String {
 }
 
 fn remedy(words: &Words, cause: Cause) -> String {
-    match cause.is_fault() {
-        true => say!(words, "outbox-remedy-fault"),
-        false => say!(words, "outbox-remedy-limit"),
+    if cause.is_fault() {
+        say!(words, "outbox-remedy-fault")
+    } else {
+        say!(words, "outbox-remedy-limit")
     }
 }

@@ -61,15 +61,19 @@ pub fn send_once_issued(
     officers: &[String],
 ) {
     let resolver = cx.resolver();
-    let mut recipients = Vec::from_iter(draft.people.iter().map(|invitee| Recipient {
-        invitee: invitee.clone(),
-        name: resolver.shown(&invitee.name),
-        is_delegate: invitee.is_delegate(view.group),
-        corrected_member:
-            (corrected_email.as_ref()).and_then(|_| view.listed_member(invitee.place)),
-        message_id: random_token(),
-        deferred_since: None,
-    }));
+    let mut recipients: Vec<_> = draft
+        .people
+        .iter()
+        .map(|invitee| Recipient {
+            invitee: invitee.clone(),
+            name: resolver.shown(&invitee.name),
+            is_delegate: invitee.is_delegate(view.group),
+            corrected_member: (corrected_email.as_ref())
+                .and_then(|_| view.listed_member(invitee.place)),
+            message_id: random_token(),
+            deferred_since: None,
+        })
+        .collect();
     // People tend to join in the order of their mails, and that order is public. Places are random.
     recipients.sort_by_key(|recipient| recipient.invitee.place);
     let inviter = view.group.state.seats.get(view.batch.spec.inviter);
@@ -250,15 +254,16 @@ impl Mailing {
             &group,
             recipient.is_delegate.then_some(name.as_str()),
         );
-        let opening = match recipient.is_delegate {
-            true => say!(
+        let opening = if recipient.is_delegate {
+            say!(
                 words,
                 "mail-invitation-delegate",
                 inviter = inviter,
                 group = group,
                 coop = name
-            ),
-            false => say!(words, "mail-invitation", inviter = inviter, group = group),
+            )
+        } else {
+            say!(words, "mail-invitation", inviter = inviter, group = group)
         };
         let link = self.seed.link(origin, &recipient.invitee);
         // Some mail filters remove the fragment of a link.

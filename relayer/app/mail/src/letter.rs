@@ -94,7 +94,7 @@ pub fn subject_header(subject: &str) -> HeaderValue {
     if !subject.contains("=?") {
         return HeaderValue::new(name, subject.to_owned());
     }
-    let characters = Vec::from_iter(subject.chars());
+    let characters: Vec<_> = subject.chars().collect();
     let lines = characters.chunks(CHARACTERS_A_LINE).map(|part| {
         format!(
             "=?utf-8?b?{}?=",
@@ -104,6 +104,6 @@ pub fn subject_header(subject: &str) -> HeaderValue {
     HeaderValue::dangerous_new_pre_encoded(
         name,
         subject.to_owned(),
-        Vec::from_iter(lines).join("\r\n "),
+        lines.collect::<Vec<_>>().join("\r\n "),
     )
 }

@@ -51,6 +51,6 @@ fn letter(group: &str, mail: &ChangeMail) -> Letter {
             say!(words, "mail-entry-mistake")
         )
     });
-    let body = Vec::from_iter(parts).join("\n");
+    let body = parts.collect::<Vec<_>>().join("\n");
     Letter::new(&mail.email, subject(&all[0]), body).with_id(&mail.id)
 }

@@ -64,8 +64,8 @@ pub(crate) async fn send_due(
     let mut is_complete = true;
     for message in Box::pin(letters::current(cx, group)).await? {
         let mut entries = match message.account {
-            Some(account) => Vec::from_iter(list.get(account)),
-            None => Vec::from_iter(list.without_seats()),
+            Some(account) => list.get(account).into_iter().collect::<Vec<_>>(),
+            None => list.without_seats().collect::<Vec<_>>(),
         };
         current.extend(
             entries

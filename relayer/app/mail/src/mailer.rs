@@ -119,7 +119,7 @@ impl Mailer {
     ) {
         let mut warned_at = Instant::now();
         for batch in subscribers.chunks(SUBSCRIBERS_PER_READ) {
-            let wallets = Vec::from_iter(batch.iter().map(|to| to.wallet.as_str()));
+            let wallets: Vec<_> = batch.iter().map(|to| to.wallet.as_str()).collect();
             let Some(mut records) = logged(Mailed::load_each(site.db(), &wallets).await) else {
                 continue;
             };

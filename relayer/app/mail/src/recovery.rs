@@ -17,7 +17,7 @@ use crate::site::Site;
 pub(crate) async fn warn(site: &dyn Site, round: &mut Round<'_>) -> Result<(), Error> {
     let chain = Arc::clone(&site.chain().borrow());
     for group in chain.groups.values() {
-        for keys in Vec::from_iter(group.state.seats.recovering()) {
+        for keys in group.state.seats.recovering().collect::<Vec<_>>() {
             let announced = keys.recovery.iter().map(|one| ("announced", &one.wallet));
             let approved = keys.approvals.iter().map(|one| ("approved", &one.wallet));
             for (stage, wallet) in announced.chain(approved) {

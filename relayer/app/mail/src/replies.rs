@@ -110,9 +110,10 @@ impl SendError {
                 problem: reply.problem(step),
                 code: Some(code),
                 blames_sender: reply.blames_sender(),
-                detail: match step < Step::Recipient {
-                    true => whole_reply.clone(),
-                    false => without_addresses(&whole_reply),
+                detail: if step < Step::Recipient {
+                    whole_reply.clone()
+                } else {
+                    without_addresses(&whole_reply)
                 },
                 reply: whole_reply,
             }
@@ -124,7 +125,7 @@ fn without_addresses(reply: &str) -> String {
     let words = reply
         .split_whitespace()
         .map(|word| if word.contains('@') { "…" } else { word });
-    let text = Vec::from_iter(words).join(" ");
+    let text = words.collect::<Vec<_>>().join(" ");
     text.chars().take(MAX_DETAIL).collect()
 }
 
@@ -156,7 +157,7 @@ impl Reply {
         Self {
             code,
             status: if is_status { first } else { "" }.to_owned(),
-            text: Vec::from_iter(words).join(" ").to_lowercase(),
+            text: words.collect::<Vec<_>>().join(" ").to_lowercase(),
         }
     }
 
@@ -165,9 +166,10 @@ impl Reply {
             return Problem::Server(cause);
         }
         // The host may be able to fix any other refusal, so the mail waits.
-        match step == Step::Recipient && self.blames_recipient() {
-            true => Problem::Rejected,
-            false => Problem::Deferred,
+        if step == Step::Recipient && self.blames_recipient() {
+            Problem::Rejected
+        } else {
+            Problem::Deferred
         }
     }
 

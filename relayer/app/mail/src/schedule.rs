@@ -142,9 +142,10 @@ impl Schedule {
         if let Some(recipient) = self.recipients.get(to).filter(|_| !is_requested)
             && let Some(until) = recipient.backoff.until(now)
         {
-            return Err(match recipient.needs_utf8 {
-                true => Failure::NeedsUtf8,
-                false => Failure::Deferred { until },
+            return Err(if recipient.needs_utf8 {
+                Failure::NeedsUtf8
+            } else {
+                Failure::Deferred { until }
             });
         }
         match self.pause(server, priority, now) {
@@ -236,16 +237,18 @@ impl Schedule {
         let accepts_others = self.sent.back() >= Some(&recipient.backoff.tried_at);
         let until = recipient.backoff.extend(&USUAL_WAITS, now);
         recipient.needs_utf8 = problem == Problem::NeedsUtf8;
-        let failure = match recipient.needs_utf8 {
-            true => Failure::NeedsUtf8,
-            false => Failure::Deferred { until },
+        let failure = if recipient.needs_utf8 {
+            Failure::NeedsUtf8
+        } else {
+            Failure::Deferred { until }
         };
         if priority == Priority::Requested {
             return failure;
         }
-        recipient.content_failures = match error.is_about_content() {
-            true => recipient.content_failures + 1,
-            false => 0,
+        recipient.content_failures = if error.is_about_content() {
+            recipient.content_failures + 1
+        } else {
+            0
         };
         let gives_up = accepts_others && recipient.content_failures >= MAX_CONTENT_FAILURES;
         recipient.unsent = Some(Unsent {

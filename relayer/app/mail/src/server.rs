@@ -167,18 +167,24 @@ impl MailServer {
             self.per_minute.map(|limit| format!("per_minute={limit}")),
             self.per_day.map(|limit| format!("per_day={limit}")),
         ];
-        let query = Vec::from_iter(parameters.into_iter().flatten()).join("&");
-        match query.is_empty() {
-            true => url,
-            false => format!("{url}?{query}"),
+        let query = parameters
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join("&");
+        if query.is_empty() {
+            url
+        } else {
+            format!("{url}?{query}")
         }
     }
 
     /// Returns the host as it is typed, with an IPv6 address in brackets.
     pub fn name(&self) -> String {
-        match self.host.contains(':') {
-            true => format!("[{}]", self.host),
-            false => self.host.clone(),
+        if self.host.contains(':') {
+            format!("[{}]", self.host)
+        } else {
+            self.host.clone()
         }
     }
 

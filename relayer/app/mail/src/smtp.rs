@@ -182,9 +182,10 @@ fn begin(
     if is_sender_utf8 || is_recipient_utf8 {
         let server = connection.server_info();
         if !server.supports_feature(Extension::SmtpUtfEight) {
-            let problem = match is_sender_utf8 {
-                true => Problem::Server(Cause::Sender),
-                false => Problem::NeedsUtf8,
+            let problem = if is_sender_utf8 {
+                Problem::Server(Cause::Sender)
+            } else {
+                Problem::NeedsUtf8
             };
             return Err(SendError::local(Step::Sender, problem, "no SMTPUTF8"));
         }

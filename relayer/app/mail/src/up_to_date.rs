@@ -139,7 +139,7 @@ impl UpToDate {
     fn forget_duties(&mut self, group: &Group) {
         let all = self.with_duties.iter();
         let members = all.filter(|wallet| group.state.seats.last_of(wallet).is_some());
-        for wallet in Vec::from_iter(members.cloned()) {
+        for wallet in members.cloned().collect::<Vec<_>>() {
             self.forget(&wallet);
         }
     }
@@ -147,7 +147,10 @@ impl UpToDate {
     fn forget_if(&mut self, is_affected: impl Fn(&str, &Checked) -> bool) {
         let all = self.checked.iter();
         let affected = all.filter(|(wallet, checked)| is_affected(wallet, checked));
-        for wallet in Vec::from_iter(affected.map(|(wallet, _)| wallet.clone())) {
+        for wallet in affected
+            .map(|(wallet, _)| wallet.clone())
+            .collect::<Vec<_>>()
+        {
             self.forget(&wallet);
         }
     }
@@ -171,16 +174,17 @@ impl UpToDate {
         now: u64,
     ) -> Result<Vec<Subscription>, Error> {
         let passed = self.deadlines.iter().take_while(|(at, _)| *at <= now);
-        for wallet in Vec::from_iter(passed.map(|(_, wallet)| wallet.clone())) {
+        for wallet in passed.map(|(_, wallet)| wallet.clone()).collect::<Vec<_>>() {
             self.forget(&wallet);
         }
         for wallet in mail::take_changed(db).await? {
             self.forget(&wallet);
             self.due.insert(wallet);
         }
-        let others = match self.has_listed_all {
-            true => mail::confirmed_among(db, &self.due).await?,
-            false => mail::confirmed(db).await?,
+        let others = if self.has_listed_all {
+            mail::confirmed_among(db, &self.due).await?
+        } else {
+            mail::confirmed(db).await?
         };
         self.has_listed_all = true;
         self.due = others.iter().map(|to| to.wallet.clone()).collect();

@@ -52,9 +52,10 @@ pub fn office(name: &str) -> Role {
 
 /// Puts a chair, a secretary, a treasurer and any board first among the roles. They replace roles of the same names.
 pub fn add_offices(charter: &mut CharterSpec, offices: Offices) {
-    let filling = match offices.rotation {
-        true => Filling::Rotation,
-        false => Filling::Decision,
+    let filling = if offices.rotation {
+        Filling::Rotation
+    } else {
+        Filling::Decision
     };
     let mut roles = Vec::from([CHAIR, SECRETARY, TREASURER].map(|name| Role {
         filling,

@@ -97,19 +97,20 @@ impl<'a> Context<'a> {
             if self.chain.group(address).is_some() {
                 return Error::members_only();
             }
-            match self.model.position == 0 || self.model.unread.contains_key(address) {
-                true => Error::try_later(),
-                false => Error::missing("group-not-followed"),
+            if self.model.position == 0 || self.model.unread.contains_key(address) {
+                Error::try_later()
+            } else {
+                Error::missing("group-not-followed")
             }
         })
     }
 
     /// Refuses a caller who has a token for another group.
     pub fn require_covered(self, address: &str) -> Result<(), Error> {
-        match self.caller.covers(address) {
-            true => Ok(()),
-            false => Err(Error::forbidden("token-other-group")),
+        if !self.caller.covers(address) {
+            return Err(Error::forbidden("token-other-group"));
         }
+        Ok(())
     }
 
     /// Returns the seat that the caller holds in a group.

@@ -104,11 +104,11 @@ pub fn insert_rows(
     let row = |row: usize| {
         let parameters =
             (1..=columns.len()).map(|column| format!("${}", row * columns.len() + column));
-        format!("({})", Vec::from_iter(parameters).join(", "))
+        format!("({})", parameters.collect::<Vec<_>>().join(", "))
     };
     let (columns, values) = (
         columns.join(", "),
-        Vec::from_iter((0..rows).map(row)).join(", "),
+        (0..rows).map(row).collect::<Vec<_>>().join(", "),
     );
     sqlx::AssertSqlSafe(format!(
         "INSERT INTO {table} ({columns}) VALUES {values} ON CONFLICT DO NOTHING"

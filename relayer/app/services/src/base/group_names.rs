@@ -14,9 +14,10 @@ const CODE_LENGTH: usize = 8;
 
 /// Returns a group's name, with its [`identity`] if it has a namesake.
 pub fn label(chain: &Model, words: &Words, group: &Group) -> String {
-    match has_namesake(chain, group) {
-        true => full_label(words, group),
-        false => words.foreign(group.name()),
+    if has_namesake(chain, group) {
+        full_label(words, group)
+    } else {
+        words.foreign(group.name())
     }
 }
 
@@ -116,7 +117,9 @@ pub fn find<'m>(chain: &'m Model, typed: &str) -> Vec<&'m Group> {
             .filter(|group| is_reachable(group))
     };
     let ending = typed.strip_suffix(')').unwrap_or_default();
-    let labelled = Vec::from_iter(all().filter(|group| ending.ends_with(code(group.address()))));
+    let labelled: Vec<_> = all()
+        .filter(|group| ending.ends_with(code(group.address())))
+        .collect();
     if !labelled.is_empty() {
         return labelled;
     }
@@ -129,7 +132,7 @@ pub fn find<'m>(chain: &'m Model, typed: &str) -> Vec<&'m Group> {
 /// Other private groups are found only by their whole name.
 pub fn known(cx: Context<'_>) -> Vec<&Group> {
     let chain: &Model = cx.chain;
-    let mut groups = Vec::from_iter(cx.model.groups.values().map(Arc::as_ref));
+    let mut groups: Vec<_> = cx.model.groups.values().map(Arc::as_ref).collect();
     for membership in all_memberships(chain, cx.caller.wallet().unwrap_or_default()) {
         let group = membership.group();
         let about = &group.state.about;
@@ -154,7 +157,7 @@ pub fn known(cx: Context<'_>) -> Vec<&Group> {
     let by_name = groups
         .into_iter()
         .map(|group| ((group.name(), group.address()), group));
-    BTreeMap::from_iter(by_name).into_values().collect()
+    by_name.collect::<BTreeMap<_, _>>().into_values().collect()
 }
 
 /// Removes each address in brackets that follows the name of one of the site's groups.

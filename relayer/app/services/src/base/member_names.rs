@@ -106,7 +106,7 @@ impl Part {
 
     fn by_name(&self) -> &[usize] {
         self.by_name.get_or_init(|| {
-            let mut places = Vec::from_iter(0..self.entries.len());
+            let mut places: Vec<_> = (0..self.entries.len()).collect();
             places.sort_by_cached_key(|place| self.line(*place));
             places
         })
@@ -154,7 +154,7 @@ impl Index {
 
     /// Shares the parts of earlier indexes that are still right.
     pub fn new(seats: &Arc<Seats>, earlier: &[Arc<Self>]) -> Self {
-        let all = Vec::from_iter(seats.iter());
+        let all: Vec<_> = seats.iter().collect();
         let parts = all.chunks(PART_SIZE).enumerate().map(|(place, seats)| {
             let mut known = earlier.iter().filter_map(|index| index.parts.get(place));
             let same = known.find(|part| part.describes(seats));
@@ -221,8 +221,9 @@ pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
     if Reference::parse(name).is_some() {
         return say!(words, "member-number", seat = seat.to_string());
     }
-    match name.is_empty() || member.is_some_and(|member| has_namesake(group, member)) {
-        true => format!("{} ({seat})", words.foreign(name)),
-        false => words.foreign(name),
+    if name.is_empty() || member.is_some_and(|member| has_namesake(group, member)) {
+        format!("{} ({seat})", words.foreign(name))
+    } else {
+        words.foreign(name)
     }
 }

@@ -95,7 +95,7 @@ pub fn proposer<'m>(model: &'m Model, wallet: &str, group: &str) -> Option<Membe
 }
 
 fn walk_up<'m>(model: &'m Model, wallet: &str) -> Vec<Membership<'m>> {
-    let mut seats = Vec::from_iter(model.seats_of(wallet));
+    let mut seats: Vec<_> = model.seats_of(wallet).collect();
     seats.retain(|(_, seat)| seat.left_at.is_none());
     seats.sort_by_key(|(_, seat)| seat.since);
     let mut waiting = VecDeque::new();
@@ -148,9 +148,10 @@ pub(crate) fn renamed_partners(
         let has_namesake = others.any(|other| {
             group_in_seat(chain, other).is_some_and(|other| other.name().eq_ignore_ascii_case(name))
         });
-        match has_namesake {
-            true => Some((seat.seat, format!("{name} ({})", seat.name))),
-            false => Some((seat.seat, name.clone())),
+        if has_namesake {
+            Some((seat.seat, format!("{name} ({})", seat.name)))
+        } else {
+            Some((seat.seat, name.clone()))
         }
     });
     renamed.collect()
@@ -163,9 +164,10 @@ pub fn has_joined(seat: &SeatView) -> bool {
 
 /// Whether a seat in a federation is, or was, a member co-op's. The other seats are officers' and open offers.
 pub fn stands_for_coop(federation: &Group, seat: &SeatView) -> bool {
-    match seat.holder.is_group() {
-        true => has_joined(seat),
-        false => seat.standing.is_core() || is_suspended(federation, seat),
+    if seat.holder.is_group() {
+        has_joined(seat)
+    } else {
+        seat.standing.is_core() || is_suspended(federation, seat)
     }
 }
 
@@ -213,7 +215,10 @@ pub fn last_membership<'m>(model: &'m Model, wallet: &str, joint: &str) -> Optio
 /// Returns a wallet's group that was a partner in a joint group, and has left it. Returns `None` if the wallet still
 /// belongs to the joint group in any way.
 pub fn former_partner<'m>(chain: &'m Model, wallet: &str, joint: &Group) -> Option<&'m Group> {
-    let own = Vec::from_iter(walk_up(chain, wallet).iter().map(Membership::group));
+    let own: Vec<_> = walk_up(chain, wallet)
+        .iter()
+        .map(Membership::group)
+        .collect();
     if own.iter().any(|group| group.address() == joint.address()) {
         return None;
     }

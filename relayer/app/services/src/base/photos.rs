@@ -74,9 +74,10 @@ fn orientation(exif: &[u8]) -> Option<u16> {
     let is_big_endian = exif.starts_with(b"MM");
     let short = |at: usize| {
         let bytes = exif.get(at..at.checked_add(2)?)?.try_into().ok()?;
-        Some(match is_big_endian {
-            true => u16::from_be_bytes(bytes),
-            false => u16::from_le_bytes(bytes),
+        Some(if is_big_endian {
+            u16::from_be_bytes(bytes)
+        } else {
+            u16::from_le_bytes(bytes)
         })
     };
     // An EXIF block has at most 64 kB, so the low half of the directory's offset is all of it.

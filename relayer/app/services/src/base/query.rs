@@ -44,7 +44,7 @@ impl Query {
     /// Whether each word occurs in at least one of the texts. An empty query matches everything.
     pub fn matches(&self, texts: &[&str]) -> bool {
         self.is_empty() || {
-            let texts = Vec::from_iter(texts.iter().copied().map(simplified));
+            let texts: Vec<_> = texts.iter().copied().map(simplified).collect();
             self.0
                 .iter()
                 .all(|word| texts.iter().any(|text| text.contains(word)))
@@ -73,9 +73,11 @@ pub fn terms_of(text: &str) -> Vec<String> {
     let characters = text
         .chars()
         .filter(|one| *one >= FIRST_UNSPACED && !one.is_whitespace());
-    Vec::from_iter(BTreeSet::from_iter(
-        words.chain(characters.map(String::from)),
-    ))
+    words
+        .chain(characters.map(String::from))
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .collect()
 }
 
 /// Returns a text without case or accents, for matching and sorting.
@@ -86,9 +88,10 @@ pub fn simplified(text: &str) -> String {
     // Normalising is slow, and most words of a Latin script don't need it.
     let mut all = String::with_capacity(text.len());
     for word in text.split_inclusive(' ') {
-        match word.is_ascii() {
-            true => all.push_str(word),
-            false => all.push_str(&normalised(word)),
+        if word.is_ascii() {
+            all.push_str(word);
+        } else {
+            all.push_str(&normalised(word));
         }
     }
     all.make_ascii_lowercase();

@@ -16,9 +16,10 @@ use crate::base::paths;
 pub fn all_votes(group: &Group) -> Vec<String> {
     let about = &group.state.about;
     let procedures = about.charter.charter.procedures.iter();
-    let mut names = match is_contract_before(&about.group.contract, [0, 4, 2]) {
-        true => procedures.map(|procedure| procedure.name.clone()).collect(),
-        false => vec![OWN_PROCEDURES.to_owned()],
+    let mut names = if is_contract_before(&about.group.contract, [0, 4, 2]) {
+        procedures.map(|procedure| procedure.name.clone()).collect()
+    } else {
+        vec![OWN_PROCEDURES.to_owned()]
     };
     names.push(UPSTREAM.to_owned());
     names

@@ -119,9 +119,10 @@ fn departures(cx: Context<'_>, group: &Group) -> Vec<Notice> {
             Some(partner) => name(cx, partner),
             None => words.foreign(&seat.name),
         };
-        let (message, page) = match stayed_to_the_end(joint, seat) {
-            true => ("joint-group-ended", joint),
-            false => ("update-departure", group),
+        let (message, page) = if stayed_to_the_end(joint, seat) {
+            ("joint-group-ended", joint)
+        } else {
+            ("update-departure", group)
         };
         let key = key(joint, "departure", seat.seat, at);
         let title = say!(words, message, partner = partner, group = name(cx, joint));

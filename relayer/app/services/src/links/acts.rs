@@ -28,7 +28,7 @@ pub(crate) fn address_to_partner(chain: &Model, act: &mut ExecuteMsg) {
         }
         ExecuteMsg::WithdrawUpstream { group, proposal } => use_handle(chain, group, proposal),
         ExecuteMsg::JointEntry { path, entry, .. } => {
-            let groups = Vec::from_iter(path.iter().map(|group| remote(chain, group)));
+            let groups: Vec<_> = path.iter().map(|group| remote(chain, group)).collect();
             // Each group on the path passes the entry to the next.
             for (next, sender) in path.iter_mut().skip(1).zip(&groups) {
                 if let Some(address) = sender.and_then(|sender| home_address(sender, next)) {

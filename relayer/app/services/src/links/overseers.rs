@@ -58,9 +58,10 @@ pub fn state_as_overseer(chain: &Model, overseer: &Group, link: &HouseView) -> R
         Some(team) => names_overseer(&team.state.about.charter.charter, overseer.address()),
         None => notices.any(|notice| notice.view.group == link.group),
     };
-    match is_running {
-        true => ReviewState::Running,
-        false => ReviewState::NotInRules,
+    if is_running {
+        ReviewState::Running
+    } else {
+        ReviewState::NotInRules
     }
 }
 

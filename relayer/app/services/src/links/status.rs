@@ -179,7 +179,9 @@ pub fn awaits_content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> bo
     };
     // A request to propose in a higher group has that proposal's title, which is in the higher group's register.
     let groups = quoted_by(cx.chain, home).into_iter();
-    let registers = Vec::from_iter(groups.filter_map(|group| cx.readable.current_or_former(group)));
+    let registers: Vec<_> = groups
+        .filter_map(|group| cx.readable.current_or_former(group))
+        .collect();
     let texts = description.into_iter().chain([&proposal.view.title]);
     let mut references = texts.filter_map(|text| Reference::parse(text));
     references.any(|reference| {
@@ -225,10 +227,10 @@ fn has_remote_proposer(group: &Group, proposal: &Proposal) -> bool {
 
 /// Refuses a ballot while [`awaits_content`].
 pub fn require_content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Result<(), Error> {
-    match awaits_content(cx, group, proposal) {
-        true => Err(Error::conflict("content-not-arrived")),
-        false => Ok(()),
+    if awaits_content(cx, group, proposal) {
+        return Err(Error::conflict("content-not-arrived"));
     }
+    Ok(())
 }
 
 /// Something about a link that its group's members should know.

@@ -63,11 +63,10 @@ pub async fn writer(
         .filter_map(|seat| seats.get(*seat))
         .chain(seats.held());
     let people = people.filter(|seat| !seat.holder.is_group());
-    let wallets = Vec::from_iter(
-        people
-            .flat_map(|seat| seat.holder.keys())
-            .take(MAX_CONSULTED),
-    );
+    let wallets: Vec<_> = people
+        .flat_map(|seat| seat.holder.keys())
+        .take(MAX_CONSULTED)
+        .collect();
     for wallet in &wallets {
         if let Some(subscription) = mail::of_wallet(db, wallet).await? {
             return Ok(Some(((*wallet).to_owned(), subscription.words())));

@@ -30,7 +30,7 @@ pub fn due_from(role: &RoleView, holder: &RoleHolder) -> Option<u64> {
 /// enough of them to free a place.
 pub fn next_outgoing(role: &RoleView, now: u64) -> Vec<SeatId> {
     let end = |holder: &RoleHolder| holder.until.unwrap_or(u64::MAX);
-    let mut ends = Vec::from_iter(role.holders.iter().map(end));
+    let mut ends: Vec<_> = role.holders.iter().map(end).collect();
     ends.sort_unstable();
     let surplus = ends.len().saturating_sub(role.role.places as usize);
     let first = ends.get(surplus).copied().unwrap_or(now).max(now);

@@ -67,7 +67,7 @@ fn has_other_role(group: &Group, role: &RoleView, seat: SeatId) -> bool {
 
 /// Returns the terms in a role whose notice has begun, earliest end first.
 pub fn endings(cx: Context<'_>, role: &RoleView) -> Vec<Ending> {
-    let mut all = Vec::from_iter(role.holders.iter().filter_map(ending));
+    let mut all: Vec<_> = role.holders.iter().filter_map(ending).collect();
     all.retain(|ending| cx.has_reached(ending.announced_at) && cx.now() < ending.until);
     all.sort_by_key(|ending| ending.until);
     all

@@ -21,7 +21,7 @@ async fn affected(site: &DefaultSite, last: &mut Snapshot, edited: Option<&str>)
     let stranger = site.visit("Zed").await;
     let affected = last.affected_since(stranger.context(), &earlier, &edited);
     let groups = affected.await.unwrap().groups;
-    let mut names = Vec::from_iter(groups.iter().map(|group| group.name().to_owned()));
+    let mut names: Vec<_> = groups.iter().map(|group| group.name().to_owned()).collect();
     names.sort();
     names
 }

@@ -51,7 +51,7 @@ async fn a_late_partner_bears_no_earlier_cost() {
         .map(|period| &period.accounts[0])
         .map(|own| [own.ratio, own.opening, own.shares, own.result, own.part]);
     assert_eq!(
-        Vec::from_iter(sums),
+        sums.collect::<Vec<_>>(),
         [[2, 0, 40_000, -33_333, 6_667], [4, 6_667, 0, 0, 6_667]]
     );
 }

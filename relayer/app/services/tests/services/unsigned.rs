@@ -66,7 +66,7 @@ impl Club {
         let visit = self.visit("Cy").await;
         let cx = visit.context();
         let all = texts::download_all(cx, cx.group(&self.address).unwrap()).await;
-        let mut all = Vec::from_iter(all.unwrap().into_iter().map(|salted| salted.text));
+        let mut all: Vec<_> = all.unwrap().into_iter().map(|salted| salted.text).collect();
         all.sort();
         all
     }
@@ -337,7 +337,9 @@ async fn sealing_leaves_only_the_texts_that_are_listed_as_not_sealable() {
     );
     let listed = |act: &ExecuteMsg| {
         let texts = public_texts(act).into_iter();
-        Vec::from_iter(texts.map(|text| (text.field, text.is_sealable)))
+        texts
+            .map(|text| (text.field, text.is_sealable))
+            .collect::<Vec<_>>()
     };
     let message = (Field::ContractMessage, false);
     assert_eq!(

@@ -140,9 +140,10 @@ async fn own_tokens(cx: Context<'_>) -> Result<Vec<StoredToken>, Error> {
 }
 
 fn validity(token: &StoredToken, chain: &Model, clock: u64) -> Validity {
-    match clock < token.expires_at {
-        true => token.grant.validity(chain),
-        false => Validity::Ended,
+    if clock < token.expires_at {
+        token.grant.validity(chain)
+    } else {
+        Validity::Ended
     }
 }
 

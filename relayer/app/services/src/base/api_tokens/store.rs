@@ -47,9 +47,10 @@ impl From<Row> for StoredToken {
         let grant = Grant {
             wallet: row.wallet,
             group: row.group,
-            access: match row.can_write {
-                true => TokenAccess::Write,
-                false => TokenAccess::Read,
+            access: if row.can_write {
+                TokenAccess::Write
+            } else {
+                TokenAccess::Read
             },
             // Without seats, the token counts as ended.
             seats: serde_json::from_str(&row.seats).unwrap_or_default(),

@@ -230,9 +230,10 @@ impl Notice {
             until: deadline,
             ..Self::task(cx, group, key, title, path)
         };
-        match words.knows(&format!("subject-{what}")) {
-            true => notice.urgent(words.term("subject", what)),
-            false => notice,
+        if words.knows(&format!("subject-{what}")) {
+            notice.urgent(words.term("subject", what))
+        } else {
+            notice
         }
     }
 

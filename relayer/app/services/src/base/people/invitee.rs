@@ -176,7 +176,11 @@ impl Invitee {
         if places.is_empty() {
             return Ok(Vec::new());
         }
-        let places = Vec::from_iter(places.iter().map(u32::to_string)).join(", ");
+        let places = places
+            .iter()
+            .map(u32::to_string)
+            .collect::<Vec<_>>()
+            .join(", ");
         let select =
             format!("SELECT * FROM invitees WHERE grp = $1 AND list = $2 AND place IN ({places})");
         sqlx::query_as(sqlx::AssertSqlSafe(select))

@@ -56,14 +56,16 @@ impl Context<'_> {
             return as_member;
         }
         if group.remote().is_some() && !operation.crosses_sites() {
-            return Err(match operation.is_planning() {
-                true => Error::forbidden("plan-other-host"),
-                false => Error::conflict("on-other-site"),
+            return Err(if operation.is_planning() {
+                Error::forbidden("plan-other-host")
+            } else {
+                Error::conflict("on-other-site")
             });
         }
-        match operation.outlasts_suspension() {
-            true => Ok(()),
-            false => self.require_active(group.address()),
+        if operation.outlasts_suspension() {
+            Ok(())
+        } else {
+            self.require_active(group.address())
         }
     }
 

@@ -81,9 +81,10 @@ impl Role {
         if group.state.seats.last_of(wallet).is_some() {
             return Self::Former;
         }
-        match is_invited(cx, wallet, address) {
-            true => Self::Invited,
-            false => Self::Visitor,
+        if is_invited(cx, wallet, address) {
+            Self::Invited
+        } else {
+            Self::Visitor
         }
     }
 
@@ -130,19 +131,16 @@ fn is_invited(cx: Context<'_>, wallet: &str, joint: &str) -> bool {
 impl Office {
     pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
         let holders = self.holders(group, now);
-        match holders.is_empty() {
-            true if self == Self::Any => {
-                longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
-            }
-            true if self == Self::Treasurer && group.is_reserved(TREASURER_ROLE, now) => false,
-            true if self == Self::Treasurer
-                && group.is_federation()
-                && !seat.standing.is_core() =>
-            {
-                longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
-            }
-            true => self != Self::Inviter && seat.standing.is_core(),
-            false => holders.contains(&seat.seat),
+        if !holders.is_empty() {
+            holders.contains(&seat.seat)
+        } else if self == Self::Any {
+            longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
+        } else if self == Self::Treasurer && group.is_reserved(TREASURER_ROLE, now) {
+            false
+        } else if self == Self::Treasurer && group.is_federation() && !seat.standing.is_core() {
+            longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
+        } else {
+            self != Self::Inviter && seat.standing.is_core()
         }
     }
 

@@ -39,9 +39,9 @@ impl Context<'_> {
         };
         let found = memberships(self.chain, self.caller.wallet().unwrap_or_default(), group);
         let is_cut_off = !found.is_empty() && found.iter().all(is_blocked);
-        match is_cut_off || restrictions.is_suspended(group) {
-            true => Err(Error::forbidden("group-suspended")),
-            false => Ok(()),
+        if is_cut_off || restrictions.is_suspended(group) {
+            return Err(Error::forbidden("group-suspended"));
         }
+        Ok(())
     }
 }

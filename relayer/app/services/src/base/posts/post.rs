@@ -27,12 +27,13 @@ impl Author {
 
     pub fn of(member: &Membership<'_>) -> Self {
         let seat = member.seat.seat;
-        match member.is_direct() {
-            true => Self::direct(seat),
-            false => Self {
+        if member.is_direct() {
+            Self::direct(seat)
+        } else {
+            Self {
                 home: member.home.address().to_owned(),
                 seat,
-            },
+            }
         }
     }
 
@@ -42,9 +43,10 @@ impl Author {
 
     /// Returns the group that has the seat of an author in the discussion of `group`.
     pub fn home_group<'m>(&self, model: &'m Model, group: &'m Group) -> Option<&'m Group> {
-        match self.is_direct() {
-            true => Some(group),
-            false => model.group(&self.home),
+        if self.is_direct() {
+            Some(group)
+        } else {
+            model.group(&self.home)
         }
     }
 }
@@ -157,9 +159,10 @@ impl Post {
             self.opening != anchors::NO_PROPOSAL
                 && self.opening == anchors::opening(group, &self.thread)
         };
-        let is_anchored = match self.home.is_empty() {
-            true => anchors::is_same_seat(group, SeatId(self.seat), self.seat_since),
-            false => self.joint_since == founded_at(group).cast_signed(),
+        let is_anchored = if self.home.is_empty() {
+            anchors::is_same_seat(group, SeatId(self.seat), self.seat_since)
+        } else {
+            self.joint_since == founded_at(group).cast_signed()
         };
         self.group == group.address()
             && is_anchored

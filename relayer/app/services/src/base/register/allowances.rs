@@ -45,7 +45,8 @@ impl AllowanceReasons {
                 continue;
             }
             if let Some(reasons) = reasons(node, group).await {
-                let mut rows = hidden::find(db, &Vec::from_iter(reasons.keys().copied())).await?;
+                let mut rows =
+                    hidden::find(db, &reasons.keys().copied().collect::<Vec<_>>()).await?;
                 rows.retain(|row| {
                     let author = row.author();
                     let payer =

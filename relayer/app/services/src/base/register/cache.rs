@@ -397,7 +397,10 @@ impl Registers {
             sources,
             renamed.clone(),
         );
-        let versions = Vec::from_iter(registers.iter().map(|register| register.version()));
+        let versions: Vec<_> = registers
+            .iter()
+            .map(|register| register.version())
+            .collect();
         let cached = get(&self.resolved, &key).filter(|cached| cached.texts.advance(&registers));
         let resolved = match cached {
             Some(cached)

@@ -28,7 +28,7 @@ async fn parts(
     used: &HashSet<Reference>,
 ) -> sqlx::Result<Vec<Part>> {
     let mut parts = Vec::new();
-    let mut unused = HashSet::<Reference>::from_iter(mentions::in_text(details));
+    let mut unused: HashSet<Reference> = mentions::in_text(details).collect();
     unused.retain(|reference| !used.contains(reference));
     for reference in unused {
         let query = sqlx::query_as(
@@ -48,7 +48,7 @@ async fn parts(
             db.dialect().json_strings(4)
         );
         let contents = mentions::in_text(&body).filter(|inner| !used.contains(inner));
-        let hashes = Value::from_iter(contents.chain([reference]).map(Reference::hex));
+        let hashes: Value = contents.chain([reference]).map(Reference::hex).collect();
         let query = sqlx::query_as(AssertSqlSafe(sql)).bind(group);
         let query = query.bind(version).bind(at).bind(hashes.to_string());
         let rows: Vec<(String, i64)> = query.fetch_all(db.readers()).await?;
@@ -101,9 +101,10 @@ impl<'a> Withdrawal<'a> {
         let has_whole_history = group.is_some_and(|group| {
             group.history.missing_to.is_none() && group.state.unreadable.is_empty()
         });
-        let keep_until = match on_chain.is_some() && has_whole_history {
-            true => expiry::for_program(cx.now()),
-            false => 0,
+        let keep_until = if on_chain.is_some() && has_whole_history {
+            expiry::for_program(cx.now())
+        } else {
+            0
         };
         let parts = parts(
             cx.db,

@@ -44,7 +44,7 @@ pub(super) async fn find(db: &Database, references: &[Reference]) -> sqlx::Resul
     if references.is_empty() {
         return Ok(Vec::new());
     }
-    let hashes = Value::from_iter(references.iter().map(|reference| reference.hex()));
+    let hashes: Value = references.iter().map(|reference| reference.hex()).collect();
     let list = db.dialect().json_strings(1);
     let sql = format!("{SELECT_ROWS} WHERE hidden = 1 AND hash IN (SELECT value FROM {list})");
     let query = sqlx::query_as(AssertSqlSafe(sql)).bind(hashes.to_string());
@@ -97,14 +97,17 @@ pub(super) enum Change {
 
 /// Changes texts in the registers that have them.
 pub(super) async fn change(db: &Database, rows: &[Row], change: Change) -> sqlx::Result<()> {
-    let mut groups = Vec::from_iter(rows.iter().map(|row| row.group.as_str()));
+    let mut groups: Vec<_> = rows.iter().map(|row| row.group.as_str()).collect();
     groups.sort_unstable();
     groups.dedup();
     let list = db.dialect().json_strings(2);
     let chosen = format!("WHERE grp = $1 AND hash IN (SELECT value FROM {list})");
     for group in groups {
         let of_group = rows.iter().filter(|row| row.group == group);
-        let hashes = Value::from_iter(of_group.map(|row| row.hash.as_str())).to_string();
+        let hashes = of_group
+            .map(|row| row.hash.as_str())
+            .collect::<Value>()
+            .to_string();
         let mut transaction = db.begin_write().await?;
         let connection = transaction.connection();
         for (sql, value) in statements(connection, group, &chosen, change).await? {

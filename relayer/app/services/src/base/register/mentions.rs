@@ -142,7 +142,7 @@ pub(super) fn anywhere(chain: &Model, address: &str) -> Option<HashSet<Reference
     let own = chain.group(address)?;
     let about = &own.state.about;
     let oversight = about.houses.iter().chain(&about.reviewed);
-    let mut waiting = Vec::from_iter(oversight.map(|link| link.group.as_str()));
+    let mut waiting: Vec<_> = oversight.map(|link| link.group.as_str()).collect();
     waiting.push(own.address());
     waiting.extend(own.remote().map(|remote| remote.local_group.as_str()));
     let mut seen = BTreeSet::new();

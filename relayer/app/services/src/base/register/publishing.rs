@@ -33,7 +33,7 @@ pub(super) async fn publish_mentioned(
     };
     let mut signed = mentions::added(source, searched.as_deref());
     signed.retain(is_authors_own);
-    let references = Vec::from_iter(signed.iter().map(|mention| mention.reference));
+    let references: Vec<_> = signed.iter().map(|mention| mention.reference).collect();
     let rows = with_contents(db, hidden::find(db, &references).await?).await?;
     hidden::change(db, &rows, Change::Publish).await?;
     Ok(!references.is_empty())
@@ -43,7 +43,7 @@ pub(super) async fn publish_mentioned(
 pub(super) async fn with_contents(db: &Database, mut rows: Vec<Row>) -> sqlx::Result<Vec<Row>> {
     let mut contents = Vec::new();
     for row in &rows {
-        let references = Vec::from_iter(mentions::in_text(&row.record));
+        let references: Vec<_> = mentions::in_text(&row.record).collect();
         let author = row.author();
         let found = hidden::find(db, &references).await?.into_iter();
         contents.extend(found.filter(|inner| inner.author() == author));
@@ -98,7 +98,7 @@ async fn split_by_use(
     let records: HashMap<_, _> = (rows.iter())
         .filter_map(|row| Some((Reference::from_hex(&row.hash)?, row.record.as_str())))
         .collect();
-    let mut waiting = Vec::from_iter(used.iter().copied());
+    let mut waiting: Vec<_> = used.iter().copied().collect();
     while let Some(reference) = waiting.pop() {
         let inner = mentions::in_text(records.get(&reference).copied().unwrap_or_default());
         waiting.extend(inner.filter(|inner| used.insert(*inner)));

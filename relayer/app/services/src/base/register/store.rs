@@ -62,9 +62,10 @@ pub async fn add_texts(
     texts: &[PrivateText],
     now: u64,
 ) -> Result<(), sqlx::Error> {
-    match texts.is_empty() {
-        true => invalidate(db, group).await,
-        false => insert(db, group, texts, now, None).await,
+    if texts.is_empty() {
+        invalidate(db, group).await
+    } else {
+        insert(db, group, texts, now, None).await
     }
 }
 

@@ -34,9 +34,10 @@ impl Context<'_> {
     pub async fn keep_private(self, group: &str, texts: &[PrivateText]) -> Result<(), Error> {
         let author = Author::new(self.wallet()?, home(self, group)?);
         let receipt = texts.iter().find(|text| text.kind == TextKind::File);
-        let in_drafts = match receipt.is_some() {
-            true => drafts::size_of_receipts(self, group, &author.group, author.seat).await?,
-            false => 0,
+        let in_drafts = if receipt.is_some() {
+            drafts::size_of_receipts(self, group, &author.group, author.seat).await?
+        } else {
+            0
         };
         let mut transaction = self.db.begin_write().await?;
         let db = transaction.connection();
@@ -120,14 +121,16 @@ async fn check_quota(
         }
         let shared = if of_files { in_drafts } else { 0 };
         let bytes = added + shared + hidden::size(db, author, of_files).await?;
-        let detail = match of_files {
-            true if bytes > MAX_FILE_BYTES => format!(
+        let detail = if of_files && bytes > MAX_FILE_BYTES {
+            format!(
                 "your unsigned files would take {bytes} bytes, and the limit is {MAX_FILE_BYTES}"
-            ),
-            false if bytes > MAX_TEXT_BYTES => format!(
+            )
+        } else if !of_files && bytes > MAX_TEXT_BYTES {
+            format!(
                 "your unsigned texts would take {bytes} bytes, and the limit is {MAX_TEXT_BYTES}"
-            ),
-            _ => continue,
+            )
+        } else {
+            continue;
         };
         return Err(Error::conflict("unsigned-quota").because(detail));
     }

@@ -112,9 +112,10 @@ impl<'a> Billing<'a> {
         offset: Offset,
         now: u64,
     ) -> Self {
-        let standings = match rates.usual().iter().any(|rate| rate.voters_only) {
-            true => standings(group),
-            false => Standings::new(),
+        let standings = if rates.usual().iter().any(|rate| rate.voters_only) {
+            standings(group)
+        } else {
+            Standings::new()
         };
         Self {
             group,
@@ -144,7 +145,7 @@ impl<'a> Billing<'a> {
     fn accounts(&self, first: SeatId) -> BTreeSet<SeatId> {
         let seats = &self.group.state.seats;
         let members = seats.starting_at(first).chain(seats.held_by_groups());
-        let mut all = BTreeSet::from_iter(members.map(|seat| seat.seat));
+        let mut all: BTreeSet<_> = members.map(|seat| seat.seat).collect();
         all.extend(self.standings.keys().copied());
         if first == SeatId(0) {
             all.extend(self.rates.with_own());
@@ -267,9 +268,10 @@ impl<'a> Billing<'a> {
                 }
             }
             for &(whole, amount) in periods {
-                let (period, amount) = match stretch.is_own {
-                    true => (whole, amount),
-                    false => without_agreed(whole, amount, &charges),
+                let (period, amount) = if stretch.is_own {
+                    (whole, amount)
+                } else {
+                    without_agreed(whole, amount, &charges)
                 };
                 if period.first > today || period.first >= whole.end.min(stretch.days.end) {
                     continue;
@@ -330,9 +332,10 @@ impl<'a> Billing<'a> {
         let Some(entry) = self.entry(account) else {
             return 0;
         };
-        match entry.has_been_member() {
-            true => entry.left_at.unwrap_or(u64::MAX),
-            false => entry.invited_until(self.group),
+        if entry.has_been_member() {
+            entry.left_at.unwrap_or(u64::MAX)
+        } else {
+            entry.invited_until(self.group)
         }
     }
 

@@ -98,7 +98,10 @@ fn concerned(
         AccountChange::UsualRate { account, .. } => Some(*account),
         AccountChange::Overlap { .. } => None,
     };
-    Vec::from_iter(account.map(|number| members::account(cx, group, number)))
+    account
+        .map(|number| members::account(cx, group, number))
+        .into_iter()
+        .collect()
 }
 
 pub(super) async fn append(
@@ -107,10 +110,10 @@ pub(super) async fn append(
     ledger: &Ledger,
     lines: &[Line],
 ) -> Result<(), Error> {
-    match store::append(cx.db, group.address(), ledger, lines).await? {
-        true => Ok(()),
-        false => Err(Error::conflict("accounts-changed")),
+    if !store::append(cx.db, group.address(), ledger, lines).await? {
+        return Err(Error::conflict("accounts-changed"));
     }
+    Ok(())
 }
 
 /// Applies a correction, or stores it until a second member has confirmed it.
@@ -145,10 +148,12 @@ fn state_in(ledger: &Ledger, parts: &[AccountAmount]) -> ImportState {
             Event::Answered {
                 request,
                 is_applied,
-            } if Some(*request) == number => match is_applied {
-                true => return ImportState::Applied,
-                false => state = ImportState::Absent,
-            },
+            } if Some(*request) == number => {
+                if *is_applied {
+                    return ImportState::Applied;
+                }
+                state = ImportState::Absent;
+            }
             _ => {}
         }
     }

@@ -73,10 +73,10 @@ pub(super) fn require_account(
     if !own_accounts(cx, group).contains(&account) {
         cx.require(group, Operation::ReadArrears)?;
     }
-    match invited::is_known(group, account) {
-        true => Ok(account),
-        false => Err(Error::missing("no-such-account")),
+    if !invited::is_known(group, account) {
+        return Err(Error::missing("no-such-account"));
     }
+    Ok(account)
 }
 
 /// The names of members, former members and invited people. Each index is built on first use.
@@ -117,7 +117,9 @@ impl<'a> Directory<'a> {
         let entries = self.list.starting_at(SeatId(0));
         let named = entries.filter(|entry| entry.seat.is_some() || !self.name_in(entry).is_empty());
         let succession = Succession::of(self.group);
-        let mut all = Vec::from_iter(named.map(|entry| (entry.account, self.name_in(&entry))));
+        let mut all: Vec<_> = named
+            .map(|entry| (entry.account, self.name_in(&entry)))
+            .collect();
         all.retain(|(number, _)| self.has_own_account(&succession, *number));
         all
     }

@@ -118,15 +118,21 @@ pub async fn correction_choices(
             let charges = ledger
                 .charges(members::account(cx, group, account))
                 .into_iter();
-            BTreeMap::from_iter(charges.map(|charge| (charge.period.first, charge.period)))
+            charges
+                .map(|charge| (charge.period.first, charge.period))
+                .collect::<BTreeMap<_, _>>()
         }
-        None => BTreeMap::from_iter(ledger.lines.iter().filter_map(|line| match line.event {
-            Event::Charge {
-                period,
-                is_own: false,
-            } => Some((period.first, period)),
-            _ => None,
-        })),
+        None => ledger
+            .lines
+            .iter()
+            .filter_map(|line| match line.event {
+                Event::Charge {
+                    period,
+                    is_own: false,
+                } => Some((period.first, period)),
+                _ => None,
+            })
+            .collect::<BTreeMap<_, _>>(),
     };
     let newest = periods.into_values().rev().take(MAX_PERIODS);
     let labelled = newest.map(|period| {
@@ -170,9 +176,10 @@ impl<'a> DuesAccounts<'a> {
     /// Returns the accounts that owe dues, and their total.
     pub fn behind(&self) -> (&BTreeSet<SeatId>, i64) {
         static NOBODY: BTreeSet<SeatId> = BTreeSet::new();
-        match self.ledger.has_dues() {
-            true => (&self.ledger.behind, self.ledger.arrears),
-            false => (&NOBODY, 0),
+        if self.ledger.has_dues() {
+            (&self.ledger.behind, self.ledger.arrears)
+        } else {
+            (&NOBODY, 0)
         }
     }
 
@@ -223,7 +230,7 @@ impl<'a> DuesAccounts<'a> {
         let query = Query::new(typed);
         let mut all = self.directory.all();
         all.retain(|(_, name)| query.is_empty() || query.matches(&[*name]));
-        let mut found = Vec::from_iter(all.into_iter().map(|(number, _)| number));
+        let mut found: Vec<_> = all.into_iter().map(|(number, _)| number).collect();
         if query.is_empty() {
             // An account stays when its name is lost or erased.
             found.extend(
@@ -288,11 +295,10 @@ fn sentences(cx: Context<'_>, group: &Group, ledger: &Ledger, own: Option<SeatId
         .iter()
         .rposition(|rate| rate.first() <= today)
         .unwrap_or(0);
-    let mut all = Vec::from_iter(
-        rates[current..]
-            .iter()
-            .map(|rate| wording::usual_rate(cx, group, rate)),
-    );
+    let mut all: Vec<_> = rates[current..]
+        .iter()
+        .map(|rate| wording::usual_rate(cx, group, rate))
+        .collect();
     let own_rate = own.and_then(|_| ledger.rates.set_for(own, today));
     all.extend(own_rate.map(|rate| wording::own_rate(cx, group, rate)));
     for index in ledger.waiting.values() {

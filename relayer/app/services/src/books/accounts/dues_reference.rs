@@ -26,8 +26,14 @@ fn digits(code: u16, seat: SeatId) -> String {
 
 /// Returns a reference in groups of four, such as `RF18 5390 0007`.
 pub(crate) fn of(group: &str, seat: SeatId) -> String {
-    let characters = Vec::from_iter(format!("RF{}", digits(code_of(group), seat)).chars());
-    Vec::from_iter(characters.chunks(4).map(String::from_iter)).join(" ")
+    let characters: Vec<_> = format!("RF{}", digits(code_of(group), seat))
+        .chars()
+        .collect();
+    characters
+        .chunks(4)
+        .map(String::from_iter)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Returns the group's code and the member of each reference, whatever the bank has done to its case and spaces.
@@ -45,7 +51,7 @@ fn read_all(description: &str) -> Vec<(u16, SeatId)> {
         let seat = invitee.or_else(|| (MIN_DIGITS..MAX_DIGITS).find_map(read))?;
         Some((code, seat))
     });
-    let mut all = Vec::from_iter(references);
+    let mut all: Vec<_> = references.collect();
     all.sort_unstable();
     all.dedup();
     all

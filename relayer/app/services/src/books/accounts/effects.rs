@@ -83,17 +83,18 @@ impl Effects<'_> {
     }
 
     fn offset(self) -> Offset {
-        match self.ledger.has_dues() {
-            true => self.ledger.offset,
-            false => callers_offset(self.cx),
+        if self.ledger.has_dues() {
+            self.ledger.offset
+        } else {
+            callers_offset(self.cx)
         }
     }
 
     fn account(self, number: SeatId) -> Result<SeatId, Error> {
-        match invited::is_known(self.group, number) {
-            true => Ok(members::account(self.cx, self.group, number)),
-            false => Err(invalid(format!("the group has no member {number}"))),
+        if !invited::is_known(self.group, number) {
+            return Err(invalid(format!("the group has no member {number}")));
         }
+        Ok(members::account(self.cx, self.group, number))
     }
 
     pub(super) fn check_count(self, count: usize) -> Result<(), Error> {
@@ -176,14 +177,14 @@ impl Effects<'_> {
                 );
             }
         }
-        match is_found {
-            true => Ok(batch.into_lines(self.cx.now())),
-            false => Err(invalid(say!(
+        if !is_found {
+            return Err(invalid(say!(
                 self.cx.words,
                 "fault-no-charge",
                 day = first.to_string()
-            ))),
+            )));
         }
+        Ok(batch.into_lines(self.cx.now()))
     }
 
     fn overlap(self, first_day: &str, from: &str) -> Result<Vec<Line>, Error> {

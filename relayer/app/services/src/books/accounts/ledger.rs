@@ -140,7 +140,9 @@ impl Ledger {
 
     pub(super) fn lines_of(&self, account: SeatId) -> Vec<&Line> {
         let shared = self.shared_lines.iter().copied();
-        let mut indices = Vec::from_iter(shared.filter(|index| self.lines[*index].covers(account)));
+        let mut indices: Vec<_> = shared
+            .filter(|index| self.lines[*index].covers(account))
+            .collect();
         if let Some(own) = self.accounts.get(&account) {
             indices.extend(&own.lines);
         }
@@ -158,7 +160,7 @@ impl Ledger {
             .get(&account)
             .into_iter()
             .flat_map(|own| &own.items);
-        let mut items = Vec::from_iter(named.map(|index| &self.items[*index]));
+        let mut items: Vec<_> = named.map(|index| &self.items[*index]).collect();
         for line in self.lines_of(account) {
             if let Event::Credit(id) = &line.event {
                 items.extend(self.item(id));
@@ -317,9 +319,10 @@ impl Ledger {
     }
 
     fn update_question(&mut self, index: usize) {
-        match self.is_question(&self.items[index]) {
-            true => self.questions.insert(index),
-            false => self.questions.remove(&index),
+        if self.is_question(&self.items[index]) {
+            self.questions.insert(index)
+        } else {
+            self.questions.remove(&index)
         };
     }
 
@@ -364,7 +367,7 @@ impl Ledger {
             && self.list.detached.is_empty()
             && line.accounts().next_back() < Some(invited::FIRST);
         self.shared_lines.extend(is_shared.then_some(index));
-        let accounts = Vec::from_iter(line.accounts().map(|number| self.resolve(number)));
+        let accounts: Vec<_> = line.accounts().map(|number| self.resolve(number)).collect();
         for number in &accounts {
             let account = self.accounts.entry(*number).or_default();
             account.lines.extend((!is_shared).then_some(index));

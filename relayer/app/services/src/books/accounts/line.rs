@@ -121,7 +121,10 @@ impl Line {
     }
 
     pub(super) fn for_account(mut self, account: Option<SeatId>) -> Self {
-        self.ranges = Vec::from_iter(account.map(|account| (account.0, account.0)));
+        self.ranges = account
+            .map(|account| (account.0, account.0))
+            .into_iter()
+            .collect();
         self
     }
 
@@ -216,7 +219,7 @@ impl Batch {
             accounts.sort_unstable();
             let runs = accounts.chunk_by(|account, next| account.next() == *next);
             let runs = runs.flat_map(|run| run.chunks(MAX_RANGE_LENGTH as usize));
-            let ranges = Vec::from_iter(runs.map(|run| (run[0].0, run[run.len() - 1].0)));
+            let ranges: Vec<_> = runs.map(|run| (run[0].0, run[run.len() - 1].0)).collect();
             for chunk in ranges.chunks(MAX_RANGES) {
                 lines.push(Line {
                     ranges: chunk.to_vec(),

@@ -59,16 +59,20 @@ pub(crate) async fn draft_missed_dues(
 ) -> Result<(), Error> {
     let ledger = load(cx, group, Purpose::Balances).await?;
     let billing = Billing::new(group, &ledger, &ledger.rates, ledger.offset, cx.now());
-    let mut parts = Vec::from_iter(numbers.iter().map(|account| AccountAmount {
-        account: *account,
-        fund: Fund::Dues,
-        amount: billing.missed(*account),
-    }));
+    let mut parts: Vec<_> = numbers
+        .iter()
+        .map(|account| AccountAmount {
+            account: *account,
+            fund: Fund::Dues,
+            amount: billing.missed(*account),
+        })
+        .collect();
     parts.retain(|part| part.amount > 0);
     let mut lines = drafts(&parts, false, cx.now());
     lines.retain(|request| !is_repeat(&ledger, request));
-    match lines.is_empty() {
-        true => Ok(()),
-        false => append(cx, group, &ledger, &lines).await,
+    if lines.is_empty() {
+        Ok(())
+    } else {
+        append(cx, group, &ledger, &lines).await
     }
 }

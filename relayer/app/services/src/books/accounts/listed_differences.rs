@@ -65,10 +65,13 @@ pub async fn draft_differences(
 ) -> Result<(), Error> {
     cx.require_active(group.address())?;
     let found = differences(cx, group, listed).await?;
-    let parts = Vec::from_iter(found.iter().map(|difference| AccountAmount {
-        amount: difference.listed.amount.saturating_sub(difference.current),
-        ..difference.listed
-    }));
+    let parts: Vec<_> = found
+        .iter()
+        .map(|difference| AccountAmount {
+            amount: difference.listed.amount.saturating_sub(difference.current),
+            ..difference.listed
+        })
+        .collect();
     if parts.is_empty() {
         return Ok(());
     }

@@ -217,9 +217,10 @@ impl Cached {
             }
         }
         let charges = self.due_charges(group, cx.now());
-        match charges.is_empty() {
-            true => self.agreed_correction(cx, group).await,
-            false => Ok(charges),
+        if charges.is_empty() {
+            self.agreed_correction(cx, group).await
+        } else {
+            Ok(charges)
         }
     }
 }

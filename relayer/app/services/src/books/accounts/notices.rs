@@ -29,12 +29,13 @@ pub(in crate::books) async fn review_tasks(
     let mut waiting = visible(cx, home, &ledger).await?;
     waiting.retain(|(_, may_confirm)| *may_confirm);
     if let Some((last, _)) = waiting.last() {
-        let (what, about) = match last.is_import() && last.by.is_some() {
-            true => ("confirm-opening-accounts", say!(cx.words, "opening-reason")),
-            false => (
+        let (what, about) = if last.is_import() && last.by.is_some() {
+            ("confirm-opening-accounts", say!(cx.words, "opening-reason"))
+        } else {
+            (
                 "confirm-correction",
                 say!(cx.words, "dues-count-corrections", count = waiting.len()),
-            ),
+            )
         };
         all.push(Notice::need(
             cx,
@@ -111,9 +112,10 @@ fn discard(cx: Context<'_>, group: &Group, ledger: &Ledger, seat: SeatId) -> Opt
         .lines
         .iter()
         .rfind(|line| Some(line.number) == answer.discarded());
-    let title = match request.is_some_and(Line::is_import) {
-        true => say!(cx.words, "opening-accounts-discarded"),
-        false => say!(cx.words, "update-correction-discarded"),
+    let title = if request.is_some_and(Line::is_import) {
+        say!(cx.words, "opening-accounts-discarded")
+    } else {
+        say!(cx.words, "update-correction-discarded")
     };
     let key = format!("dues/{}/{}", group.address(), answer.number);
     let path = paths::below(group.address(), "dues");
@@ -165,7 +167,7 @@ pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error>
     let Some(wallet) = cx.caller.wallet() else {
         return Ok(all);
     };
-    for (group, seat) in Vec::from_iter(cx.chain.seats_of(wallet)) {
+    for (group, seat) in cx.chain.seats_of(wallet).collect::<Vec<_>>() {
         let Some(left_at) = seat.left_at.filter(|_| has_accounts(cx, group)) else {
             continue;
         };

@@ -64,7 +64,10 @@ fn payers(ledger: &Ledger, item: &Item) -> Vec<(SeatId, i64)> {
             .filter(|part| part.fund == Fund::Dues);
         return dues.map(|part| (part.account, part.amount)).collect();
     }
-    Vec::from_iter(item.payer.map(|payer| (payer, item.amount)))
+    item.payer
+        .map(|payer| (payer, item.amount))
+        .into_iter()
+        .collect()
 }
 
 /// Returns the membership that a payment counts for. Somebody who left and came back owes only once.

@@ -42,9 +42,9 @@ fn with_reason(lines: &[Line], own: &[SeatId]) -> Vec<u32> {
     let credits = lines
         .iter()
         .filter(|line| matches!(line.event, Event::Credit(_)) && is_own(line));
-    let credits = Vec::from_iter(credits.map(|line| &line.event));
+    let credits: Vec<_> = credits.map(|line| &line.event).collect();
     let own_lines = lines.iter().filter(|line| is_own(line));
-    let numbers = Vec::from_iter(own_lines.map(|line| line.number));
+    let numbers: Vec<_> = own_lines.map(|line| line.number).collect();
     let discards_own = |line: &Line| {
         line.discarded()
             .is_some_and(|request| numbers.contains(&request))

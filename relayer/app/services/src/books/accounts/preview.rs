@@ -89,12 +89,16 @@ pub(super) fn sentences(
             let others = accounts.iter().filter(|account| !known.contains(account));
             named.extend(others.take(MAX_NAMED));
         }
-        let mut names = Vec::from_iter(named.iter().map(|account| directory.name(*account)));
+        let mut names: Vec<_> = named
+            .iter()
+            .map(|account| directory.name(*account))
+            .collect();
         let count = accounts.len().saturating_sub(named.len());
         names.extend((count > 0).then(|| say!(words, "correction-others", count = count)));
-        let key = match *amount > 0 {
-            true => "correction-debt-rises",
-            false => "correction-debt-falls",
+        let key = if *amount > 0 {
+            "correction-debt-rises"
+        } else {
+            "correction-debt-falls"
         };
         let amount = wording::money(cx, group, *amount);
         all.push(say!(words, key, names = words.list(names), amount = amount));

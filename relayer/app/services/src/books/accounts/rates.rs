@@ -97,7 +97,7 @@ impl Rates {
     }
 
     pub(super) fn stretches(&self, account: Option<SeatId>) -> Vec<Stretch<'_>> {
-        let mut days = Vec::from_iter(self.first_days(account));
+        let mut days: Vec<_> = self.first_days(account).into_iter().collect();
         days.dedup_by_key(|day| self.on(account, *day));
         let stretches = days.iter().enumerate().map(|(place, &first)| {
             let (rate, is_own) = self.on(account, first);

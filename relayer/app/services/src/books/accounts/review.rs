@@ -139,9 +139,10 @@ impl<'a> Reviewer<'a> {
             .map(|(place, account)| AccountAmount {
                 account: *account,
                 fund: Fund::Dues,
-                amount: match pays_debts {
-                    true => owed(account),
-                    false => amount.abs() / count + i64::from(place < amount.abs() % count),
+                amount: if pays_debts {
+                    owed(account)
+                } else {
+                    amount.abs() / count + i64::from(place < amount.abs() % count)
                 },
             });
         parts.filter(|part| part.amount > 0).collect()
@@ -213,9 +214,10 @@ pub async fn payments_page(
     cx.require(group, Operation::ReadArrears)?;
     let page = PageRequest::<usize>::new(query)?;
     let ledger = load(cx, group, Purpose::Payments).await?;
-    let indices = match only_questions {
-        true => open_questions(&ledger),
-        false => (0..ledger.items.len()).collect(),
+    let indices = if only_questions {
+        open_questions(&ledger)
+    } else {
+        (0..ledger.items.len()).collect()
     };
     let rest = indices.into_iter().rev().filter(|index| {
         page.after.is_none_or(|after| *index < after) && !ledger.items[*index].is_reversed

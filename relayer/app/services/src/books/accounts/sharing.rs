@@ -14,9 +14,10 @@ use crate::base::membership::has_joined;
 
 /// Writes the charges that have fallen due, and returns a number that changes with every line.
 pub(crate) async fn current_revision(cx: Context<'_>, group: &Group) -> Result<i64, Error> {
-    match has_accounts(cx, group) {
-        true => Ok(load(cx, group, Purpose::Balances).await?.revision),
-        false => Ok(0),
+    if has_accounts(cx, group) {
+        Ok(load(cx, group, Purpose::Balances).await?.revision)
+    } else {
+        Ok(0)
     }
 }
 

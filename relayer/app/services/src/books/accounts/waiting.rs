@@ -97,9 +97,12 @@ fn details(effects: Effects<'_>, directory: &Directory<'_>, request: &Line) -> V
         cx.may(group, Operation::ReadArrears) || request.by.is_some_and(|by| own.contains(&by));
     let is_shown =
         |account: SeatId| reads_all || own.contains(&account) || request.by == Some(account);
-    let name = |account: SeatId| match is_shown(members::account(cx, group, account)) {
-        true => directory.name(account),
-        false => say!(cx.words, "correction-a-member"),
+    let name = |account: SeatId| {
+        if is_shown(members::account(cx, group, account)) {
+            directory.name(account)
+        } else {
+            say!(cx.words, "correction-a-member")
+        }
     };
     let describer = Describer {
         effects,
@@ -174,9 +177,10 @@ impl Describer<'_> {
             [] => say!(words, "dues-part-none"),
             _ => words.list(parts.iter().map(|part| self.part("dues-part", part))),
         };
-        let key = match item.amount > 0 {
-            true => "correction-credit",
-            false => "correction-return",
+        let key = if item.amount > 0 {
+            "correction-credit"
+        } else {
+            "correction-return"
         };
         say!(
             words,
@@ -192,9 +196,12 @@ impl Describer<'_> {
         let words = cx.words;
         let (account, sentence) = match change {
             AccountChange::Add(parts) => {
-                let sentences = parts.iter().map(|part| match part.amount > 0 {
-                    true => self.part("correction-add", part),
-                    false => self.part("correction-lower", part),
+                let sentences = parts.iter().map(|part| {
+                    if part.amount > 0 {
+                        self.part("correction-add", part)
+                    } else {
+                        self.part("correction-lower", part)
+                    }
                 });
                 return sentences.collect();
             }

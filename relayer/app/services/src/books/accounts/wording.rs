@@ -63,8 +63,9 @@ pub(in crate::books) fn usual_rate(cx: Context<'_>, group: &Group, rate: &DuesRa
         "dues-rate"
     };
     let sentence = rate_as(cx, group, key, rate);
-    match rate.groups_too && rate.amount > 0 {
-        true => format!("{sentence} {}", say!(cx.words, "dues-rate-groups")),
-        false => sentence,
+    if rate.groups_too && rate.amount > 0 {
+        format!("{sentence} {}", say!(cx.words, "dues-rate-groups"))
+    } else {
+        sentence
     }
 }

@@ -125,9 +125,10 @@ impl Claim {
 
     /// Returns the party whose balance it is.
     pub(super) fn partner(&self) -> Option<&str> {
-        match self.holder()? == self.debtor {
-            true => Some(&self.creditor),
-            false => Some(&self.debtor),
+        if self.holder()? == self.debtor {
+            Some(&self.creditor)
+        } else {
+            Some(&self.debtor)
         }
     }
 

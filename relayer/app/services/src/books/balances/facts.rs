@@ -102,7 +102,7 @@ impl<'a> Facts<'a> {
             .joint
             .accounts()
             .and_then(|accounts| accounts.heir.as_deref());
-        Fair::replay(&self.timeline.periods, &Vec::from_iter(items), heir)
+        Fair::replay(&self.timeline.periods, &items.collect::<Vec<_>>(), heir)
     }
 
     pub(super) fn fair(&self) -> Fair {
@@ -124,14 +124,14 @@ impl<'a> Facts<'a> {
         let periods = &self.timeline.periods[period..];
         let accounts = periods.iter().flat_map(|held| &held.period.accounts);
         let partners = accounts.filter(|account| !account.is_withheld);
-        let readers = BTreeSet::from_iter(partners.map(|account| account.group.clone()));
+        let readers: BTreeSet<_> = partners.map(|account| account.group.clone()).collect();
         self.shown.push(DatedItem {
             date: origin.date(),
             recorded_at,
             description: origin.description,
             amount: origin.amount,
             ratio: partners_of(&periods[0].period),
-            readers: Vec::from_iter(readers),
+            readers: readers.into_iter().collect(),
             outcome,
         });
     }
@@ -285,9 +285,10 @@ impl<'a> Facts<'a> {
             );
             return Some(());
         }
-        let amount = match approval.is_local() {
-            true => written_off(chain.group(&approval.source)?, approval)?,
-            false => approval.amount.clamp(-i64::MAX, 0),
+        let amount = if approval.is_local() {
+            written_off(chain.group(&approval.source)?, approval)?
+        } else {
+            approval.amount.clamp(-i64::MAX, 0)
         };
         joint.state.seats.last_of(&approval.source)?;
         let belongs_to = self.timeline.at(at);

@@ -87,10 +87,10 @@ impl<'a> Booked<'a> {
     }
 
     fn outstanding(&self) -> Transfer {
-        let amount = match self.obligation.handover.is_none() || self.is_waiting_handover() {
-            true => total([self.due(), self.change.amount])
-                .saturating_sub(most_cleared(&self.obligation)),
-            false => 0,
+        let amount = if self.obligation.handover.is_none() || self.is_waiting_handover() {
+            total([self.due(), self.change.amount]).saturating_sub(most_cleared(&self.obligation))
+        } else {
+            0
         };
         transfer(&self.change.from, &self.change.to, amount)
     }
@@ -301,9 +301,10 @@ impl<'a> Netting<'a> {
             booked_refunds: figures.booked_refunds,
             adjustment: figures.adjustment,
             borne: figures.borne,
-            owed: match group == self.holder() {
-                true => 0,
-                false => total(outstanding.iter().map(|rest| rest.received_by(group))),
+            owed: if group == self.holder() {
+                0
+            } else {
+                total(outstanding.iter().map(|rest| rest.received_by(group)))
             },
             is_netted: self.netted.contains(group),
             own_gain: total([figures.gain(), approved, deferred])
@@ -327,7 +328,7 @@ impl<'a> Netting<'a> {
 
     pub(super) fn finish(mut self) -> Balances {
         let joint = self.facts.joint;
-        let mut others = Vec::from_iter(self.fair.groups.keys().cloned());
+        let mut others: Vec<_> = self.fair.groups.keys().cloned().collect();
         others.retain(|group| group != self.holder());
         self.netted = others
             .iter()
@@ -352,11 +353,11 @@ impl<'a> Netting<'a> {
         let outstanding = self.outstanding();
         let mut spendable = sides::coin(self.cx, joint, 0);
         spendable.amount = periods::spendable(joint, &spendable.denom);
-        let correction = match is_running(joint) && joint.accounts().is_some() {
-            true => self
-                .fair
-                .correction(&transfers, self.owed_back(), units(&spendable)),
-            false => 0,
+        let correction = if is_running(joint) && joint.accounts().is_some() {
+            self.fair
+                .correction(&transfers, self.owed_back(), units(&spendable))
+        } else {
+            0
         };
         let groups = self.fair.groups.keys();
         let changes = self.booked.iter().map(|booked| booked.change.clone());

@@ -174,15 +174,16 @@ pub(crate) fn on_old_partners(cx: Context<'_>, joint: &Group, balances: &Balance
         if joint.remote().is_some() || !is_on_old_site(cx, group) {
             continue;
         }
-        let (theirs, fair) = match standing.has_left {
-            true => (
+        let (theirs, fair) = if standing.has_left {
+            (
                 standing.booked_refunds,
                 standing.booked_refunds.saturating_add(standing.adjustment),
-            ),
-            false => (
+            )
+        } else {
+            (
                 signed(parts::refund(joint, group, Exit::Left)),
                 signed(parts::fair_refund(joint, balances, group, Exit::Left)),
-            ),
+            )
         };
         if theirs != fair {
             all.push(say!(

@@ -55,13 +55,12 @@ pub(crate) fn apply<'a>(
             .all(|claim| claim.key() != stored.key())
     });
     claims.extend(balances.claims.iter().cloned());
-    let keys = Vec::from_iter(claims.iter().map(Claim::key));
+    let keys: Vec<_> = claims.iter().map(Claim::key).collect();
     list.retain(|obligation| !keys.contains(&obligation.key));
-    let mut added = Vec::from_iter(
-        claims
-            .iter()
-            .map(|claim| (claim, sides::of_claim(cx, joint, claim, transfers))),
-    );
+    let mut added: Vec<_> = claims
+        .iter()
+        .map(|claim| (claim, sides::of_claim(cx, joint, claim, transfers)))
+        .collect();
     for standing in &balances.partners {
         list.extend(own_entry(cx, joint, standing, transfers, &mut added));
     }

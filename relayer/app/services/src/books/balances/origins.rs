@@ -111,15 +111,16 @@ impl<'a> Origins<'a> {
             return vec![Origin::new(recorded.at, amount, "")];
         };
         let items = record.items.iter().map(|item| Origin {
-            kind: match item.is_correction {
-                true => OriginKind::Correction,
-                false => OriginKind::Ordinary,
+            kind: if item.is_correction {
+                OriginKind::Correction
+            } else {
+                OriginKind::Ordinary
             },
             at: self.time_of(&record, item).unwrap_or(recorded.at),
             amount: sign * i64::try_from(item.amount).unwrap_or(i64::MAX),
             description: item.description.clone(),
         });
-        let mut all = Vec::from_iter(items);
+        let mut all: Vec<_> = items.collect();
         // Release 0.1.2 can reverse a correction, and drops the flag.
         let reversed = record.reverses.and_then(|id| self.original(id));
         if reversed.is_some_and(|(_, item)| item.is_correction) {

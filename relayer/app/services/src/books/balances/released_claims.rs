@@ -27,13 +27,12 @@ fn differences<'p>(
     let gains = parts.map(|(before, after)| {
         signed(after.kept.max(after.refund)) - signed(before.kept.max(before.refund))
     });
-    let mut all = Vec::from_iter(own.accounts.iter().zip(gains));
-    let weights = Vec::from_iter(
-        counted_in
-            .accounts
-            .iter()
-            .map(|account| account.weight.u128()),
-    );
+    let mut all: Vec<_> = own.accounts.iter().zip(gains).collect();
+    let weights: Vec<_> = counted_in
+        .accounts
+        .iter()
+        .map(|account| account.weight.u128())
+        .collect();
     for (account, piece) in counted_in
         .accounts
         .iter()

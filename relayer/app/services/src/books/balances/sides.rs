@@ -53,9 +53,10 @@ pub(super) fn of_claim<'a>(
             Role::Payer => transfers.side(&new.key, ""),
             Role::Payee => transfers.side(&new.key, bank.address()),
         };
-        let owner = match claim.holder() == Some(address.as_str()) {
-            true => joint,
-            false => group,
+        let owner = if claim.holder() == Some(address.as_str()) {
+            joint
+        } else {
+            group
         };
         let mut side = Side::new(cx, role, (owner, bank), due, stored);
         if claim.is_own_money_of(joint, address) {

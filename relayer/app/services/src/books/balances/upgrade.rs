@@ -75,7 +75,7 @@ fn new_debts(facts: &Facts<'_>, netting: &Netting<'_>, since: u64) -> Vec<(Strin
             .iter()
             .filter(|claim| claim.purpose().is_none())
     };
-    let paid = Vec::from_iter(old_claims().map(transfer_for));
+    let paid: Vec<_> = old_claims().map(transfer_for).collect();
     let mut all = Vec::new();
     for (group, figures) in &netting.fair.groups {
         let settlements = facts.joint.history.settlements().periods.iter();

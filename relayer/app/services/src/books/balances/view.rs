@@ -156,12 +156,13 @@ fn describe(
     let group = standing.group.as_str();
     let is_current = periods::live(joint)
         .any(|period| period.shared_out.is_none() && period.partner(group).is_some());
-    let (booked_part, part) = match is_current {
-        true => (
+    let (booked_part, part) = if is_current {
+        (
             signed(parts::refund(joint, group, Exit::Left)),
             signed(parts::fair_refund(joint, balances, group, Exit::Left)),
-        ),
-        false => (0, 0),
+        )
+    } else {
+        (0, 0)
     };
     let sentence = |message: &str, amount| {
         say!(
@@ -171,7 +172,9 @@ fn describe(
             amount = money(cx, joint, amount)
         )
     };
-    let mut notes = Vec::from_iter(notes::on_old_claims(cx, joint, standing));
+    let mut notes: Vec<_> = notes::on_old_claims(cx, joint, standing)
+        .into_iter()
+        .collect();
     notes.extend(notes::on_unconfirmed(cx, joint, balances, group));
     let confirmation = standing
         .confirmation
@@ -202,10 +205,12 @@ fn correction(cx: Context<'_>, joint: &Group, balances: &Balances) -> Option<Boo
             .iter()
             .map(|item| item.amount.try_into().unwrap_or(i64::MAX)),
     );
-    let (message, amount) = match entry.lowers_balance() {
-        _ if !entry.is_correction() => ("balance-charge-follows", -amount),
-        true => ("balance-correct-down", -amount),
-        false => ("balance-correct-up", amount),
+    let (message, amount) = if !entry.is_correction() {
+        ("balance-charge-follows", -amount)
+    } else if entry.lowers_balance() {
+        ("balance-correct-down", -amount)
+    } else {
+        ("balance-correct-up", amount)
     };
     Some(BooksCorrection {
         heading: say!(cx.words, message, amount = money(cx, joint, amount)),

@@ -104,6 +104,6 @@ pub(in crate::books) fn code(obligation: &Obligation<'_>) -> Option<String> {
 }
 
 fn short_name(group: &Group) -> String {
-    let name = String::from_iter(group.founding_name().chars().take(MAX_NAME));
+    let name: String = group.founding_name().chars().take(MAX_NAME).collect();
     name.trim_end().to_owned()
 }

@@ -45,9 +45,10 @@ pub(in crate::books) async fn set_with_dues(
     if !details.is_empty() && !is_current(&state, &details) {
         enter(cx, group, &mut state, details).await?;
     }
-    match state.is_new() {
-        true => Ok(()),
-        false => state.save(cx.db, group).await,
+    if state.is_new() {
+        Ok(())
+    } else {
+        state.save(cx.db, group).await
     }
 }
 

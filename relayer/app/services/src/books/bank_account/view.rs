@@ -55,10 +55,10 @@ pub enum AccountStep {
 
 pub(super) fn require_account(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     require_books(cx, group)?;
-    match has_own_account(group) && group.remote().is_none() {
-        true => Ok(()),
-        false => Err(Error::conflict("account-held-elsewhere")),
+    if !has_own_account(group) || group.remote().is_some() {
+        return Err(Error::conflict("account-held-elsewhere"));
     }
+    Ok(())
 }
 
 pub async fn show(cx: Context<'_>, group: &Group) -> Result<BankAccounts, Error> {
@@ -200,9 +200,10 @@ fn describe_change(
     }
     let is_objector = change.objection.is_some_and(|(seat, _)| seat == own);
     // Without a treasurer every voter keeps the books, and one of them must not undo the others' signatures or vote.
-    let has_support = match change.needs_vote() {
-        true => motion.is_some() || (is_objector && signatures.is_agreed()),
-        false => change.decided_at.is_some() || signatures.is_agreed(),
+    let has_support = if change.needs_vote() {
+        motion.is_some() || (is_objector && signatures.is_agreed())
+    } else {
+        change.decided_at.is_some() || signatures.is_agreed()
     };
     if change.account.entered_by == Some(own)
         || (!has_support && cx.may(group, Operation::KeepBooks))

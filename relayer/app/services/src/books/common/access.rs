@@ -57,12 +57,12 @@ pub(crate) fn belongs_to(cx: Context<'_>, group: &Group) -> bool {
 
 /// Returns the denomination of books that the caller may read.
 pub(crate) fn require_books(cx: Context<'_>, group: &Group) -> Result<String, Error> {
-    match cx.readable.contains_key(group.address()) {
-        // The last partners of a closed venture go on reading it.
-        true if group.joint_books().is_some() => {}
-        true => cx.require(group, Operation::ReadLedger)?,
+    if !cx.readable.contains_key(group.address()) {
         // An overseer reads the books only together with the group's register.
-        false => cx.require(group, Operation::ReadBooks)?,
+        cx.require(group, Operation::ReadBooks)?;
+    } else if group.joint_books().is_none() {
+        // Joint books skip this check, because the last partners of a closed venture go on reading them.
+        cx.require(group, Operation::ReadLedger)?;
     }
     denom(cx, group).ok_or_else(|| Error::missing("no-books"))
 }
@@ -70,10 +70,12 @@ pub(crate) fn require_books(cx: Context<'_>, group: &Group) -> Result<String, Er
 /// Returns the denomination of the caller's own books, if they accept entries and payments.
 pub fn require_running(cx: Context<'_>, group: &Group) -> Result<String, Error> {
     let denom = require_books(cx, group)?;
-    match is_running(group) {
-        true if !belongs_to(cx, group) => Err(Error::members_only()),
-        true => Ok(denom),
-        false => Err(Error::conflict("books-not-open")),
+    if !is_running(group) {
+        Err(Error::conflict("books-not-open"))
+    } else if !belongs_to(cx, group) {
+        Err(Error::members_only())
+    } else {
+        Ok(denom)
     }
 }
 
@@ -110,9 +112,10 @@ pub(crate) fn is_frozen(cx: Context<'_>, group: &Group) -> bool {
 
 /// Explains a refusal to somebody who may read the books. The table would call another partner's member a visitor.
 pub(crate) fn not_the_treasurer(cx: Context<'_>, group: &Group) -> Error {
-    match is_frozen(cx, group) {
-        true => Error::forbidden("account-frozen"),
-        false => Error::forbidden("treasurer-only"),
+    if is_frozen(cx, group) {
+        Error::forbidden("account-frozen")
+    } else {
+        Error::forbidden("treasurer-only")
     }
 }
 
@@ -145,7 +148,7 @@ pub(crate) fn own_partners_in<'a>(
         None => seat.left_at.is_none() && has_joined(seat),
     });
     let partners = seats.filter_map(|seat| group_in_seat(cx.chain, seat));
-    let mut own = Vec::from_iter(partners.filter(|partner| acts_for(cx, partner)));
+    let mut own: Vec<_> = partners.filter(|partner| acts_for(cx, partner)).collect();
     own.sort_by_key(|partner| !is_account_holder(joint, partner.address()));
     own
 }
@@ -167,9 +170,10 @@ pub(crate) fn recorder<'a>(cx: Context<'a>, group: &'a Group) -> Option<&'a Grou
 
 /// Returns the group in whose name the caller records entries, or the reason why they can't.
 pub fn require_recorder<'a>(cx: Context<'a>, group: &'a Group) -> Result<&'a Group, Error> {
-    match takes_late_income(group) {
-        true => require_books(cx, group)?,
-        false => require_running(cx, group)?,
+    if takes_late_income(group) {
+        require_books(cx, group)?
+    } else {
+        require_running(cx, group)?
     };
     if group.budget().is_some() {
         return Err(Error::conflict("committee-income"));
@@ -217,7 +221,7 @@ pub(crate) fn joint_order(
     entry: Entry,
 ) -> Order {
     let downwards = std::iter::once(joint).chain(custody::holders(cx.chain, partner, NOW));
-    let mut path = Vec::from_iter(downwards.map(|group| group.address().to_owned()));
+    let mut path: Vec<_> = downwards.map(|group| group.address().to_owned()).collect();
     let group = path.pop().unwrap_or_default();
     path.reverse();
     let mut message = ExecuteMsg::JointEntry { path, step, entry };
@@ -227,8 +231,9 @@ pub(crate) fn joint_order(
 
 /// Returns a payment's ID in `to_pay`. That list can have several groups' payments.
 pub(crate) fn payment_id(payer: &Group, key: &str) -> String {
-    match has_own_account(payer) {
-        true => key.to_owned(),
-        false => format!("{key}-{}", payer.address()),
+    if has_own_account(payer) {
+        key.to_owned()
+    } else {
+        format!("{key}-{}", payer.address())
     }
 }

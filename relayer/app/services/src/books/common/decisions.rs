@@ -102,9 +102,10 @@ fn start(
     let books = joint.joint_books();
     let changes_holder =
         shares.is_empty() && books.is_some_and(|books| books.account_holder != account_holder);
-    let denom = match changes_holder {
-        true => require_running(cx, joint)?,
-        false => partners_denom(cx, joint)?,
+    let denom = if changes_holder {
+        require_running(cx, joint)?
+    } else {
+        partners_denom(cx, joint)?
     };
     let partners = partners(cx, joint);
     for address in shares
@@ -147,7 +148,7 @@ fn request_shares(cx: Context<'_>, joint: &Group, total: u64) -> Result<Proposal
     });
     let parts = partners
         .iter()
-        .zip(split(total.into(), &Vec::from_iter(weights)));
+        .zip(split(total.into(), &weights.collect::<Vec<_>>()));
     let shares = parts
         .filter(|(_, part)| *part > 0)
         .map(|(partner, part)| ShareRequest::new(&partner.group, part))

@@ -18,7 +18,7 @@ pub(crate) fn wrong_iban(details: &str) -> Option<String> {
         let part = part.to_uppercase();
         let groups = part.split(|character: char| !character.is_alphanumeric());
         let groups = groups.map(|group| group.strip_prefix("IBAN").unwrap_or(group));
-        let groups = Vec::from_iter(groups.filter(|group| !group.is_empty()));
+        let groups: Vec<_> = groups.filter(|group| !group.is_empty()).collect();
         let mut rest = groups.as_slice();
         while !rest.is_empty() {
             let valid = valid_groups(rest);
@@ -46,7 +46,7 @@ fn lookalike(groups: &[&str]) -> Option<String> {
         has_digit(group) || *place == 0 || *place == 1 && group.len() == 4
     };
     let number = groups.iter().enumerate().take_while(belongs);
-    let number = Vec::from_iter(number.map(|(_, group)| *group));
+    let number: Vec<_> = number.map(|(_, group)| *group).collect();
     let joined = number.concat();
     let digits = joined.bytes().filter(u8::is_ascii_digit).count();
     let has_check_digits = joined.get(2..4)?.bytes().all(|byte| byte.is_ascii_digit());

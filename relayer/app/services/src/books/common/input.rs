@@ -36,10 +36,10 @@ pub(crate) fn check_text(field: &str, text: &str, limit: usize) -> Result<(), Er
             "the {field} has {bytes} bytes, and the limit is {limit}"
         )));
     }
-    match visible(text, true) == text {
-        true => Ok(()),
-        false => Err(invalid(format!("the {field} has an invisible character"))),
+    if visible(text, true) != text {
+        return Err(invalid(format!("the {field} has an invisible character")));
     }
+    Ok(())
 }
 
 /// Checks the text that says where to send money.

@@ -65,13 +65,13 @@ pub fn take_back_limit(cx: Context<'_>, group: &Group) -> Result<Coin, Error> {
 
 fn part_of_own(cx: Context<'_>, group: &Group, amount: u64) -> Result<Coin, Error> {
     let free = take_back_limit(cx, group)?;
-    match Uint256::from(amount) <= free.amount {
-        true => Ok(Coin::new(amount, free.denom)),
-        false => Err(invalid(format!(
+    if Uint256::from(amount) > free.amount {
+        return Err(invalid(format!(
             "the amount is {amount}, and you have {} that is not in a round",
             free.amount
-        ))),
+        )));
     }
+    Ok(Coin::new(amount, free.denom))
 }
 
 fn record(
@@ -107,8 +107,8 @@ pub(super) fn waiting(group: &Group, member: SeatId) -> Result<&PendingStake, Er
 }
 
 fn allow_if(is_allowed: bool) -> Result<(), Error> {
-    match is_allowed {
-        true => Ok(()),
-        false => Err(Error::forbidden("stake-step-not-yours")),
+    if !is_allowed {
+        return Err(Error::forbidden("stake-step-not-yours"));
     }
+    Ok(())
 }

@@ -66,9 +66,10 @@ pub(super) fn describe(cx: Context<'_>, group: &Group, pending: &PendingStake) -
         |action: &Action| matches!(action, Action::AcceptStake(other) if **other == *stake);
     let proposal = proposing(group, accepts).map(|proposal| proposal.view.proposal);
     let treasurers = group.holders_of(TREASURER_ROLE, cx.now());
-    let confirming = match treasurers.contains(&stake.seat) {
-        true => Operation::ConfirmEntry,
-        false => Operation::KeepBooks,
+    let confirming = if treasurers.contains(&stake.seat) {
+        Operation::ConfirmEntry
+    } else {
+        Operation::KeepBooks
     };
     let is_unconfirmed = matches!(pending.stage, StakeStage::Recorded {});
     WaitingStake {
@@ -94,9 +95,10 @@ pub(super) fn describe(cx: Context<'_>, group: &Group, pending: &PendingStake) -
 
 fn heading(cx: Context<'_>, group: &Group, pending: &PendingStake) -> String {
     let (words, stake) = (cx.words, &pending.stake);
-    let key = match stake.pledge.is_zero() {
-        true => "stake-paid-in",
-        false => "stake-paid-in-committed",
+    let key = if stake.pledge.is_zero() {
+        "stake-paid-in"
+    } else {
+        "stake-paid-in-committed"
     };
     say!(
         words,

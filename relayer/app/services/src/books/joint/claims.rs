@@ -28,7 +28,7 @@ pub(crate) fn of<'a>(
     venture: &'a Group,
     transfers: &Transfers,
 ) -> Vec<Obligation<'a>> {
-    let mut all = Vec::from_iter(of_leaver(cx, venture, transfers));
+    let mut all: Vec<_> = of_leaver(cx, venture, transfers).into_iter().collect();
     let old_site = venture.remote().filter(|remote| remote.balances.is_none());
     for claim in old_site.into_iter().flat_map(|remote| &remote.claims) {
         all.push(to_late_money(cx, venture, claim, transfers));
@@ -68,12 +68,16 @@ fn to_late_money<'a>(
             && recorded.entry.amount == claim.whole
             && periods::of_late_cost(venture, recorded).is_some()
     });
-    let message = match claim.is_disputed {
-        _ if is_own_cost => "parts-cost-of-holder",
-        _ if claim.suffix.contains("settlement") => "parts-claim-deficit",
-        _ if bill.is_some() => "parts-claim-bill",
-        true => "parts-claim-disputed",
-        false => "parts-claim-late",
+    let message = if is_own_cost {
+        "parts-cost-of-holder"
+    } else if claim.suffix.contains("settlement") {
+        "parts-claim-deficit"
+    } else if bill.is_some() {
+        "parts-claim-bill"
+    } else if claim.is_disputed {
+        "parts-claim-disputed"
+    } else {
+        "parts-claim-late"
     };
     let mut sentences = vec![say!(
         words,
@@ -165,9 +169,10 @@ fn of_leaver<'a>(
         suffix: Some(CLAIM),
     };
     // The account holder needs no transfer, but its own books lack the amount.
-    let (due, booked, message) = match is_same(bank, bank_of(cx.chain, venture)) {
-        true => (0, -units(&amount), "parts-claim-of-holder"),
-        false => (units(&amount), 0, "transfer-is-claim"),
+    let (due, booked, message) = if is_same(bank, bank_of(cx.chain, venture)) {
+        (0, -units(&amount), "parts-claim-of-holder")
+    } else {
+        (units(&amount), 0, "transfer-is-claim")
     };
     let mut claim = Obligation::new(
         ObligationKind::Claim,

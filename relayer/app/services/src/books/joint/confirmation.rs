@@ -137,9 +137,10 @@ impl<'a> Checks<'a> {
             Some("check-why-disguised")
         } else if !evidence.covers(movement) {
             Some(
-                match is_own_debt || movement.cause == Movement::PARTNER_SETTLED {
-                    true => "check-why-refund",
-                    false => "check-why-no-vote",
+                if is_own_debt || movement.cause == Movement::PARTNER_SETTLED {
+                    "check-why-refund"
+                } else {
+                    "check-why-no-vote"
                 },
             )
         } else if evidence.is_used_up(cx, holder, payer, position).await? {
@@ -253,9 +254,10 @@ impl<'a> Checks<'a> {
             key: key.to_owned(),
             payee: quoted(cx, payee.unwrap_or(payer)),
             amount,
-            own_part: match is_same(sent.group, payer) {
-                true => amount.amount,
-                false => Uint256::zero(),
+            own_part: if is_same(sent.group, payer) {
+                amount.amount
+            } else {
+                Uint256::zero()
             },
             proposal: None,
             doubt: Some("check-why-refund"),
@@ -370,9 +372,10 @@ impl Evidence {
     }
 
     fn covers(&self, payment: &Movement) -> bool {
-        let cause = match payment.cause == Movement::PARTNER_SETTLED {
-            true => Some(Cause::Refund),
-            false => payment.proposal.map(home_number).map(Cause::Decision),
+        let cause = if payment.cause == Movement::PARTNER_SETTLED {
+            Some(Cause::Refund)
+        } else {
+            payment.proposal.map(home_number).map(Cause::Decision)
         };
         cause.is_some_and(|cause| self.causes(payment).contains(&cause))
     }

@@ -35,7 +35,7 @@ pub(crate) async fn consents(
 ) -> Result<Vec<Consent>, Error> {
     let stored = approvals::stored(cx.db, payer).await?;
     let mut all = votes(cx, holder, payer);
-    let voted = Vec::from_iter(all.iter().map(|consent| consent.cause));
+    let voted: Vec<_> = all.iter().map(|consent| consent.cause).collect();
     for approved in stored {
         let approval = approved.approval;
         if !voted.contains(&approval.cause) {

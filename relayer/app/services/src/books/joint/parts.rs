@@ -93,7 +93,7 @@ fn settle(joint: &Group, accounts: &Accounts, partner: &str, exit: Exit) -> Opti
         let leavers = staying.filter(|account| exit == Exit::Closed || account.group == partner);
         return Some(accounts.preview(
             books,
-            &Vec::from_iter(leavers.map(|account| account.seat)),
+            &leavers.map(|account| account.seat).collect::<Vec<_>>(),
             exit,
         ));
     }

@@ -85,7 +85,7 @@ pub(crate) fn spendable(group: &Group, denom: &str) -> Uint256 {
 /// Returns the balance after the payments that have passed. Like the contract, it skips any that the balance can't cover.
 pub(crate) fn unspent(joint: &Group, denom: &str) -> Uint256 {
     let mut left = joint.common_fund(denom);
-    for proposal in Vec::from_iter(joint.approved()).into_iter().rev() {
+    for proposal in joint.approved().collect::<Vec<_>>().into_iter().rev() {
         let actions = proposal.content.actions.iter();
         let coins = actions
             .filter(|action| action.cycle().is_none())

@@ -34,7 +34,7 @@ pub(crate) fn rule(cx: Context<'_>, joint: &Group) -> Option<String> {
 /// Returns the notes on a group's own settlements, and on those of the joint groups that it has left.
 pub(crate) async fn of(cx: Context<'_>, group: &Group) -> Result<Vec<String>, Error> {
     let balances = balances_of(cx, group).await?;
-    let mut all = Vec::from_iter(rule(cx, group));
+    let mut all: Vec<_> = rule(cx, group).into_iter().collect();
     all.extend(unsettled(cx, group, &balances, None));
     all.extend(periods::awaits_holder(group).then(|| say!(cx.words, "parts-awaits-holder")));
     all.extend(notes::on_old_partners(cx, group, &balances));

@@ -100,9 +100,10 @@ pub(crate) async fn notices(
             continue;
         };
         let answers = Endorsements::load(cx, holder, &subject(&payment.id)).await?;
-        let is_asked = match answers.is_empty() {
-            true => payment.may_object && keeper(cx, holder, Operation::MarkPaid).is_some(),
-            false => answers.asks(cx, answers.answered_at().unwrap_or_default()),
+        let is_asked = if answers.is_empty() {
+            payment.may_object && keeper(cx, holder, Operation::MarkPaid).is_some()
+        } else {
+            answers.asks(cx, answers.answered_at().unwrap_or_default())
         };
         if is_asked {
             let amount = words.money(&payment.money.coin());

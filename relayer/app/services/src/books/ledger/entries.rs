@@ -61,12 +61,11 @@ pub(crate) fn waiting<'a>(
     cx: Context<'a>,
     group: &'a Group,
 ) -> Vec<(&'a Group, &'a RecordedEntry)> {
-    let mut all = Vec::from_iter(
-        group
-            .history
-            .pending_entries()
-            .map(|recorded| (group, recorded)),
-    );
+    let mut all: Vec<_> = group
+        .history
+        .pending_entries()
+        .map(|recorded| (group, recorded))
+        .collect();
     for joint in former::ventures(cx, group) {
         let own = joint.history.pending_entries().filter(|recorded| {
             let period = periods::of_entry(joint, &recorded.entry.reference);
@@ -134,17 +133,22 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
             if group.joint_books().is_some() && confirmer(cx, group, recorded).is_some() =>
         {
             let items = income.items.iter();
-            Vec::from_iter(items.map(|item| item.in_full(cx, group, &entry.amount.denom)))
+            items
+                .map(|item| item.in_full(cx, group, &entry.amount.denom))
+                .collect::<Vec<_>>()
         }
         // The second member must know if the recorder credits her own account.
         Some(income) if is_asked(cx, group, recorded) => {
             let items = income.items.iter();
-            Vec::from_iter(items.map(|item| {
-                match item.payer == Some(recorded.seat) && !entry.reversal {
-                    true => item.in_full(cx, group, &entry.amount.denom),
-                    false => item.in_words(cx, group, &entry.amount.denom),
-                }
-            }))
+            items
+                .map(|item| {
+                    if item.payer == Some(recorded.seat) && !entry.reversal {
+                        item.in_full(cx, group, &entry.amount.denom)
+                    } else {
+                        item.in_words(cx, group, &entry.amount.denom)
+                    }
+                })
+                .collect::<Vec<_>>()
         }
         Some(income) => income.in_words(cx, group, &entry.amount.denom),
         None => {
@@ -223,7 +227,10 @@ pub(crate) fn list(
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let is_correction = record.as_ref().is_some_and(Income::is_correction);
-        let owed = Vec::from_iter(open.iter().filter(|obligation| is_for(obligation, entry)));
+        let owed: Vec<_> = open
+            .iter()
+            .filter(|obligation| is_for(obligation, entry))
+            .collect();
         let mut debts = owed.iter().copied();
         let closed_debt = debts.find(|debt| !entry.reversal && debt.is_written_off());
         let key = match (record.map(|record| record.kind), entry.reversal) {
@@ -290,7 +297,7 @@ pub(crate) fn is_asked(cx: Context<'_>, group: &Group, recorded: &RecordedEntry)
                 .roles
                 .iter()
                 .flat_map(|role| &role.holders);
-            let mut officers = Vec::from_iter(holders.map(|holder| holder.seat));
+            let mut officers: Vec<_> = holders.map(|holder| holder.seat).collect();
             officers.retain(|seat| *seat != recorded.seat);
             officers.is_empty()
                 || cx

@@ -1,6 +1,6 @@
 //! Reads the ledger's lines for a period, and only adds up the earlier ones.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::{Arc, PoisonError};
 
 use folkmoot_journal::{Group, Movement};
@@ -27,9 +27,10 @@ pub(crate) fn around(first: Date, last: Date) -> Times {
 }
 
 pub(crate) fn signed(movement: &Movement) -> i64 {
-    match movement.is_incoming {
-        true => units(&movement.coin),
-        false => -units(&movement.coin),
+    if movement.is_incoming {
+        units(&movement.coin)
+    } else {
+        -units(&movement.coin)
     }
 }
 
@@ -107,7 +108,7 @@ impl DatedLedger {
             .movements
             .iter()
             .filter_map(|dated| dated.entry.as_ref()?.reverses);
-        self.reversed = HashSet::from_iter(reversed);
+        self.reversed = reversed.collect();
         let mut places: HashMap<Reference, Vec<usize>> = HashMap::new();
         for (reference, place) in &self.reversed {
             places.entry(*reference).or_default().push(*place);
@@ -160,9 +161,10 @@ pub(crate) fn during<'a>(
         if movement.coin.denom != denom || dated.times.start() > times.end() {
             continue;
         }
-        match dated.times.end() < times.start() {
-            true => earlier = earlier.saturating_add(dated.amount),
-            false => lines.extend(ledger.lines(cx, group, dated)),
+        if dated.times.end() < times.start() {
+            earlier = earlier.saturating_add(dated.amount);
+        } else {
+            lines.extend(ledger.lines(cx, group, dated));
         }
     }
     (earlier, lines)

@@ -238,9 +238,10 @@ fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Optio
     let whole = movements::at(group, position.index);
     let record = Income::find(cx, group, &whole.other, &whole.coin)?;
     // An entry could move money the other way than its record says. It is then plain income, or a plain correction.
-    let (kind, reverses) = match record.lowers_balance() == whole.is_incoming {
-        true => (EntryKind::Income, None),
-        false => (record.kind, record.reverses),
+    let (kind, reverses) = if record.lowers_balance() == whole.is_incoming {
+        (EntryKind::Income, None)
+    } else {
+        (record.kind, record.reverses)
     };
     let entry = Reference::parse(&whole.other)?;
     let mut later = whole.coin.amount;
@@ -251,9 +252,12 @@ fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Optio
             at: cx.words.read_date(&item.date).unwrap_or(whole.at),
             other: payer_key(group, payer),
             coin: Coin::new(item.amount, &whole.coin.denom),
-            balance: whole.balance.map(|balance| match whole.is_incoming {
-                true => balance.saturating_sub(later),
-                false => balance.saturating_add(later),
+            balance: whole.balance.map(|balance| {
+                if whole.is_incoming {
+                    balance.saturating_sub(later)
+                } else {
+                    balance.saturating_add(later)
+                }
             }),
             ..whole.clone()
         };

@@ -197,14 +197,17 @@ pub(crate) fn net_amount(group: &Group, positions: &[usize]) -> i64 {
     let movements = positions
         .iter()
         .map(|index| &group.history.movements[*index]);
-    total(movements.map(|movement| match movement.is_incoming {
-        true => units(&movement.coin),
-        false => -units(&movement.coin),
+    total(movements.map(|movement| {
+        if movement.is_incoming {
+            units(&movement.coin)
+        } else {
+            -units(&movement.coin)
+        }
     }))
 }
 
 fn sort_by_payee(group: &Group) -> Vec<PaymentPosition> {
-    let mut positions = Vec::from_iter(all_payments(group).map(|(_, position)| position));
+    let mut positions: Vec<_> = all_payments(group).map(|(_, position)| position).collect();
     positions.sort_by_key(|position| &at(group, position.index).other);
     positions
 }

@@ -112,10 +112,10 @@ impl OpeningMoney {
 }
 
 pub(crate) fn check_part(part: AccountAmount) -> Result<(), Error> {
-    match part.fund == Fund::Capital && part.amount < 0 {
-        true => Err(Error::invalid("negative-share").because(part.amount)),
-        false => check_amount(part.amount.unsigned_abs().max(1)),
+    if part.fund == Fund::Capital && part.amount < 0 {
+        return Err(Error::invalid("negative-share").because(part.amount));
     }
+    check_amount(part.amount.unsigned_abs().max(1))
 }
 
 impl Stored {
@@ -313,7 +313,10 @@ pub async fn notes(
 ) -> Result<Vec<String>, Error> {
     require_keeper(cx, group)?;
     let words = cx.words;
-    let mut all = Vec::from_iter(accounts::why_import_was_discarded(cx, group).await?);
+    let mut all: Vec<_> = accounts::why_import_was_discarded(cx, group)
+        .await?
+        .into_iter()
+        .collect();
     if let Some(rate) = entered.filter(|_| drafted.dues.is_none()) {
         all.push(say!(
             words,

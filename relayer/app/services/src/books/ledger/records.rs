@@ -242,9 +242,10 @@ impl IncomeItem {
 
     /// Returns the description as the caller may see it.
     pub(crate) fn shown_description(&self, cx: Context<'_>, group: &Group) -> String {
-        match self.is_confidential(cx, group) {
-            true => say!(cx.words, "income-from-member"),
-            false => self.description.clone(),
+        if self.is_confidential(cx, group) {
+            say!(cx.words, "income-from-member")
+        } else {
+            self.description.clone()
         }
     }
 
@@ -293,7 +294,7 @@ impl IncomeItem {
                 .read_date(&self.date)
                 .map(|at| words.day(at, cx.now())),
         ];
-        Vec::from_iter(parts.into_iter().flatten()).join(" · ")
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
     }
 }
 

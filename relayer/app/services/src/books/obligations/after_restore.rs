@@ -74,7 +74,7 @@ impl<'a> Repeats<'a> {
         if payer.joint_books().is_some() {
             due_at = due_at.saturating_sub(JOINT_DELAY);
         }
-        let mut all = Vec::from_iter(maybe_paid(cx, &self.restores, due_at));
+        let mut all: Vec<_> = maybe_paid(cx, &self.restores, due_at).into_iter().collect();
         let [sent, received] = obligation.sides.as_slice() else {
             return all;
         };

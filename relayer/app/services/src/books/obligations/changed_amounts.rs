@@ -11,9 +11,10 @@ use crate::books::common::amounts::units;
 impl<'a> Obligation<'a> {
     pub(crate) fn change_by(&mut self, change: i64) {
         self.change = Some(change);
-        match self.handover.is_some() {
-            true => self.change_handover(change),
-            false => self.change_refund(change),
+        if self.handover.is_some() {
+            self.change_handover(change);
+        } else {
+            self.change_refund(change);
         }
     }
 

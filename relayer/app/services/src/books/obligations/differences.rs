@@ -302,13 +302,14 @@ pub(crate) async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<
         date: date_of(cx, cx.now()).to_string(),
         amount: amount.unsigned_abs(),
         payer: None,
-        description: match obligation.kind == ObligationKind::Claim || side.enters_transfers {
-            true => say!(
+        description: if obligation.kind == ObligationKind::Claim || side.enters_transfers {
+            say!(
                 cx.words,
                 "parts-claim-entry",
                 venture = obligation.payer.name()
-            ),
-            false => target.describe_difference(),
+            )
+        } else {
+            target.describe_difference()
         },
         is_imported: false,
         may_be_dues: false,
@@ -324,9 +325,10 @@ pub(crate) async fn enter(target: Target<'_>, amount: i64, key: &str) -> Result<
     }
     let directory = Directory::new(cx, obligation.payer);
     draft.details.push(heading(cx, &directory, obligation));
-    draft.details.push(match draft.entry.reversal {
-        true => say!(cx.words, "transfer-enter-charge"),
-        false => say!(cx.words, "transfer-enter-income"),
+    draft.details.push(if draft.entry.reversal {
+        say!(cx.words, "transfer-enter-charge")
+    } else {
+        say!(cx.words, "transfer-enter-income")
     });
     Ok(draft)
 }

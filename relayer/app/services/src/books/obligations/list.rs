@@ -182,7 +182,7 @@ async fn gather<'a>(
         let mut own = claims::of(cx, payer, &transfers);
         // A partner can owe another's refund directly.
         let debts = payer.history.settlements().debts.iter();
-        let mut payees = BTreeSet::from_iter(debts.map(|debt| debt.creditor.as_str()));
+        let mut payees: BTreeSet<_> = debts.map(|debt| debt.creditor.as_str()).collect();
         payees.extend(held.iter().map(|payee| payee.address()));
         for payee in payees {
             for position in selection.between(cx, payer, payee, &transfers) {

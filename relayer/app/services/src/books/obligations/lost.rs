@@ -58,11 +58,10 @@ pub(crate) fn reopen_handovers(of_payer: &mut [Obligation<'_>]) {
         let twins = lost
             .iter()
             .filter(|lost| lost.amount == handover.amount || is_earlier_version(lost, handover));
-        let overpaid = Vec::from_iter(
-            twins
-                .flat_map(|twin| &twin.sides)
-                .filter(|side| side.owed() < 0),
-        );
+        let overpaid: Vec<_> = twins
+            .flat_map(|twin| &twin.sides)
+            .filter(|side| side.owed() < 0)
+            .collect();
         for side in &mut handover.sides {
             let has_twin = overpaid
                 .iter()
@@ -117,10 +116,12 @@ fn of_side<'a>(
                 .any(|recorded| recorded.entry.reference == reference);
         let mut entries = entries_for(cx, payee, &reference);
         entries.retain(|index| is_same(bank_for(cx.chain, payee, *index), bank));
-        let due = match has_vanished && is_booked {
-            _ if !entries.is_empty() => net_amount(payee, &entries).min(key.units()),
-            true => key.units(),
-            false => 0,
+        let due = if !entries.is_empty() {
+            net_amount(payee, &entries).min(key.units())
+        } else if has_vanished && is_booked {
+            key.units()
+        } else {
+            0
         };
         // A handover's key names the successor, but the money stays the venture's.
         let owner = match key.suffix {

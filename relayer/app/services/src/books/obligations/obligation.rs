@@ -132,9 +132,10 @@ impl<'a> Obligation<'a> {
         );
         new.position = Some(position);
         new.is_cancelled = transfers.is_cancelled_by_payee(&new.key)
-            || match is_cancelled(cx, payer, position) {
-                true => new.accepts_cancellation(cx, payment, transfers),
-                false => between.as_ref().is_some_and(GroupPayment::is_returned),
+            || if is_cancelled(cx, payer, position) {
+                new.accepts_cancellation(cx, payment, transfers)
+            } else {
+                between.as_ref().is_some_and(GroupPayment::is_returned)
             };
         let stored = transfers.side(&new.key, "");
         let is_write_off =
@@ -171,9 +172,10 @@ impl<'a> Obligation<'a> {
         // A partner's entry in the joint books counts as having paid.
         if between.payee.joint_books().is_some() && received.sum(TransferKind::WrittenOff) == 0 {
             let mark = between.waiting().or_else(|| between.disputed_mark());
-            let amount = match between.is_internal() {
-                true => between.booked_elsewhere,
-                false => between.entered_with(mark),
+            let amount = if between.is_internal() {
+                between.booked_elsewhere
+            } else {
+                between.entered_with(mark)
             };
             if let Some(recorded) = mark.or_else(|| between.recorded()) {
                 sent.imply(self.payer, &self.key, amount, recorded.at);
@@ -217,9 +219,10 @@ impl<'a> Obligation<'a> {
         let recorded = between.recorded();
         let is_booked =
             (recorded.is_some() && !between.is_returned_share()) || between.confirmation.is_some();
-        let due = match !between.is_internal() && (is_booked || self.is_claimed(between)) {
-            true => between.due.saturating_sub(between.booked_elsewhere),
-            false => 0,
+        let due = if !between.is_internal() && (is_booked || self.is_claimed(between)) {
+            between.due.saturating_sub(between.booked_elsewhere)
+        } else {
+            0
         };
         let stored = transfers.side(&self.key, between.to_bank.address());
         let mut side = Side::new(
@@ -275,9 +278,10 @@ impl<'a> Obligation<'a> {
             handover.at,
         );
         let earlier = total(handover.earlier_parts.iter().map(|(_, amount)| *amount));
-        let whole = match is_same(handover.from_bank, handover.to_bank) {
-            true => earlier,
-            false => units(&handover.amount),
+        let whole = if is_same(handover.from_bank, handover.to_bank) {
+            earlier
+        } else {
+            units(&handover.amount)
         };
         for (role, group, bank, receiver) in [
             (Role::Payer, handover.from_bank, handover.from_bank, ""),

@@ -113,9 +113,10 @@ impl<'a> Side<'a> {
     /// A partner's own books then enter what has moved. A venture's books get a correction instead.
     pub(crate) const fn change_due(&mut self, change: i64, is_own_money: bool) {
         self.due = self.due.saturating_add(change);
-        match is_own_money {
-            true => self.enters_transfers = true,
-            false => self.booked = self.booked.saturating_add(change),
+        if is_own_money {
+            self.enters_transfers = true;
+        } else {
+            self.booked = self.booked.saturating_add(change);
         }
     }
 
@@ -153,9 +154,10 @@ impl<'a> Side<'a> {
 
     /// Negative if the payee owes money back.
     pub(crate) fn owed(&self) -> i64 {
-        match self.is_ended {
-            true => 0,
-            false => self.balance().owed(),
+        if self.is_ended {
+            0
+        } else {
+            self.balance().owed()
         }
     }
 
@@ -181,12 +183,14 @@ impl<'a> Side<'a> {
 
     /// Returns the difference that needs an entry, because no transfer will remove it.
     pub(crate) fn to_enter(&self) -> i64 {
-        match self.is_ended {
-            _ if self.bank.remote().is_some() => 0,
-            true => self.unbooked(),
-            false if self.enters_transfers && self.owed() == 0 => self.unbooked(),
-            false if self.enters_transfers || self.lacks() == 0 => 0,
-            false => self.sum(TransferKind::Entered).saturating_neg(),
+        if self.bank.remote().is_some() {
+            0
+        } else if self.is_ended || self.enters_transfers && self.owed() == 0 {
+            self.unbooked()
+        } else if self.enters_transfers || self.lacks() == 0 {
+            0
+        } else {
+            self.sum(TransferKind::Entered).saturating_neg()
         }
     }
 
@@ -208,9 +212,10 @@ impl<'a> Side<'a> {
     /// longer write in, leave it to the group that has the bank account.
     pub(crate) fn books(&self, cx: Context<'a>) -> &'a Group {
         let is_held = is_same(bank_of(cx.chain, self.group), self.bank);
-        let books = match is_held && is_running(self.group) && self.group.budget().is_none() {
-            true => self.group,
-            false => self.bank,
+        let books = if is_held && is_running(self.group) && self.group.budget().is_none() {
+            self.group
+        } else {
+            self.bank
         };
         cx.model.group(books.address()).unwrap_or(books)
     }

@@ -67,7 +67,7 @@ fn indexed(payer: &Group, revision: i64, rows: Vec<Transfer>) -> Transfers {
         }
         unmatched.remove(&key);
     }
-    all.unmatched = Vec::from_iter(unmatched);
+    all.unmatched = unmatched.into_iter().collect();
     all.unmatched.sort();
     all
 }

@@ -53,10 +53,10 @@ impl<'a> Target<'a> {
     }
 
     pub(crate) fn require_treasurer(self) -> Result<(), Error> {
-        match self.is_treasurer() {
-            true => Ok(()),
-            false => Err(not_the_treasurer(self.cx, self.side.bank)),
+        if !self.is_treasurer() {
+            return Err(not_the_treasurer(self.cx, self.side.bank));
         }
+        Ok(())
     }
 
     /// A joint group can't give up a current partner's share, which would then count as paid in.
@@ -147,7 +147,7 @@ impl<'a> Target<'a> {
                 limit = MAX_ROWS.to_string()
             )));
         }
-        let mut rows = Vec::from_iter(side.implied().cloned());
+        let mut rows: Vec<_> = side.implied().cloned().into_iter().collect();
         rows.push(Transfer {
             amount,
             reference: reference.to_owned(),
@@ -197,9 +197,10 @@ impl<'a> Target<'a> {
             require_payable(self.obligation)?;
         }
         let date = checked_date(cx, date)?;
-        let at = match date == date_of(cx, cx.now()) {
-            true => cx.now(),
-            false => cx.words.read_date(&date.to_string()).unwrap_or_default(),
+        let at = if date == date_of(cx, cx.now()) {
+            cx.now()
+        } else {
+            cx.words.read_date(&date.to_string()).unwrap_or_default()
         };
         store(cx, &self.rows(TransferKind::Moved, amount, reference, at)?).await
     }
@@ -268,9 +269,10 @@ impl<'a> Target<'a> {
         let own_id = self.obligation.id();
         let mut rows = Vec::new();
         for (changed, amount) in carry([(id, amount)], [(own_id.as_str(), amount)]) {
-            let (target, other) = match changed == id {
-                true => (earlier, own_id.as_str()),
-                false => (self, id),
+            let (target, other) = if changed == id {
+                (earlier, own_id.as_str())
+            } else {
+                (self, id)
             };
             rows.extend(target.rows(TransferKind::Carried, amount, other, now)?);
         }
@@ -331,10 +333,10 @@ pub(crate) fn require_payable(obligation: &Obligation<'_>) -> Result<(), Error> 
 }
 
 async fn store(cx: Context<'_>, rows: &[Transfer]) -> Result<(), Error> {
-    match transfers::append(cx.db, rows).await? {
-        true => Ok(()),
-        false => Err(Error::conflict("transfers-changed")),
+    if !transfers::append(cx.db, rows).await? {
+        return Err(Error::conflict("transfers-changed"));
     }
+    Ok(())
 }
 
 /// Adds a row to the caller's own side of an obligation. It changes no balance.

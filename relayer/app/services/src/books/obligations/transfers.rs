@@ -90,9 +90,10 @@ impl Transfer {
             key: key.to_owned(),
             receiver: String::new(),
             number: 0,
-            kind: match is_cancelled {
-                true => TransferKind::Cancelled,
-                false => TransferKind::Marked,
+            kind: if is_cancelled {
+                TransferKind::Cancelled
+            } else {
+                TransferKind::Marked
             },
             amount: 0,
             at,

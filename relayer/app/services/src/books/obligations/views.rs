@@ -111,7 +111,7 @@ fn notes(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
         }
         _ => obligation.is_cancelled.then_some("payment-cancelled"),
     };
-    let mut all = Vec::from_iter(note.map(|key| say!(words, key)));
+    let mut all: Vec<_> = note.map(|key| say!(words, key)).into_iter().collect();
     all.extend(obligation.explanation.clone());
     let follows_accounts = obligation.payer.accounts().is_some()
         && matches!(
@@ -169,7 +169,7 @@ pub(crate) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<Stri
                 amount = words.money(&obligation.coin(amount))
             )
         });
-        all.push(Vec::from_iter(sentences).join(" "));
+        all.push(sentences.collect::<Vec<_>>().join(" "));
     }
     let has_arrived = obligation
         .side(Role::Payee)

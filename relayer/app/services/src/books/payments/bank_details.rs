@@ -57,10 +57,10 @@ pub(crate) async fn announced_change(
         .db
         .cached(key, Box::pin(select.fetch_all(cx.db.readers())))
         .await?;
-    match seats.contains(&i64::from(seat.seat.0)) {
-        true => Ok(load(cx, group, seat).await?.changes_at),
-        false => Ok(None),
+    if !seats.contains(&i64::from(seat.seat.0)) {
+        return Ok(None);
     }
+    Ok(load(cx, group, seat).await?.changes_at)
 }
 
 /// Returns the seat whose details apply. A committee's member who has given it none is repaid as a member of its parent.

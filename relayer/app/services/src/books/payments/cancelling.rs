@@ -55,10 +55,10 @@ pub async fn cancel_own(cx: Context<'_>, group: &Group, id: &str) -> Result<(), 
         cx.now(),
     );
     row.seat = seat.0.into();
-    match transfers::append(cx.db, &[row]).await? {
-        true => Ok(()),
-        false => Err(Error::missing("not-waiting")),
+    if !transfers::append(cx.db, &[row]).await? {
+        return Err(Error::missing("not-waiting"));
     }
+    Ok(())
 }
 
 /// A member's second proposal wouldn't hold the payment, which could then be both made and cancelled.
@@ -209,9 +209,10 @@ pub(crate) async fn to_return(
     let words = cx.words;
     let all = unreturned(cx, group).await?.into_iter().map(|payment| {
         let line = lines::payment(cx, payment.payer, payment.position);
-        let key = match is_same(payment.payer, payment.books) {
-            true => "return-heading",
-            false => "return-heading-committee",
+        let key = if is_same(payment.payer, payment.books) {
+            "return-heading"
+        } else {
+            "return-heading-committee"
         };
         PaymentToReturn {
             id: payment.id(),
@@ -294,7 +295,7 @@ pub async fn cancellation_notices(
             Action::CancelPayment(cancellation) => Some(cancellation.payment.as_str()),
             _ => None,
         });
-    let targets = Vec::from_iter(targets);
+    let targets: Vec<_> = targets.collect();
     if own.is_empty() && targets.is_empty() {
         return Ok(notices);
     }

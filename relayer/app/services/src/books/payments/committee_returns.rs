@@ -58,9 +58,10 @@ pub(crate) fn of(
             }
         } else {
             balance = balance.saturating_sub(amount);
-            own = match movement.other == parent.address() {
-                true => own.min(balance),
-                false => own.saturating_sub(amount),
+            own = if movement.other == parent.address() {
+                own.min(balance)
+            } else {
+                own.saturating_sub(amount)
             };
         }
     }

@@ -71,18 +71,18 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         .filter(|transfer| !(obligation.is_withheld() && transfer.is_from_partner()))?;
     let step = step(cx, viewed, obligation).map(|(step, _)| step);
     let words = cx.words;
-    let (key, other) = match is_same(viewed, transfer.payer) {
-        _ if transfer.entry.reversal => ("parts-share-bounced", transfer.payer),
-        _ if obligation.is_partial => ("parts-share-in-part", transfer.payer),
-        true => ("debt-owed", transfer.payee),
-        false if transfer.is_from_partner() => ("debt-share", transfer.payer),
-        false => (
-            "debt-due",
-            match transfer.is_internal() {
-                true => transfer.payer,
-                false => obligation.debtor(),
-            },
-        ),
+    let (key, other) = if transfer.entry.reversal {
+        ("parts-share-bounced", transfer.payer)
+    } else if obligation.is_partial {
+        ("parts-share-in-part", transfer.payer)
+    } else if is_same(viewed, transfer.payer) {
+        ("debt-owed", transfer.payee)
+    } else if transfer.is_from_partner() {
+        ("debt-share", transfer.payer)
+    } else if transfer.is_internal() {
+        ("debt-due", transfer.payer)
+    } else {
+        ("debt-due", obligation.debtor())
     };
     Some(Debt {
         id: obligation.id(),

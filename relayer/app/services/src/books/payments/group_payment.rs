@@ -46,9 +46,10 @@ impl<'a> GroupPayment<'a> {
         denom(cx, payee).filter(|denom| *denom == payment.coin.denom)?;
         let reference = Key::parse(&key(payment, position))?.entry_reference(payer.address());
         // A budget reaches the payee's books without an entry.
-        let source = match share_budget(payer, payee) {
-            true => payer.address(),
-            false => reference.as_str(),
+        let source = if share_budget(payer, payee) {
+            payer.address()
+        } else {
+            reference.as_str()
         };
         let is_divisible = payee.joint_books().is_some()
             && payee.state.seats.last_of(payer.address()).is_some()
@@ -56,14 +57,12 @@ impl<'a> GroupPayment<'a> {
                 .filter(|other| other.other == payment.other && other.proposal == payment.proposal)
                 .count()
                 == 1;
-        let mut entries = match is_divisible {
-            true => entries_for(cx, payee, source),
-            false => Vec::from_iter(find_incoming(
-                payee,
-                payment,
-                earliest(payer, payee, payment),
-                source,
-            )),
+        let mut entries = if is_divisible {
+            entries_for(cx, payee, source)
+        } else {
+            find_incoming(payee, payment, earliest(payer, payee, payment), source)
+                .into_iter()
+                .collect::<Vec<_>>()
         };
         let due = units(&payment.coin)
             .saturating_sub(debts_under(payee, source, DirectDebtKind::Share))

@@ -138,7 +138,7 @@ impl<'a> Internal<'a> {
             .rows
             .iter()
             .filter(|row| row.kind == TransferKind::Carried);
-        let rows = Vec::from_iter(carried.filter(|row| is_lost(&row.reference)));
+        let rows: Vec<_> = carried.filter(|row| is_lost(&row.reference)).collect();
         Some(Self {
             payer: sent.group,
             payee: refund.payer,
@@ -210,9 +210,10 @@ async fn internal_rows(
         else {
             continue;
         };
-        let is_listed = match is_same(payer, payee) {
-            true => is_same(payee, bank) && is_paid_from_share(obligation),
-            false => true,
+        let is_listed = if is_same(payer, payee) {
+            is_same(payee, bank) && is_paid_from_share(obligation)
+        } else {
+            true
         };
         if amount == 0 || !is_listed || obligation.amount.denom != denom {
             continue;
@@ -224,10 +225,12 @@ async fn internal_rows(
                 other
             };
             let is_incoming = is_payee == (amount > 0);
-            let category = match is_payee {
-                _ if !is_same(books, bank) => Category::Held,
-                true => Category::Income,
-                false => Category::Spending,
+            let category = if !is_same(books, bank) {
+                Category::Held
+            } else if is_payee {
+                Category::Income
+            } else {
+                Category::Spending
             };
             let row = BankLedgerRow {
                 date: date_of(cx, at).to_string(),

@@ -118,15 +118,16 @@ fn compare(
     let shown = words.full_date(words.read_date(&day).unwrap_or_default());
     let bank = price(words, denom, bank_balance);
     let books = price(words, denom, expected_balance);
-    let summary = match bank_balance == expected_balance {
-        true => say!(words, "bank-agrees", day = shown, amount = bank),
-        false => say!(
+    let summary = if bank_balance == expected_balance {
+        say!(words, "bank-agrees", day = shown, amount = bank)
+    } else {
+        say!(
             words,
             "bank-differs",
             day = shown,
             bank = bank,
             books = books
-        ),
+        )
     };
     StatementCheck {
         day,

@@ -108,7 +108,10 @@ fn completion(obligation: &Obligation<'_>) -> Option<(u64, String)> {
         .filter(|row| row.moved() != 0 && !row.reference.is_empty());
     Some((
         at,
-        Vec::from_iter(named.map(|row| row.reference.as_str())).join(", "),
+        named
+            .map(|row| row.reference.as_str())
+            .collect::<Vec<_>>()
+            .join(", "),
     ))
 }
 

@@ -59,8 +59,9 @@ fn confirmed_after(cx: Context<'_>, payment: &GroupPayment<'_>, day: Date) -> i6
     let confirmed_at = payment
         .confirmation
         .map(|index| movements::at(payment.payee, index).at);
-    match confirmed_at.is_some_and(|at| date_of(cx, at) > day) {
-        true => payment.booked.saturating_sub(payment.booked_elsewhere),
-        false => 0,
+    if confirmed_at.is_some_and(|at| date_of(cx, at) > day) {
+        payment.booked.saturating_sub(payment.booked_elsewhere)
+    } else {
+        0
     }
 }

@@ -49,9 +49,10 @@ pub(super) async fn all<'a>(
         let has_ended =
             |period: &&AccountingPeriod| period.ended_at.is_some_and(|at| date_of(cx, at) <= day);
         let mut periods = summary.periods.iter();
-        let period = match is_waiting {
-            true => periods.rfind(|period| has_ended(period) && share.account(period).is_some()),
-            false => periods.find(|period| !has_ended(period)),
+        let period = if is_waiting {
+            periods.rfind(|period| has_ended(period) && share.account(period).is_some())
+        } else {
+            periods.find(|period| !has_ended(period))
         };
         if let Some(period) = period {
             all.push((joint, share.within(period).await?));

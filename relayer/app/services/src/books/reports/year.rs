@@ -129,11 +129,10 @@ fn add(total: &mut i64, amount: i64) {
 
 /// Keeps the largest rows, and adds up the others.
 fn largest(cx: Context<'_>, totals: BTreeMap<String, i64>) -> Vec<ReportRow> {
-    let mut rows = Vec::from_iter(
-        totals
-            .into_iter()
-            .map(|(label, amount)| ReportRow { label, amount }),
-    );
+    let mut rows: Vec<_> = totals
+        .into_iter()
+        .map(|(label, amount)| ReportRow { label, amount })
+        .collect();
     rows.sort_by_key(|row| std::cmp::Reverse(row.amount));
     if rows.len() > MAX_ROWS {
         let rest = rows.split_off(MAX_ROWS - 1);
@@ -282,11 +281,10 @@ pub async fn year_report(
             }
         }
     }
-    let bank = match has_own_account(group) {
-        true => Some(
-            report_bank::position(cx, group, &denom, (first, last), totals.closing_balance).await?,
-        ),
-        false => None,
+    let bank = if has_own_account(group) {
+        Some(report_bank::position(cx, group, &denom, (first, last), totals.closing_balance).await?)
+    } else {
+        None
     };
     let position = Box::pin(position::on(
         cx,

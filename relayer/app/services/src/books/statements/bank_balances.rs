@@ -41,7 +41,7 @@ pub(crate) async fn keep(
 ) -> Result<(), Error> {
     let mut balances = stored(cx, group).await?;
     add(&mut balances, statement);
-    let mut newest_first = Vec::from_iter(balances.into_iter().rev());
+    let mut newest_first: Vec<_> = balances.into_iter().rev().collect();
     newest_first.dedup_by(|(day, _), (later, _)| day.get(..7) == later.get(..7));
     let monthly = json!(Balances::from_iter(newest_first));
     Ok(Setting::BankBalances

@@ -94,7 +94,7 @@ pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Re
         return save(cx, group, outcome, previous.rows, encoded).await;
     }
     bank_balances::keep(cx, group, &previous).await?;
-    let mut earlier = Vec::from_iter(previous.known_rows().into_iter().cloned());
+    let mut earlier: Vec<_> = previous.known_rows().into_iter().cloned().collect();
     earlier.sort_by_cached_key(Row::day);
     earlier.iter_mut().for_each(|row| row.is_earlier = true);
     save(cx, group, outcome, earlier, encoded).await
@@ -193,7 +193,7 @@ fn answered_doubt<'u>(
         options.iter().any(|(option, _)| option.id == answer)
     };
     let open = understood.doubt.as_ref();
-    let offering = Vec::from_iter(earlier.filter(|doubt| offers_it(doubt)));
+    let offering: Vec<_> = earlier.filter(|doubt| offers_it(doubt)).collect();
     match offering[..] {
         [only] if !open.is_some_and(offers_it) => Some(only),
         _ => open,
@@ -229,10 +229,15 @@ async fn save(
     before: Vec<Row>,
     file: String,
 ) -> Result<(), Error> {
-    let mut rows = Vec::from_iter(before.iter().filter(|row| row.is_earlier).cloned());
-    let importer = match cx.may(group, Operation::ReadArrears) {
-        true => None,
-        false => Some(cx.member_of(group)?.seat),
+    let mut rows: Vec<_> = before
+        .iter()
+        .filter(|row| row.is_earlier)
+        .cloned()
+        .collect();
+    let importer = if cx.may(group, Operation::ReadArrears) {
+        None
+    } else {
+        Some(cx.member_of(group)?.seat)
     };
     if let Outcome::Ask(question) = &outcome
         && let Doubt::Income { count, .. } = question.doubt
@@ -316,9 +321,10 @@ fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>
             date: transaction.date.to_string(),
             amount: transaction.amount,
             payer: payers.find(&description),
-            description: match transaction.is_fee {
-                true => say!(cx.words, "statement-fee", description = description),
-                false => description,
+            description: if transaction.is_fee {
+                say!(cx.words, "statement-fee", description = description)
+            } else {
+                description
             },
             balance: transaction.balance,
             bank_id: (!transaction.bank_id.is_empty()).then(|| short_id(&transaction.bank_id)),
@@ -327,7 +333,7 @@ fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>
             is_earlier: false,
         }
     });
-    let mut rows = Vec::from_iter(rows);
+    let mut rows: Vec<_> = rows.collect();
     assign_ids(&mut rows);
     Ok(rows)
 }

@@ -169,7 +169,7 @@ impl Pairing {
             fits.iter()
                 .map(move |(fit, index)| (Reverse(*fit), *index, row))
         });
-        let mut pairs = Vec::from_iter(pairs);
+        let mut pairs: Vec<_> = pairs.collect();
         pairs.sort_unstable();
         for (Reverse(fit), index, row) in pairs {
             if pairing.of_row[row].is_empty() && pairing.of_expected[index].is_none() {
@@ -313,7 +313,7 @@ fn all_fits(
                 .or_insert_with(|| Clues::of(transaction));
             Some((fit(row, &words, days, transaction, clues)?, *index))
         });
-        let mut fits = Vec::from_iter(fits);
+        let mut fits: Vec<_> = fits.collect();
         fits.sort_unstable_by_key(|(fit, index)| (Reverse(*fit), *index));
         fits
     });

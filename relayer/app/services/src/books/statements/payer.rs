@@ -67,7 +67,7 @@ fn name_key(words: &[String]) -> Vec<String> {
             .replace("oe", "o")
             .replace("ue", "u")
     };
-    let mut key = Vec::from_iter(words.iter().map(plain));
+    let mut key: Vec<_> = words.iter().map(plain).collect();
     key.sort_unstable();
     key
 }

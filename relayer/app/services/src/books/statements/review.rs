@@ -217,7 +217,9 @@ fn checked_match(
         .chain(checked.entries.iter().copied())
         .collect();
     let entries = open.into_iter().map(|index| &comparison.expected[index]);
-    let chosen = Vec::from_iter(entries.filter(|entry| wanted.contains(&entry.id())));
+    let chosen: Vec<_> = entries
+        .filter(|entry| wanted.contains(&entry.id()))
+        .collect();
     if chosen.len() != wanted.len() {
         return Err(Error::missing("not-waiting"));
     }
@@ -309,10 +311,10 @@ pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> R
         answer_batch(&mut statement, &comparison, checked, choice.as_ref());
     }
     let rows = json!(statement.rows).to_string();
-    match store::update_rows(cx.db, group.address(), &statement.json, rows).await? {
-        true => Ok(()),
-        false => Err(Error::try_later()),
+    if !store::update_rows(cx.db, group.address(), &statement.json, rows).await? {
+        return Err(Error::try_later());
     }
+    Ok(())
 }
 
 /// Records new rows as one entry in the group's own books, or in those of a joint group whose money it holds.
@@ -366,9 +368,10 @@ pub async fn record_rows(
     if new.is_empty() {
         return Err(Error::missing("no-rows-chosen"));
     }
-    let kind = match selection.charges {
-        true => EntryKind::Charge,
-        false => EntryKind::Income,
+    let kind = if selection.charges {
+        EntryKind::Charge
+    } else {
+        EntryKind::Income
     };
     let items = items_of(cx, books, &new, selection.charges).await?;
     income::draft_with_advance(cx, books, Income::of(kind, items), key).await
@@ -380,7 +383,7 @@ async fn items_of(
     rows: &[Checked],
     are_charges: bool,
 ) -> Result<Vec<IncomeItem>, Error> {
-    let mut items = Vec::from_iter(rows.iter().map(|checked| checked.row.item()));
+    let mut items: Vec<_> = rows.iter().map(|checked| checked.row.item()).collect();
     let mut unanswered = Vec::new();
     for (item, checked) in items.iter_mut().zip(rows) {
         if books.joint_books().is_some() {

@@ -188,9 +188,10 @@ impl Statement {
     pub(crate) fn require_reader(&self, cx: Context<'_>, group: &Group) -> Result<(), Error> {
         let is_importer =
             (cx.member_of(group)).is_ok_and(|own| Some(own.seat) == self.understood.importer);
-        match is_importer || self.json.is_empty() {
-            true => Ok(()),
-            false => cx.require(group, Operation::ReadArrears),
+        if is_importer || self.json.is_empty() {
+            Ok(())
+        } else {
+            cx.require(group, Operation::ReadArrears)
         }
     }
 
@@ -222,8 +223,8 @@ impl Statement {
         if overlapping.any(|row| row.date != *day) {
             return None;
         }
-        let old = Vec::from_iter(earlier().filter(|row| row.date == *day));
-        let new = Vec::from_iter(self.own_rows().filter(|row| row.date == *day));
+        let old: Vec<_> = earlier().filter(|row| row.date == *day).collect();
+        let new: Vec<_> = self.own_rows().filter(|row| row.date == *day).collect();
         let relation = match (*day == first, *day == last) {
             (true, _) => self.compare(&old, &new)?,
             (false, true) => self.compare(&new, &old)?,

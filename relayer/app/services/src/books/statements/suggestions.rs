@@ -34,8 +34,9 @@ pub(crate) struct Suggester<'a> {
 impl Suggester<'_> {
     /// Returns the indices of the transactions to ask about, for each row. Only the rows of a batch share one.
     pub(crate) fn all(&self) -> Vec<Vec<usize>> {
-        let mut open =
-            Vec::from_iter((0..self.expected.len()).filter(|index| self.is_open(*index)));
+        let mut open: Vec<_> = (0..self.expected.len())
+            .filter(|index| self.is_open(*index))
+            .collect();
         // If an entry's exact copy is another transfer, then the entry is no other row either.
         for row in self
             .rows
@@ -51,7 +52,7 @@ impl Suggester<'_> {
                 && self.pairing.of_row[*place].is_empty()
                 && Some(row.day()) >= self.opening_day
         };
-        let mut waiting = Vec::from_iter((0..self.rows.len()).filter(is_unanswered));
+        let mut waiting: Vec<_> = (0..self.rows.len()).filter(is_unanswered).collect();
         let mut all = vec![Vec::new(); self.rows.len()];
         let days: BTreeSet<i32> = waiting
             .iter()
@@ -153,7 +154,7 @@ impl Suggester<'_> {
                     || is_unmatched(*index) && has_same_wording())
                 && !names_another()
         };
-        let mut near = Vec::from_iter(open.iter().copied().filter(could_be));
+        let mut near: Vec<_> = open.iter().copied().filter(could_be).collect();
         near.sort_by_key(|index| (day - self.expected[*index].day).abs());
         if let Some(index) = near
             .iter()
@@ -187,7 +188,7 @@ impl Suggester<'_> {
                 .iter()
                 .enumerate()
                 .filter(|(place, _)| (bits >> place) & 1 == 1);
-            Vec::from_iter(chosen.map(|(_, index)| *index))
+            chosen.map(|(_, index)| *index).collect::<Vec<_>>()
         });
         let whole = std::iter::once(near).chain(days).map(<[usize]>::to_vec);
         whole.chain(combinations).find(adds_up)

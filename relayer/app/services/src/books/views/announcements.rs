@@ -27,9 +27,10 @@ fn recently_taken_out<'g>(cx: Context<'_>, group: &'g Group) -> Vec<(usize, &'g 
 /// Returns the recent charges and reversals, newest first. A reversal lowers the balance just as a charge does.
 pub async fn announcements(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let taken_out = recently_taken_out(cx, group);
-    let differences = match taken_out.is_empty() {
-        true => BTreeMap::new(),
-        false => Box::pin(difference_entries(cx, group)).await?,
+    let differences = if taken_out.is_empty() {
+        BTreeMap::new()
+    } else {
+        Box::pin(difference_entries(cx, group)).await?
     };
     let all = taken_out.into_iter().filter_map(|(index, movement)| {
         require_books(cx, group).ok()?;
@@ -43,12 +44,13 @@ pub async fn announcements(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>
             Some(record) => {
                 let items = record.items.iter();
                 items
-                    .map(
-                        |item| match key == "update-charge" && item.is_confidential(cx, group) {
-                            true => say!(cx.words, "dues-charge-hidden"),
-                            false => item.shown_description(cx, group),
-                        },
-                    )
+                    .map(|item| {
+                        if key == "update-charge" && item.is_confidential(cx, group) {
+                            say!(cx.words, "dues-charge-hidden")
+                        } else {
+                            item.shown_description(cx, group)
+                        }
+                    })
                     .collect()
             }
             None => vec![describe(cx, &movement.other)],

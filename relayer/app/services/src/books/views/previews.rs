@@ -47,9 +47,21 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
                 refunds(cx, group, Some(seat.holder.keys().first()?), Exit::Removed)
             })
         }
-        Action::AcceptStake(stake) => Some(Vec::from_iter(proposals::doubts(cx, group, stake))),
-        Action::OpenCycle { denom, .. } => Some(Vec::from_iter(proposals::round_terms(cx, denom))),
-        Action::Spend { to, .. } => Some(Vec::from_iter(repeats::of_request(cx, group, to))),
+        Action::AcceptStake(stake) => Some(
+            proposals::doubts(cx, group, stake)
+                .into_iter()
+                .collect::<Vec<_>>(),
+        ),
+        Action::OpenCycle { denom, .. } => Some(
+            proposals::round_terms(cx, denom)
+                .into_iter()
+                .collect::<Vec<_>>(),
+        ),
+        Action::Spend { to, .. } => Some(
+            repeats::of_request(cx, group, to)
+                .into_iter()
+                .collect::<Vec<_>>(),
+        ),
         Action::CancelPayment(cancellation) => {
             Some(vec![cancellations::describe(cx, group, cancellation)])
         }
@@ -144,7 +156,11 @@ fn paying_in(cx: Context<'_>, joint: &Group, partner: &Group, share: &Coin) -> O
     let money = |amount: Uint128| words.money(&Coin::new(amount, &share.denom));
     let amount = Uint128::try_from(share.amount).ok()?;
     let Some(mut accounts) = with_partner(cx, joint, partner.address()) else {
-        return Some(Vec::from_iter(settlement_notes::rule(cx, joint)));
+        return Some(
+            settlement_notes::rule(cx, joint)
+                .into_iter()
+                .collect::<Vec<_>>(),
+        );
     };
     let index = accounts
         .current
@@ -226,9 +242,10 @@ fn refunds(
         let Some(debt) = refund.debt else {
             continue;
         };
-        let message = match debt.debtor == refund.group {
-            true => "parts-would-set-off",
-            false => "parts-would-owe",
+        let message = if debt.debtor == refund.group {
+            "parts-would-set-off"
+        } else {
+            "parts-would-owe"
         };
         all.push(say!(
             words,

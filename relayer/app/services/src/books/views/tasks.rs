@@ -135,12 +135,13 @@ impl Tasks<'_> {
     fn add(&mut self, what: &str, group: &Group, id: &str, amount: &Coin) {
         let words = self.cx.words;
         let amount = words.money(amount);
-        let (page, about) = match is_same(group, self.home) {
-            true => ("books", amount),
-            false => (
+        let (page, about) = if is_same(group, self.home) {
+            ("books", amount)
+        } else {
+            (
                 "treasury",
                 format!("{amount} · {}", words.foreign(group.name())),
-            ),
+            )
         };
         let path = paths::below(group.address(), page);
         self.all
@@ -205,7 +206,7 @@ impl Tasks<'_> {
     /// the amount, so there is no obligation or account to link to.
     async fn pay_remote_ventures_dues(&mut self) -> Result<(), Error> {
         let Self { cx, home, .. } = *self;
-        for joint in Vec::from_iter(joint_groups(cx.model)) {
+        for joint in joint_groups(cx.model).collect::<Vec<_>>() {
             if joint.remote().is_none() || !is_same(bank_of(cx.chain, joint), home) {
                 continue;
             }
@@ -242,12 +243,13 @@ impl Tasks<'_> {
             .history
             .pending_entries()
             .any(|recorded| payer_of(cx, &recorded.entry.reference).is_some());
-        let open = match has_debts
+        let open = if has_debts
             || to_check::pays_for_other_site(cx, home)
             || transfers::has_settlements(cx.db, home.address()).await?
         {
-            true => obligations::open(cx, home).await?,
-            false => Vec::new(),
+            obligations::open(cx, home).await?
+        } else {
+            Vec::new()
         };
         self.confirm_entries(home, &open);
         self.all.extend(to_check::notices(cx, home, &open).await?);
@@ -260,7 +262,7 @@ impl Tasks<'_> {
         self.in_books(home, &open);
         self.all.extend(to_check::notices(cx, home, &open).await?);
         self.all.extend(bank_account::of_creditors(cx, home, &open));
-        for joint in Vec::from_iter(joint_groups(cx.model)) {
+        for joint in joint_groups(cx.model).collect::<Vec<_>>() {
             // Somebody who keeps the books of two partners gets the joint group's tasks once.
             let first = own_partners(cx, joint).first().copied();
             if first.is_some_and(|partner| is_same(bank_of(cx.chain, partner), home)) {
@@ -418,9 +420,10 @@ impl Tasks<'_> {
             {
                 let amount = open.owed().saturating_add(open.to_enter());
                 self.add_for(
-                    match obligation.is_balance {
-                        true => "settle-balance",
-                        false => "settle-difference",
+                    if obligation.is_balance {
+                        "settle-balance"
+                    } else {
+                        "settle-difference"
                     },
                     obligation,
                     amount,

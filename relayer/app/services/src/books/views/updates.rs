@@ -55,12 +55,11 @@ async fn owed_to_caller(
     let transfers = transfers_of(cx, payer).await?;
     let finished = transfers.finished.iter();
     let lately_paid = finished.filter(|(_, times, _)| cx.now() < RECENT.after(*times.end()));
-    let positions = Vec::from_iter(
-        transfers
-            .unfinished
-            .iter()
-            .chain(lately_paid.map(|(position, ..)| position)),
-    );
+    let positions: Vec<_> = transfers
+        .unfinished
+        .iter()
+        .chain(lately_paid.map(|(position, ..)| position))
+        .collect();
     for position in positions {
         let payment = movements::at(payer, position.index);
         let key = key(payment, *position);

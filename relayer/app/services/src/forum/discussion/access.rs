@@ -117,10 +117,10 @@ pub(super) async fn read_topics_and_polls(
 pub async fn read_post(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {
     attendee(cx, group, Operation::ReadDiscussion)?;
     let post = Posts(cx.db).get(id).await?;
-    match is_readable(cx, group, &post) && may_read_thread(cx, group, &post.thread) {
-        true => Ok(post),
-        false => Err(Error::missing("no-such-path")),
+    if !is_readable(cx, group, &post) || !may_read_thread(cx, group, &post.thread) {
+        return Err(Error::missing("no-such-path"));
     }
+    Ok(post)
 }
 
 /// Whether the caller's wallet wrote the post, or belongs to the same person as the wallet that did. A member who
@@ -129,9 +129,10 @@ pub fn is_own(cx: Context<'_>, post: &Post) -> bool {
     let Some(wallet) = cx.caller.wallet() else {
         return false;
     };
-    let home = match post.home.is_empty() {
-        true => &post.group,
-        false => &post.home,
+    let home = if post.home.is_empty() {
+        &post.group
+    } else {
+        &post.home
     };
     let home = cx.model.group(home);
     let seat = home.and_then(|home| home.state.seats.of(&post.wallet));
@@ -143,10 +144,10 @@ pub fn is_own(cx: Context<'_>, post: &Post) -> bool {
 }
 
 pub fn require_own(cx: Context<'_>, post: &Post) -> Result<(), Error> {
-    match is_own(cx, post) {
-        true => Ok(()),
-        false => Err(Error::forbidden("not-yours")),
+    if !is_own(cx, post) {
+        return Err(Error::forbidden("not-yours"));
     }
+    Ok(())
 }
 
 fn operation_of(thread: &str, kind: Kind) -> Operation {
@@ -214,13 +215,14 @@ impl Post {
             seat_since: anchors::seat_since(member.home, seat),
             opening: anchors::opening(group, thread),
             home,
-            joint_since: match has_partners(group)
+            joint_since: if has_partners(group)
                 || group.is_federation()
                 || !member.is_direct()
                 || is_shared(group, thread)
             {
-                true => founded_at(group).cast_signed(),
-                false => 0,
+                founded_at(group).cast_signed()
+            } else {
+                0
             },
         }
     }

@@ -33,10 +33,11 @@ pub fn readers_of(cx: Context<'_>, group: &Group, thread: &str) -> String {
     if overseers.is_empty() {
         return readers(cx, group);
     }
-    let groups = Vec::from_iter([group].into_iter().chain(overseers));
-    let key = match groups.iter().any(|group| spans_sites(cx.chain, group)) {
-        true => "readers-oversight-sites",
-        false => "readers-oversight",
+    let groups: Vec<_> = [group].into_iter().chain(overseers).collect();
+    let key = if groups.iter().any(|group| spans_sites(cx.chain, group)) {
+        "readers-oversight-sites"
+    } else {
+        "readers-oversight"
     };
     let names = groups
         .into_iter()
@@ -48,13 +49,12 @@ pub fn readers_of(cx: Context<'_>, group: &Group, thread: &str) -> String {
 fn readers(cx: Context<'_>, group: &Group) -> String {
     let words = cx.words;
     let name = words.foreign(group.name());
-    let mut seats = Vec::from_iter(
-        group
-            .state
-            .seats
-            .of_groups()
-            .filter(|seat| has_joined(seat)),
-    );
+    let mut seats: Vec<_> = group
+        .state
+        .seats
+        .of_groups()
+        .filter(|seat| has_joined(seat))
+        .collect();
     seats.retain(|seat| seat.left_at.is_none() || stayed_to_the_end(group, seat));
     let partners = match seats.len() {
         0 => return say!(words, "readers-own", group = name),
@@ -68,9 +68,10 @@ fn readers(cx: Context<'_>, group: &Group) -> String {
         ),
         count => say!(words, "count-groups", count = count),
     };
-    let key = match spans_sites(cx.chain, group) {
-        true => "readers-joint-sites",
-        false => "readers-joint",
+    let key = if spans_sites(cx.chain, group) {
+        "readers-joint-sites"
+    } else {
+        "readers-joint"
     };
     let in_partners = say!(words, key, group = name, partners = partners);
     // A copy of a federation on another site needn't list its people.

@@ -97,7 +97,7 @@ pub(super) async fn possible_addressees<'a>(
         return None;
     }
     let mut seats = Vec::new();
-    let mut earlier_posts = Vec::from_iter(post.reply_to());
+    let mut earlier_posts: Vec<_> = post.reply_to().into_iter().collect();
     match anchors::proposal_of(&post.thread) {
         Some(id) => seats.extend(proposers(cx, group, group.proposal(id)?)),
         None => earlier_posts.push(post.thread.parse().ok()?),
@@ -126,7 +126,7 @@ fn proposers<'a>(cx: Context<'a>, group: &'a Group, proposal: &Proposal) -> Vec<
     };
     let proposer = group.state.seats.get(seat);
     let Some(partner) = proposer.and_then(|proposer| group_in_seat(cx.chain, proposer)) else {
-        return Vec::from_iter(proposer);
+        return proposer.into_iter().collect();
     };
     let representatives = partner.state.about.representatives.iter();
     representatives
@@ -212,9 +212,10 @@ async fn readable<'g>(
 
 /// Returns the ID of the post that began a comment's thread, unless a proposal did.
 fn thread_id(post: &Post) -> Option<i64> {
-    match post.thread == THREADS {
-        true => Some(post.id),
-        false => post.thread.parse().ok(),
+    if post.thread == THREADS {
+        Some(post.id)
+    } else {
+        post.thread.parse().ok()
     }
 }
 
@@ -222,7 +223,7 @@ async fn with_names<'g>(
     cx: Context<'_>,
     mut comments: Vec<Found<'g>>,
 ) -> Result<Vec<Found<'g>>, Error> {
-    let posts = Vec::from_iter(comments.iter().map(|found| &found.post));
+    let posts: Vec<_> = comments.iter().map(|found| &found.post).collect();
     let authors = PartnerAuthors::of(cx, &posts).await?;
     for found in &mut comments {
         let author = found.post.author();

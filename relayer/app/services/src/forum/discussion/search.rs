@@ -22,11 +22,19 @@ fn has_prefixes(dialect: Dialect, terms: &[String]) -> (&'static str, String) {
     match dialect {
         Dialect::Sqlite => (
             "id IN (SELECT rowid FROM post_terms WHERE post_terms MATCH $2)",
-            Vec::from_iter(terms.iter().map(|term| format!("\"{term}\"*"))).join(" AND "),
+            terms
+                .iter()
+                .map(|term| format!("\"{term}\"*"))
+                .collect::<Vec<_>>()
+                .join(" AND "),
         ),
         Dialect::Postgres => (
             "array_to_tsvector(string_to_array(terms, ' ')) @@ $2::text::tsquery",
-            Vec::from_iter(terms.iter().map(|term| format!("'{term}':*"))).join(" & "),
+            terms
+                .iter()
+                .map(|term| format!("'{term}':*"))
+                .collect::<Vec<_>>()
+                .join(" & "),
         ),
     }
 }
@@ -84,7 +92,7 @@ async fn index_comments(db: &Database, group: &Group) -> Result<(), sqlx::Error>
         let rows = batch
             .iter()
             .map(|(id, text)| (id, terms_of(text).join(" ")));
-        let rows = json!(Vec::from_iter(rows)).to_string();
+        let rows = json!(rows.collect::<Vec<_>>()).to_string();
         // A comment that was deleted in the meantime must not get its terms.
         let update = format!(
             "UPDATE posts SET terms = value ->> 1 FROM {} WHERE posts.id = CAST(value ->> 0 AS BIGINT) AND text != ''",

@@ -123,9 +123,10 @@ impl Posts<'_> {
             let detail = format!("{in_thread} > {most_in_thread}");
             return Err(Error::conflict("files-of-thread").because(detail));
         }
-        let home = match post.home.is_empty() {
-            true => &post.group,
-            false => &post.home,
+        let home = if post.home.is_empty() {
+            &post.group
+        } else {
+            &post.home
         };
         let uploader = file_store::uploader(home, post.seat);
         let entry = FileEntry {

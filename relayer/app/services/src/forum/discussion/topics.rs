@@ -66,10 +66,10 @@ pub async fn started_by_others(
 
 pub async fn read(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {
     let topic = read_post(cx, group, id).await?;
-    match topic.thread == TOPICS {
-        true => Ok(topic),
-        false => Err(Error::missing("no-such-path")),
+    if topic.thread != TOPICS {
+        return Err(Error::missing("no-such-path"));
     }
+    Ok(topic)
 }
 
 /// Returns the new round's ID.

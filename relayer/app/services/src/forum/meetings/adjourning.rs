@@ -73,7 +73,10 @@ pub async fn adjourn(
         office: meeting.office().map(str::to_owned),
     };
     let next_id = announce(cx, group, new, Some(&meeting)).await?;
-    let questions = Vec::from_iter(undecided.into_iter().filter_map(|entry| entry.room));
+    let questions: Vec<_> = undecided
+        .into_iter()
+        .filter_map(|entry| entry.room)
+        .collect();
     copy_questions(cx, group, next_id, &questions).await?;
     let marked = record.change_sheet(cx, group, |sheet| {
         sheet
@@ -160,7 +163,7 @@ pub async fn motions_to_repeat(
     }
     let all = list(cx, group).await?;
     let earlier = all.iter().filter(|other| meeting.continues(other));
-    let mut motions = Vec::from_iter(earlier.flat_map(|other| other.motions(group)));
+    let mut motions: Vec<_> = earlier.flat_map(|other| other.motions(group)).collect();
     let repeated = meeting.motions(group);
     motions.retain(|motion| {
         let hash = as_shown(motion);

@@ -135,10 +135,10 @@ pub(super) fn checked_topics(titles: &[String]) -> Result<Vec<String>, Error> {
 }
 
 pub(super) fn check_count(count: usize) -> Result<(), Error> {
-    match count <= MAX_AGENDA {
-        true => Ok(()),
-        false => Err(malformed(format!(
+    if count > MAX_AGENDA {
+        return Err(malformed(format!(
             "an agenda may have {MAX_AGENDA} items, and this one has {count}"
-        ))),
+        )));
     }
+    Ok(())
 }

@@ -57,7 +57,7 @@ pub fn title_with_amount(words: &Words, group: &Group, proposal: &Proposal) -> O
     if amounts.is_empty() {
         return Some(say!(words, "motion-without-payment", title = title));
     }
-    let amounts = Vec::from_iter(amounts.into_iter().map(|coin| words.money(coin)));
+    let amounts: Vec<_> = amounts.into_iter().map(|coin| words.money(coin)).collect();
     Some(say!(
         words,
         key,

@@ -26,10 +26,10 @@ use crate::forum::discussion::text::malformed;
 const EARLY_ARRIVAL: u64 = 60 * 60;
 
 fn require_arrivals(cx: Context<'_>, meeting: &Meeting) -> Result<(), Error> {
-    match meeting.at <= cx.now().max(cx.clock) + EARLY_ARRIVAL {
-        true => Ok(()),
-        false => Err(Error::conflict("attendance-too-early")),
+    if meeting.at > cx.now().max(cx.clock) + EARLY_ARRIVAL {
+        return Err(Error::conflict("attendance-too-early"));
     }
+    Ok(())
 }
 
 /// Returns the caller's membership, if they can mark their own group's members as present or absent now.
@@ -63,7 +63,11 @@ pub async fn known_guests(
     }
     let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
     let names = known_names(cx, group, record).await?;
-    let known = BTreeSet::from_iter(names.all().map(|(person, _)| person).chain(&record.present));
+    let known: BTreeSet<_> = names
+        .all()
+        .map(|(person, _)| person)
+        .chain(&record.present)
+        .collect();
     let guests = known
         .into_iter()
         .filter(|person| person.home != caller.home);
@@ -83,10 +87,10 @@ pub fn arriving(
         return Err(Error::conflict("meeting-elsewhere"));
     }
     require_arrivals(cx, meeting)?;
-    match meeting.is_cancelled || meeting.has_ended(cx) || record.is_final(group) {
-        true => Err(Error::conflict("attendance-closed")),
-        false => Ok(caller),
+    if meeting.is_cancelled || meeting.has_ended(cx) || record.is_final(group) {
+        return Err(Error::conflict("attendance-closed"));
     }
+    Ok(caller)
 }
 
 /// Records that the caller is present.
@@ -176,10 +180,13 @@ async fn mark_own(
     absent: &[SeatId],
 ) -> Result<(), Error> {
     let list = MemberList::of(cx, group);
-    let present = BTreeSet::from_iter(present.iter().map(|member| list.account(*member)));
-    let absent = BTreeSet::from_iter(absent.iter().map(|member| list.account(*member)));
+    let present: BTreeSet<_> = present.iter().map(|member| list.account(*member)).collect();
+    let absent: BTreeSet<_> = absent.iter().map(|member| list.account(*member)).collect();
     let own = record.present.iter().filter(|person| person.is_direct());
-    let mut gone = Vec::from_iter(own.map(|person| person.seat).chain(present.iter().copied()));
+    let mut gone: Vec<_> = own
+        .map(|person| person.seat)
+        .chain(present.iter().copied())
+        .collect();
     gone.retain(|member| absent.contains(&list.account(*member)));
     let saved = record.change_sheet(cx, group, |sheet| {
         sheet.present.extend(&present);
@@ -193,7 +200,7 @@ async fn mark_own(
 /// `None` if no motion has a quorum that counts people.
 pub fn has_quorum(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Option<bool> {
     let own = record.present.iter().filter(|person| person.is_direct());
-    let mut represented = BTreeSet::from_iter(own.map(|person| person.seat));
+    let mut represented: BTreeSet<_> = own.map(|person| person.seat).collect();
     let mut proxies = delegations(group, meeting);
     proxies.retain(|proxy| represented.contains(&proxy.holder));
     represented.extend(proxies.iter().map(|proxy| proxy.member));

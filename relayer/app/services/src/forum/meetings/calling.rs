@@ -19,11 +19,10 @@ pub fn may_call(cx: Context<'_>, group: &Group) -> bool {
     };
     let mut roles = filled_roles(group, cx.now());
     roles.retain(|role| rule.callers.contains(role));
-    let callers = Vec::from_iter(
-        roles
-            .iter()
-            .flat_map(|role| group.holders_of(role, cx.now())),
-    );
+    let callers: Vec<_> = roles
+        .iter()
+        .flat_map(|role| group.holders_of(role, cx.now()))
+        .collect();
     let own = cx.member_of(group);
     roles.is_empty() || own.is_ok_and(|own| callers.contains(&own.seat))
 }

@@ -108,11 +108,11 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Demand>, Error> 
             continue;
         };
         let posts = support_posts(cx, group, post.id).await?;
-        let authors = Vec::from_iter(posts.iter().map(Post::author));
+        let authors: Vec<_> = posts.iter().map(Post::author).collect();
         let voters = authors
             .iter()
             .filter_map(|author| voter(cx.chain, group, author));
-        let supporters = u32::try_from(BTreeSet::from_iter(voters).len()).unwrap_or(u32::MAX);
+        let supporters = u32::try_from(voters.collect::<BTreeSet<_>>().len()).unwrap_or(u32::MAX);
         let is_supported_by_you = authors.contains(&caller);
         let meetings = meetings_for(cx, group, &post).await?;
         let is_met = meetings

@@ -72,10 +72,10 @@ pub fn require_editor(
     if is_editor && meeting.is_cancelled {
         return Err(Error::conflict("meeting-is-cancelled"));
     }
-    match is_editor && !record.is_final(group) {
-        true => Ok(()),
-        false => Err(Error::forbidden("meeting-not-editable")),
+    if !is_editor || record.is_final(group) {
+        return Err(Error::forbidden("meeting-not-editable"));
     }
+    Ok(())
 }
 
 /// Refuses a caller who can't draw up or correct the minutes now.
@@ -86,10 +86,10 @@ pub fn require_minutes_editor(
     record: &MeetingRecord,
 ) -> Result<(), Error> {
     require_editor(cx, group, meeting, record)?;
-    match meeting.has_begun(cx) {
-        true => Ok(()),
-        false => Err(Error::conflict("meeting-not-begun")),
+    if !meeting.has_begun(cx) {
+        return Err(Error::conflict("meeting-not-begun"));
     }
+    Ok(())
 }
 
 /// A change to one item of an agenda.
@@ -260,7 +260,9 @@ pub async fn draw_up_minutes(
     let agenda = record.agenda(group, &meeting);
     let roll = Roll::of(cx, group, &meeting, &record);
     let questions = agenda.iter().filter_map(|entry| entry.room.as_ref());
-    let decisions = Vec::from_iter(questions.map(|item| decide(group, &meeting, &roll, item)));
+    let decisions: Vec<_> = questions
+        .map(|item| decide(group, &meeting, &roll, item))
+        .collect();
     let text = write(&MinutesContent {
         roll: meeting.is_in_room().then_some(roll),
         decisions: &decisions,

@@ -338,11 +338,10 @@ pub async fn all(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error> 
 }
 
 fn in_order(group: &Group, posts: Vec<Post>) -> Vec<Meeting> {
-    let mut meetings = Vec::from_iter(
-        posts
-            .into_iter()
-            .filter_map(|post| Meeting::of(group, post)),
-    );
+    let mut meetings: Vec<_> = posts
+        .into_iter()
+        .filter_map(|post| Meeting::of(group, post))
+        .collect();
     meetings.sort_by_key(|meeting| meeting.at);
     meetings
 }

@@ -29,12 +29,11 @@ pub async fn open_to_motions(cx: Context<'_>, group: &Group) -> Result<Vec<Meeti
     }
     let mut open = Vec::new();
     for meeting in list(cx, group).await? {
-        let permission = match meeting.is_in_room() && MAX_DISTANCE.after(meeting.at) >= cx.now() {
-            true => {
-                let record = MeetingRecord::load(cx, group, meeting.id).await?;
-                require_open(cx, group, &meeting, &record)
-            }
-            false => meeting.require_open_to_motions(cx, group),
+        let permission = if meeting.is_in_room() && MAX_DISTANCE.after(meeting.at) >= cx.now() {
+            let record = MeetingRecord::load(cx, group, meeting.id).await?;
+            require_open(cx, group, &meeting, &record)
+        } else {
+            meeting.require_open_to_motions(cx, group)
         };
         if permission.is_ok() {
             open.push(meeting);
@@ -120,10 +119,10 @@ pub fn require_amendable(cx: Context<'_>, group: &Group, proposal: &Proposal) ->
     let is_personal = (proposal.formalities())
         .is_some_and(|found| found.election.is_some() || found.recused.is_some());
     let on_chain = group.on_chain().proposal(proposal.view.proposal);
-    match is_personal || on_chain.is_none_or(adopts_own_text) {
-        true => Err(Error::conflict("motion-unamendable")),
-        false => Ok(()),
+    if is_personal || on_chain.is_none_or(adopts_own_text) {
+        return Err(Error::conflict("motion-unamendable"));
     }
+    Ok(())
 }
 
 /// Whether the motion adopts its own text as a document. A new wording would then differ from the document.
@@ -140,17 +139,17 @@ pub(super) fn adopts_own_text(proposal: &Proposal) -> bool {
 /// Splits actions into the parts that an amendment can leave out: each action, or each of its rule changes.
 pub fn parts_of(actions: &[Action]) -> Vec<Action> {
     let split = |action: &Action| match action {
-        Action::ChangeRules { version, changes } => {
-            Vec::from_iter(changes.iter().map(|change| Action::ChangeRules {
+        Action::ChangeRules { version, changes } => changes
+            .iter()
+            .map(|change| Action::ChangeRules {
                 version: *version,
                 changes: vec![change.clone()],
-            }))
-        }
-        Action::ChangeBylaws(changes) => Vec::from_iter(
-            changes
-                .iter()
-                .map(|change| Action::ChangeBylaws(vec![change.clone()])),
-        ),
+            })
+            .collect::<Vec<_>>(),
+        Action::ChangeBylaws(changes) => changes
+            .iter()
+            .map(|change| Action::ChangeBylaws(vec![change.clone()]))
+            .collect::<Vec<_>>(),
         other => vec![other.clone()],
     };
     actions.iter().flat_map(split).collect()

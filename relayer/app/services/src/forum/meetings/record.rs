@@ -356,8 +356,10 @@ impl MeetingRecord {
     /// Returns a hash of all that members have entered, apart from the closing notes.
     pub(super) fn digest(&self, group: &Group, meeting: &Meeting) -> String {
         let agenda = self.agenda(group, meeting).into_iter();
-        let items = Vec::from_iter(agenda.map(|entry| (entry.key(), entry.notes, entry.room)));
-        let present = Vec::from_iter(self.present.iter().map(|person| person.seat));
+        let items: Vec<_> = agenda
+            .map(|entry| (entry.key(), entry.notes, entry.room))
+            .collect();
+        let present: Vec<_> = self.present.iter().map(|person| person.seat).collect();
         let entered = json!([items, present, self.sheet.proxies, meeting.adjourned_to()]);
         hex::encode(Sha256::digest(entered.to_string()))
     }
@@ -409,19 +411,21 @@ impl MeetingRecord {
     /// Returns the items in order. Every motion for the meeting is among them, and comes last until an editor places it.
     pub fn agenda<'g>(&self, group: &'g Group, meeting: &Meeting) -> Vec<AgendaEntry<'g>> {
         let items = self.agenda.iter().chain(&meeting.plan.agenda);
-        let mut agenda = Vec::from_iter(items.filter_map(|item| item.resolve(group)));
+        let mut agenda: Vec<_> = items.filter_map(|item| item.resolve(group)).collect();
         let motions = meeting.motions(group);
         if meeting.adjourned_from().is_some() {
             // A motion that is proposed again replaces the topic that stood for it.
-            let repeated =
-                Vec::from_iter(motions.iter().map(|motion| topic_key(&motion.view.title)));
+            let repeated: Vec<_> = motions
+                .iter()
+                .map(|motion| topic_key(&motion.view.title))
+                .collect();
             agenda.retain(|entry| !repeated.contains(&entry.key()));
         }
         let questions = self
             .questions
             .iter()
             .map(|stored| Subject::Topic(stored.question.title.clone()));
-        let mut listed = BTreeSet::from_iter(agenda.iter().map(AgendaEntry::key));
+        let mut listed: BTreeSet<_> = agenda.iter().map(AgendaEntry::key).collect();
         let votes = motions.into_iter().map(Subject::Proposal).chain(questions);
         agenda.extend(
             votes
@@ -445,9 +449,10 @@ impl MeetingRecord {
             .signers
             .iter()
             .find(|(_, signer)| signer == member)?;
-        let home = match member.is_direct() {
-            true => group.address(),
-            false => &member.home,
+        let home = if member.is_direct() {
+            group.address()
+        } else {
+            &member.home
         };
         Some(signed_text(
             home,

@@ -46,7 +46,7 @@ impl Roll {
             has_vote.then_some(entry.number)
         };
         let own = record.present.iter().filter(|person| person.is_direct());
-        let present = BTreeSet::from_iter(own.filter_map(|person| voter(person.seat)));
+        let present: BTreeSet<_> = own.filter_map(|person| voter(person.seat)).collect();
         let mut represented = present.clone();
         let mut proxies = record.proxies().to_vec();
         if holders.is_none() {

@@ -120,12 +120,13 @@ async fn apply_demand(
 
 fn check_rules(cx: Context<'_>, group: &Group, meeting: &NewMeeting) -> Result<(), Error> {
     if let Some(office) = &meeting.office {
-        return match own_boards(cx, group).contains(&office.as_str())
+        return if own_boards(cx, group).contains(&office.as_str())
             && meeting.demand.is_none()
             && !meeting.with_oversight
         {
-            true => Ok(()),
-            false => Err(Error::forbidden("meeting-not-own-board")),
+            Ok(())
+        } else {
+            Err(Error::forbidden("meeting-not-own-board"))
         };
     }
     // A team's rules don't bind the members of its oversight group.
@@ -202,10 +203,10 @@ pub fn require_choice_of_voting(
         return Err(Error::conflict("room-joint"));
     }
     let has_motions = !record.questions.is_empty() || !meeting.standing_motions(group).is_empty();
-    match has_motions || record.minutes.is_some() || meeting.office().is_some() {
-        true => Err(Error::conflict("meeting-votes-fixed")),
-        false => Ok(()),
+    if has_motions || record.minutes.is_some() || meeting.office().is_some() {
+        return Err(Error::conflict("meeting-votes-fixed"));
     }
+    Ok(())
 }
 
 fn postponement(
@@ -252,9 +253,10 @@ pub async fn cancel(
     };
     let motions = meeting.standing_motions(group);
     plan.is_cancelled = motions.is_empty();
-    let to_sign = match plan.is_cancelled {
-        true => None,
-        false => Some(waiting_motions(cx, group, &meeting, motions)?),
+    let to_sign = if plan.is_cancelled {
+        None
+    } else {
+        Some(waiting_motions(cx, group, &meeting, motions)?)
     };
     save(cx, id, &plan).await?;
     Ok(to_sign.map(|motions| ExecuteMsg::CancelMotions { motions }))
@@ -327,12 +329,12 @@ fn check_start(cx: Context<'_>, at: u64, is_past: bool) -> Result<(), Error> {
 fn check_length(plan: &Plan) -> Result<(), Error> {
     let minutes = u64::from(plan.minutes);
     let least = u64::from(plan.voting_after_minutes) + MIN_VOTING / 60;
-    match (least..=MAX_MINUTES.into()).contains(&minutes) {
-        true => Ok(()),
-        false => Err(malformed(format!(
+    if !(least..=MAX_MINUTES.into()).contains(&minutes) {
+        return Err(malformed(format!(
             "this meeting must last {least} to {MAX_MINUTES} minutes, but lasts {minutes}"
-        ))),
+        )));
     }
+    Ok(())
 }
 
 fn checked_place(typed: &str) -> Result<String, Error> {
@@ -347,10 +349,11 @@ fn checked_link(typed: &str) -> Result<String, Error> {
         return Ok(String::new());
     }
     let link = text::line("the link", typed, MAX_URI)?;
-    match link.starts_with("https://") {
-        true => Ok(link),
-        false => Err(malformed(format!(
+    if link.starts_with("https://") {
+        Ok(link)
+    } else {
+        Err(malformed(format!(
             "the link must start with https://, but is {link:?}"
-        ))),
+        )))
     }
 }

@@ -160,10 +160,10 @@ pub(super) async fn checked_name(
         names = known_names(cx, group, record).await?;
     }
     let is_known = signer.is_direct() || names.get(signer).is_some();
-    match is_known && can_sign(cx, group, signer) {
-        true => Ok(names.full_name(cx.words, group, signer)),
-        false => Err(Error::invalid("signer-unknown")),
+    if !is_known || !can_sign(cx, group, signer) {
+        return Err(Error::invalid("signer-unknown"));
     }
+    Ok(names.full_name(cx.words, group, signer))
 }
 
 /// Whether a person still takes part in the group with this seat.

@@ -59,10 +59,10 @@ fn require_results(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> 
                 Some(count) => count != motions.len(),
                 None => receipts.any(|receipt| receipt.decided_at > minutes.written_at),
             });
-    match lacks_result {
-        true => Err(Error::conflict("minutes-lack-result")),
-        false => Ok(()),
+    if lacks_result {
+        return Err(Error::conflict("minutes-lack-result"));
     }
+    Ok(())
 }
 
 /// Refuses a caller who can't sign a meeting's minutes.

@@ -25,7 +25,7 @@ impl Coverage {
     /// Covers the groups in which a wallet has a seat now.
     pub fn of_wallet(model: &Model, wallet: &str) -> Self {
         let groups = held_seats(model, wallet).map(|(group, _)| group.address());
-        Self(Vec::from_iter(groups).join(" "))
+        Self(groups.collect::<Vec<_>>().join(" "))
     }
 
     pub fn includes(&self, group: &str) -> bool {
@@ -82,8 +82,10 @@ pub async fn uncovered(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
     .bind(wallet)
     .fetch_all(cx.db.writer())
     .await?;
-    let stored = Vec::from_iter(stored.into_iter().map(Coverage));
-    let mut groups = Vec::from_iter(held_seats(cx.model, wallet).map(|(group, _)| group));
+    let stored: Vec<_> = stored.into_iter().map(Coverage).collect();
+    let mut groups: Vec<_> = held_seats(cx.model, wallet)
+        .map(|(group, _)| group)
+        .collect();
     groups.retain(|group| {
         stored
             .iter()

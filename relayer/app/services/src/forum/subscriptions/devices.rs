@@ -63,7 +63,7 @@ pub async fn take_over(cx: Context<'_>) -> Result<(), Error> {
 /// Passes on the mail of each group that has removed the subscription's key. Returns whether anything changed.
 pub async fn pass_on(cx: Context<'_>, subscription: &Subscription) -> Result<bool, Error> {
     let mut has_changed = false;
-    for address in Vec::from_iter(subscription.groups.addresses()) {
+    for address in subscription.groups.addresses().collect::<Vec<_>>() {
         if let Some(group) = cx.chain.group(address)
             && group.state.seats.last_of(&subscription.wallet).is_none()
             && let Some(key) = paired_keys(cx.db, group, &subscription.wallet).await?.pop()
@@ -81,8 +81,12 @@ async fn move_group(cx: Context<'_>, from: &str, to: &str, group: &str) -> Resul
     let Some(old) = mail::of_wallet(cx.db, from).await? else {
         return Ok(());
     };
-    let remaining =
-        Vec::from_iter(old.groups.addresses().filter(|other| *other != group)).join(" ");
+    let remaining = old
+        .groups
+        .addresses()
+        .filter(|other| *other != group)
+        .collect::<Vec<_>>()
+        .join(" ");
     let mut statements = vec![
         sqlx::query(
             "INSERT INTO mailed (wallet, what, at, under_way) \

@@ -318,7 +318,7 @@ pub async fn unsubscribe(db: &Database, token: &str) -> Result<(), Error> {
     };
     // The link for an unconfirmed address may have gone to a stranger.
     if subscription.since.is_some() {
-        for group in Vec::from_iter(subscription.groups.addresses()) {
+        for group in subscription.groups.addresses().collect::<Vec<_>>() {
             mailed::record_opt_out(db, &subscription.wallet, group).await?;
         }
     }

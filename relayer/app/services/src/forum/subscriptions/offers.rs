@@ -83,7 +83,7 @@ async fn unanswered<'a>(
     subscription: Option<&Subscription>,
 ) -> Result<Vec<(&'a Group, &'a SeatView)>, Error> {
     let wallet = cx.wallet()?;
-    let mut seats = Vec::from_iter(held_seats(cx.model, wallet));
+    let mut seats: Vec<_> = held_seats(cx.model, wallet).collect();
     if let Some(subscription) = subscription.filter(|found| found.since.is_some()) {
         seats.retain(|(group, _)| !subscription.groups.covers(cx.model, group.address()));
     }

@@ -140,9 +140,9 @@ async fn unreached(
         let seats = group.state.seats.held();
         seats.filter(|seat| !seat.holder.is_group())
     };
-    let wallets = Vec::from_iter(people().flat_map(|person| person.holder.keys()));
+    let wallets: Vec<_> = people().flat_map(|person| person.holder.keys()).collect();
     let unfinished = unfinished(cx, &wallets, key).await?;
-    let unfinished = HashSet::from_iter(unfinished.split_whitespace());
+    let unfinished: HashSet<_> = unfinished.split_whitespace().collect();
     let rejected = rejected(cx, key).await?;
     let subscribed = subscribed(cx, group, &unfinished, subscribed_by).await?;
     let subscribed: HashSet<&str> = subscribed.split_whitespace().collect();
@@ -153,9 +153,10 @@ async fn unreached(
         if keys.iter().any(|wallet| !unfinished.contains(wallet)) {
             continue;
         }
-        match keys.iter().any(|wallet| subscribed.contains(wallet)) {
-            true => unreached.waiting.push(person.seat),
-            false => unreached.without_mail.push(person.seat),
+        if keys.iter().any(|wallet| subscribed.contains(wallet)) {
+            unreached.waiting.push(person.seat);
+        } else {
+            unreached.without_mail.push(person.seat);
         }
     }
     Ok(unreached)
@@ -234,9 +235,10 @@ pub async fn of_announcement(
     };
     // Nobody is mailed their own announcement.
     let author = post.author();
-    let authors_group = match author.is_direct() {
-        true => Some(&mut found),
-        false => found.partners.get_mut(&author.home),
+    let authors_group = if author.is_direct() {
+        Some(&mut found)
+    } else {
+        found.partners.get_mut(&author.home)
     };
     if let Some(members) = authors_group {
         members.waiting.retain(|seat| *seat != author.seat);

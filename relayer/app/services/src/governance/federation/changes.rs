@@ -136,9 +136,10 @@ async fn vacate(
     let held = seats
         .filter_map(|seat| federation.state.seats.get(seat))
         .find(|seat| seat.left_at.is_none());
-    Ok(Vec::from_iter(
-        held.map(|held| Action::RemoveSeat { seat: held.seat }),
-    ))
+    Ok(held
+        .map(|held| Action::RemoveSeat { seat: held.seat })
+        .into_iter()
+        .collect())
 }
 
 /// This needs no inviter, so it also works in a federation that has no people left.

@@ -16,10 +16,10 @@ use crate::books::accounts::{Directory, DuesAccounts};
 use crate::books::denom;
 
 pub(super) fn require_federation(group: &Group) -> Result<(), Error> {
-    match group.is_federation() {
-        true => Ok(()),
-        false => Err(Error::conflict("not-a-federation")),
+    if !group.is_federation() {
+        return Err(Error::conflict("not-a-federation"));
     }
+    Ok(())
 }
 
 /// Returns each co-op once, in the order of their accounts. A copy on another site has only those with a group.
@@ -92,10 +92,10 @@ pub(crate) async fn require_new_name(
         !matches!(coop.state, CoopState::Left | CoopState::Expired)
             && simplified(&coop.name) == simplified(name.trim())
     });
-    match is_member {
-        true => Err(Error::conflict("coop-is-member")),
-        false => Ok(()),
+    if is_member {
+        return Err(Error::conflict("coop-is-member"));
     }
+    Ok(())
 }
 
 /// Returns the caller's seat, if the caller is a co-op's delegate and can vote.

@@ -117,9 +117,10 @@ impl Steps<'_> {
     fn books(self, drafts: opening::Progress) -> ChecklistStep {
         let Self { cx, group } = self;
         // Until an entry has been confirmed, the discarded ones don't count.
-        let first_entry = match group.history.movements.is_empty() {
-            true => group.history.pending_entries().next(),
-            false => group.history.entries().first(),
+        let first_entry = if group.history.movements.is_empty() {
+            group.history.pending_entries().next()
+        } else {
+            group.history.entries().first()
         };
         let (page, status) = match (drafts, first_entry) {
             (opening::Progress::Drafted, _) if opening::require_keeper(cx, group).is_ok() => {

@@ -26,7 +26,7 @@ impl Admin<'_> {
     /// `listed` is the setting `founders`.
     pub fn founders(self, listed: &[String]) -> Vec<Founder> {
         let revoked = self.registers.restrictions.revoked();
-        let mut keys = BTreeSet::from_iter(listed.iter().chain(&revoked));
+        let mut keys: BTreeSet<_> = listed.iter().chain(&revoked).collect();
         keys.retain(|key| *key != ANYBODY && *key != PARTNERS);
         let founder = |key: &String| {
             let seats = self.chain.seats_of(key);
@@ -78,10 +78,10 @@ impl Admin<'_> {
     }
 
     pub async fn revoke_link(self, hash: &str) -> Result<(), Error> {
-        match links::withdraw(self.db, hash).await? {
-            true => Ok(()),
-            false => Err(Error::conflict("founder-link-gone")),
+        if !links::withdraw(self.db, hash).await? {
+            return Err(Error::conflict("founder-link-gone"));
         }
+        Ok(())
     }
 }
 
@@ -123,8 +123,8 @@ pub(crate) async fn require_no_suspended_group(cx: Context<'_>) -> Result<(), Er
             group.is_some_and(|group| group.state.seats.last_of(wallet).is_some())
         }
     });
-    match is_founder && !cx.is_host().await? {
-        true => Err(Error::forbidden("founder-suspended")),
-        false => Ok(()),
+    if is_founder && !cx.is_host().await? {
+        return Err(Error::forbidden("founder-suspended"));
     }
+    Ok(())
 }

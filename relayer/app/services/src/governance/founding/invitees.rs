@@ -79,7 +79,7 @@ pub fn check_people(people: &[Person]) -> Result<(), Error> {
 /// Puts people in an order that can't be guessed without the secret. A place becomes public when its invitation is
 /// claimed, so the order of the rows would tell a stranger who each member is. Also returns the place of each row.
 fn shuffle(people: Vec<Person>, secret: &str) -> (Vec<Person>, Vec<u32>) {
-    let mut rows = Vec::from_iter(people.into_iter().enumerate());
+    let mut rows: Vec<_> = people.into_iter().enumerate().collect();
     rows.sort_by_cached_key(|(row, person)| {
         let Person { name, email, .. } = person;
         Sha256::digest(format!("{secret} order {row} {name} {email}"))
@@ -118,9 +118,10 @@ impl NewList {
         let mut texts = Vec::new();
         for (place, person) in people.iter_mut().enumerate() {
             // A public name is stored apart from the list too, so that it can be erased until the chain has it.
-            let name = match privacy.hides_names() {
-                true => PrivateText::new(TextKind::Name, person.name.clone()),
-                false => PrivateText::record(&person.name),
+            let name = if privacy.hides_names() {
+                PrivateText::new(TextKind::Name, person.name.clone())
+            } else {
+                PrivateText::record(&person.name)
             };
             let name = name.salted_by(&format!("{secret} invitee {place} {}", person.email));
             if privacy.hides_names() {
@@ -129,7 +130,11 @@ impl NewList {
             texts.push(name);
         }
         let entries = places.iter().zip(terms.continued);
-        let mut figures = Vec::from_iter(places.iter().copied().zip(terms.figures.iter().cloned()));
+        let mut figures: Vec<_> = places
+            .iter()
+            .copied()
+            .zip(terms.figures.iter().cloned())
+            .collect();
         figures.retain(|(_, figures)| *figures != ListedFigures::default());
         figures.sort_by_key(|(place, _)| *place);
         let record = ListRecord {
@@ -201,7 +206,7 @@ impl NewList {
             "email",
             "keep_until",
         ];
-        let people = Vec::from_iter((0_i64..).zip(&self.people));
+        let people: Vec<_> = (0_i64..).zip(&self.people).collect();
         for chunk in people.chunks(ROWS_PER_INSERT) {
             let mut insert = sqlx::query(insert_rows("invitees", &columns, chunk.len()));
             for (place, person) in chunk {

@@ -71,9 +71,10 @@ impl JoiningDates {
 
     pub(super) async fn save_in(&self, db: &mut AnyConnection, group: &str) -> sqlx::Result<()> {
         note_change(db, group).await?;
-        match self.0.is_empty() {
-            true => Setting::JoiningDates.delete(db, group).await,
-            false => Setting::JoiningDates.save_in(db, group, json!(self)).await,
+        if self.0.is_empty() {
+            Setting::JoiningDates.delete(db, group).await
+        } else {
+            Setting::JoiningDates.save_in(db, group, json!(self)).await
         }
     }
 }

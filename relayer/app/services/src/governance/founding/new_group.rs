@@ -128,9 +128,10 @@ impl NewGroup {
         let profile = self.profile.clone();
         let secret = format!("{seed} {} purpose", self.group.name);
         let dues = setup.money.dues.as_ref();
-        let kind = match setup.members_already || dues.is_some_and(|rate| rate.founders_too) {
-            true => ListKind::Members,
-            false => ListKind::Invited,
+        let kind = if setup.members_already || dues.is_some_and(|rate| rate.founders_too) {
+            ListKind::Members
+        } else {
+            ListKind::Invited
         };
         let mut sealed = self.seal_list(cx, sponsor, seed, kind)?;
         let positions = Positions {

@@ -17,7 +17,7 @@ use crate::governance::invitations::count_expired;
 
 pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     cx.note_deadline(group.founding().changes_at);
-    let mut all = Vec::from_iter(confirmation(cx, group));
+    let mut all: Vec<_> = confirmation(cx, group).into_iter().collect();
     if let Some(record) = Record::of_new_group(cx.db, group, cx.now()).await? {
         all.extend(took_office(cx, group, &record));
         all.extend(expired_links(cx, group).await?);

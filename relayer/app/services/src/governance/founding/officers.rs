@@ -37,7 +37,9 @@ pub(super) fn confirmable(cx: Context<'_>, group: &Group) -> Vec<SeatId> {
     };
     let awaiting = reservations(group, cx.now())
         .filter(|reservation| reservation.awaits(own, group.founding().needed));
-    let mut seats = Vec::from_iter(awaiting.filter_map(|reservation| reservation.seat));
+    let mut seats: Vec<_> = awaiting
+        .filter_map(|reservation| reservation.seat)
+        .collect();
     seats.sort_unstable();
     seats.dedup();
     seats
@@ -131,10 +133,10 @@ pub fn confirm_officers(
     }
     let mut chosen = confirmable(cx, group);
     chosen.retain(|seat| seats.contains(seat));
-    match chosen.is_empty() {
-        true => Err(Error::conflict("no-officer-chosen")),
-        false => Ok(ConfirmOfficers::new(chosen)),
+    if chosen.is_empty() {
+        return Err(Error::conflict("no-officer-chosen"));
     }
+    Ok(ConfirmOfficers::new(chosen))
 }
 
 impl FirstTerm {
@@ -160,9 +162,10 @@ pub fn officer_line(words: &Words, name: &str, offices: &[FirstTerm]) -> String 
         let ends_with_next = offices
             .get(index + 1)
             .is_some_and(|next| next.until == office.until);
-        phrases.push(match ends_with_next {
-            true => words.preset_label(&office.role),
-            false => office.in_words(words),
+        phrases.push(if ends_with_next {
+            words.preset_label(&office.role)
+        } else {
+            office.in_words(words)
         });
     }
     format!("{}: {}", words.foreign(name), words.list(phrases))

@@ -26,9 +26,10 @@ pub async fn authorize(
         let is_listed = founders
             .iter()
             .any(|entry| entry == ANYBODY || is_caller(entry));
-        return match is_listed && !cx.registers.restrictions.is_revoked(wallet) {
-            true => Ok(Permission::Standing),
-            false => Err(Error::forbidden("not-a-founder")),
+        return if is_listed && !cx.registers.restrictions.is_revoked(wallet) {
+            Ok(Permission::Standing)
+        } else {
+            Err(Error::forbidden("not-a-founder"))
         };
     };
     links::find(cx.db, secret)

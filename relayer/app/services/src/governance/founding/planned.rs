@@ -51,7 +51,7 @@ impl Planned {
     ) -> Result<Self, Error> {
         let secret = id_of(&format!("{seed} {}", group.name));
         let secret = profile.privacy.hides_names().then_some(secret);
-        let names = Vec::from_iter(group.seats.iter().map(|seat| seat.name.clone()));
+        let names: Vec<_> = group.seats.iter().map(|seat| seat.name.clone()).collect();
         let texts = private_names(&names, secret.as_deref());
         for (seat, text) in group.seats.iter_mut().zip(texts) {
             seat.name = text.reference().to_string();

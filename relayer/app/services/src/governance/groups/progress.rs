@@ -25,9 +25,10 @@ pub fn stage(proposal: &Proposal) -> Option<VoteStage> {
 
 /// Whether the group's tally shows how members have voted.
 pub fn has_tally(proposal: &Proposal) -> bool {
-    match proposal.uses_box() {
-        true => election(proposal).is_none() && stage(proposal) == Some(VoteStage::Counted),
-        false => !proposal.is_in_notice(),
+    if proposal.uses_box() {
+        election(proposal).is_none() && stage(proposal) == Some(VoteStage::Counted)
+    } else {
+        !proposal.is_in_notice()
     }
 }
 

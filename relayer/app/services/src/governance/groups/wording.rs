@@ -199,7 +199,7 @@ pub fn joint_progress(cx: Context<'_>, group: &Group, vote: &Proposal) -> Option
         let outcome = final_outcome(words, joint, decision);
         return Some(say!(words, "joint-result", outcome = outcome));
     }
-    let mut awaited = Vec::from_iter(&decision.asks);
+    let mut awaited: Vec<_> = decision.asks.iter().collect();
     awaited.retain(|ask| ask.group != group.address() && decision.waits_for(ask.seat));
     if !(1..=MAX_NAMED).contains(&awaited.len()) {
         return Some(say!(words, "joint-undecided"));

@@ -136,9 +136,10 @@ impl<'a> BatchView<'a> {
     pub fn require_inviter(&self) -> Result<(), Error> {
         self.cx.require(self.group, Operation::SendInvitations)?;
         let is_inviter = self.cx.member_of(self.group)?.seat == self.batch.spec.inviter;
-        match is_inviter && self.is_open && !self.progress.roster.entries.is_empty() {
-            true => Ok(()),
-            false => Err(Error::forbidden("cannot-send-invitations")),
+        if is_inviter && self.is_open && !self.progress.roster.entries.is_empty() {
+            Ok(())
+        } else {
+            Err(Error::forbidden("cannot-send-invitations"))
         }
     }
 
@@ -201,9 +202,10 @@ impl<'a> BatchView<'a> {
         let list = self.batch.spec.list.to_hex();
         let rows = Invitee::at_places(self.cx.db, self.group.address(), &list, places).await?;
         let mut rows: HashMap<_, _> = rows.into_iter().map(|row| (row.place, row)).collect();
-        Ok(Vec::from_iter(
-            places.iter().filter_map(|place| rows.remove(place)),
-        ))
+        Ok(places
+            .iter()
+            .filter_map(|place| rows.remove(place))
+            .collect())
     }
 
     /// Returns the number of the member at a place, unless that person has signed in or is only invited.
@@ -323,11 +325,10 @@ impl<'a> BatchView<'a> {
             return Ok(());
         }
         let invitees = self.invitees(&unopened).await?;
-        let keys = Vec::from_iter(
-            invitees
-                .iter()
-                .map(|invitee| seed.public_key(invitee.place)),
-        );
+        let keys: Vec<_> = invitees
+            .iter()
+            .map(|invitee| seed.public_key(invitee.place))
+            .collect();
         let mut transaction = self.cx.db.begin_write().await?;
         let db = transaction.connection();
         for (invitee, key) in invitees.iter().zip(&keys) {

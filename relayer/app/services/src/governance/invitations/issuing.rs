@@ -124,11 +124,10 @@ pub async fn issue(
     let entries = people
         .iter()
         .filter_map(|invitee| list.at_place(batch.batch, invitee.place));
-    let answered = Vec::from_iter(
-        entries
-            .map(|entry| entry.number)
-            .filter(|number| asking.contains(number)),
-    );
+    let answered: Vec<_> = entries
+        .map(|entry| entry.number)
+        .filter(|number| asking.contains(number))
+        .collect();
     forget_sign_in_requests(cx.db, group.address(), &answered).await?;
     Ok(Draft {
         message: ExecuteMsg::IssueInvitations {

@@ -58,10 +58,13 @@ pub async fn propose_list_of(
     let namesakes = Namesakes::of(&list);
     let invitable = Invitable::new(cx, group);
     let mut taken = HashSet::new();
-    let continued = Vec::from_iter(people.iter().map(|person| {
-        let entry = namesakes.same(&person.name, &person.email)?;
-        (invitable.includes(&entry) && taken.insert(entry.number)).then_some(entry.number)
-    }));
+    let continued: Vec<_> = people
+        .iter()
+        .map(|person| {
+            let entry = namesakes.same(&person.name, &person.email)?;
+            (invitable.includes(&entry) && taken.insert(entry.number)).then_some(entry.number)
+        })
+        .collect();
     for (figures, entry) in figures.iter_mut().zip(&continued) {
         if entry.is_some() {
             *figures = ListedFigures::default();
@@ -107,7 +110,7 @@ pub async fn invite_members(
         })?;
         people.insert(entry.number, person_of(&entry));
     }
-    let continued = Vec::from_iter(people.keys().copied().map(Some));
+    let continued: Vec<_> = people.keys().copied().map(Some).collect();
     let terms = ListTerms {
         continued: &continued,
         ..ListTerms::default()
@@ -199,7 +202,7 @@ pub async fn own_list(cx: Context<'_>, group: &Group, list: &[u8]) -> Result<Vec
         standing: invitee.standing(),
         email: invitee.email,
     };
-    let mut people = Vec::from_iter(invitees.into_iter().map(person));
+    let mut people: Vec<_> = invitees.into_iter().map(person).collect();
     people.sort_by_cached_key(|person| simplified(&person.name));
     Ok(people)
 }
@@ -217,7 +220,10 @@ pub fn about_list(cx: Context<'_>, group: &str, list: &[u8]) -> Vec<String> {
     let kind = record
         .kind
         .filter(|kind| *kind == ListKind::Members || count < record.names.len());
-    let mut all = Vec::from_iter(kind.map(|kind| cx.words.term("list-kind-about", kind.as_str())));
+    let mut all: Vec<_> = kind
+        .map(|kind| cx.words.term("list-kind-about", kind.as_str()))
+        .into_iter()
+        .collect();
     all.extend((count > 0).then(|| say!(cx.words, "list-continues", count = count)));
     all
 }
@@ -226,10 +232,14 @@ pub fn about_list(cx: Context<'_>, group: &str, list: &[u8]) -> Vec<String> {
 pub fn names_on_list(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {
     let record = record_of(cx, group, list)?;
     let resolver = cx.resolver();
-    let mut names = Vec::from_iter(record.names.iter().map(|name| {
-        let public = Reference::parse(name).and_then(|name| cx.record::<String>(group, name));
-        public.unwrap_or_else(|| resolver.shown(name))
-    }));
+    let mut names: Vec<_> = record
+        .names
+        .iter()
+        .map(|name| {
+            let public = Reference::parse(name).and_then(|name| cx.record::<String>(group, name));
+            public.unwrap_or_else(|| resolver.shown(name))
+        })
+        .collect();
     names.sort_by_cached_key(|name| simplified(name));
     Some(names)
 }

@@ -206,7 +206,7 @@ pub async fn approve(
 /// Deletes requests. An ID that isn't waiting is skipped.
 pub async fn decline(cx: Context<'_>, group: &Group, ids: &[String]) -> Result<(), Error> {
     let requests = chosen(cx, group, ids).await?;
-    let members = Vec::from_iter(requests.iter().filter_map(member_in));
+    let members: Vec<_> = requests.iter().filter_map(member_in).collect();
     forget_sign_in_requests(cx.db, group.address(), &members).await?;
     let mut transaction = cx.db.begin_write().await?;
     for request in &requests {

@@ -137,11 +137,10 @@ async fn delete_list(
         let delete = sqlx::query(delete).bind(group).bind(list);
         delete.execute(&mut *db).await?;
     }
-    let names = Vec::from_iter(
-        invitees
-            .iter()
-            .filter_map(|invitee| Reference::parse(&invitee.name)),
-    );
+    let names: Vec<_> = invitees
+        .iter()
+        .filter_map(|invitee| Reference::parse(&invitee.name))
+        .collect();
     delete_names(db, group, &names, now).await
 }
 
@@ -151,7 +150,10 @@ async fn delete_names(
     names: &[Reference],
     now: u64,
 ) -> Result<(), sqlx::Error> {
-    let hashes = Vec::from_iter(names.iter().map(|name| format!("'{}'", name.hex())));
+    let hashes: Vec<_> = names
+        .iter()
+        .map(|name| format!("'{}'", name.hex()))
+        .collect();
     for chunk in hashes.chunks(ROWS_PER_INSERT) {
         let hashes = chunk.join(", ");
         let delete = format!("DELETE FROM private_texts WHERE grp = $1 AND hash IN ({hashes})");
@@ -229,7 +231,11 @@ async fn forget_absent_people(
     .fetch_all(db.readers())
     .await?;
     let mut by_group = HashMap::new();
-    for address in BTreeSet::from_iter(due.iter().map(|invitee| invitee.group.clone())) {
+    for address in due
+        .iter()
+        .map(|invitee| invitee.group.clone())
+        .collect::<BTreeSet<_>>()
+    {
         if let Some(group) = model.group(&address) {
             by_group.insert(address, Needs::load(db, registers, model, group).await?);
         }

@@ -249,11 +249,10 @@ impl Reviewer<'_> {
             .index
             .sharing(row)
             .filter(|at| entries[*at].resembles(row));
-        let found = Vec::from_iter(
-            namesakes
-                .chain(renamed)
-                .filter(|at| !self.settled.contains(at)),
-        );
+        let found: Vec<_> = namesakes
+            .chain(renamed)
+            .filter(|at| !self.settled.contains(at))
+            .collect();
         let [at] = found[..] else {
             return None;
         };
@@ -310,7 +309,7 @@ pub async fn review_list(
         let email = person.email.as_deref().unwrap_or_default();
         (number, Entry::new(Source::Row(number), &person.name, email))
     });
-    let rows = Vec::from_iter(rows);
+    let rows: Vec<_> = rows.collect();
     let named =
         (rows.iter()).filter_map(|(_, row)| index.same(row).or_else(|| index.namesake(row)));
     let listed: HashSet<usize> = named.collect();
@@ -364,7 +363,9 @@ pub async fn leave_out_invited(
         row: None,
         lapsed: None,
     });
-    let mut reviewed = review_list(cx, group, &Vec::from_iter(rows)).await?.people;
+    let mut reviewed = review_list(cx, group, &rows.collect::<Vec<_>>())
+        .await?
+        .people;
     let mut findings = reviewed.iter().map(|person| person.finding);
     people.retain(|_| findings.next().is_some_and(Finding::may_be_invited));
     reviewed.retain(|person| person.finding != Finding::New);

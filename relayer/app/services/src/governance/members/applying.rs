@@ -42,11 +42,14 @@ pub(super) async fn apply(
 ) -> Result<(), Error> {
     let address = group.address();
     let list = MemberList::of(cx, group);
-    let confirmed = Vec::from_iter(changes.iter().filter_map(|change| {
-        let entry = list.get(change.member)?;
-        let is_confirmed = matches!(change.change, EntryChange::Confirm { .. });
-        (is_confirmed && entry.status == Status::Unconfirmed).then_some(entry.number)
-    }));
+    let confirmed: Vec<_> = changes
+        .iter()
+        .filter_map(|change| {
+            let entry = list.get(change.member)?;
+            let is_confirmed = matches!(change.change, EntryChange::Confirm { .. });
+            (is_confirmed && entry.status == Status::Unconfirmed).then_some(entry.number)
+        })
+        .collect();
     // This comes first, because it can be repeated after a failure. It also charges whatever is due under the old list.
     Box::pin(accounts::draft_missed_dues(cx, group, &confirmed)).await?;
 
@@ -57,14 +60,17 @@ pub(super) async fn apply(
             "SELECT coalesce(max(sequence), 0) FROM member_changes WHERE grp = $1",
         );
         let last: i64 = last.bind(address).fetch_one(&mut *db).await?;
-        let rows = Vec::from_iter(changes.iter().map(|change| ChangeRow {
-            number: change.member.0,
-            change: json!(change.change).to_string(),
-            seconder: seconder.map_or(0, |seat| seat.0),
-            sequence: u32::try_from(last + 1).unwrap_or(u32::MAX),
-            at: cx.now(),
-            ..request.clone()
-        }));
+        let rows: Vec<_> = changes
+            .iter()
+            .map(|change| ChangeRow {
+                number: change.member.0,
+                change: json!(change.change).to_string(),
+                seconder: seconder.map_or(0, |seat| seat.0),
+                sequence: u32::try_from(last + 1).unwrap_or(u32::MAX),
+                at: cx.now(),
+                ..request.clone()
+            })
+            .collect();
         ChangeRow::insert_all(db, address, &rows).await?;
         for ListChange { member, change } in changes {
             let Some(entry) = list.get(*member) else {

@@ -179,15 +179,18 @@ pub async fn request(
         return Err(Error::invalid("refused").because(sentence));
     }
     let id = random_token();
-    let rows = Vec::from_iter(changes.iter().map(|change| ChangeRow {
-        request: id.clone(),
-        number: change.member.0,
-        change: json!(change.change).to_string(),
-        author: author.0,
-        seconder: 0,
-        sequence: 0,
-        at: cx.now(),
-    }));
+    let rows: Vec<_> = changes
+        .iter()
+        .map(|change| ChangeRow {
+            request: id.clone(),
+            number: change.member.0,
+            change: json!(change.change).to_string(),
+            author: author.0,
+            seconder: 0,
+            sequence: 0,
+            at: cx.now(),
+        })
+        .collect();
     let mut transaction = cx.db.begin_write().await?;
     ChangeRow::insert_all(transaction.connection(), group.address(), &rows).await?;
     note_change(transaction.connection(), group.address()).await?;
@@ -225,8 +228,8 @@ pub async fn answer(
         discard(cx, group, &request.id).await?;
         return Ok(ListChanged { is_waiting: false });
     }
-    match request.may_confirm {
-        true => confirm(cx, group, &request.id).await,
-        false => Err(Error::forbidden("correction-needs-another")),
+    if !request.may_confirm {
+        return Err(Error::forbidden("correction-needs-another"));
     }
+    confirm(cx, group, &request.id).await
 }

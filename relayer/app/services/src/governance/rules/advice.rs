@@ -24,7 +24,7 @@ pub fn suggested_people_per_year(rules: &Rulebook, members: u32) -> u32 {
 /// Returns a sentence or two for each risk. `members` counts the voters.
 pub fn warnings(words: &Words, rules: &Rulebook, members: u32) -> Vec<String> {
     let low_shares = low_share_warnings(words, rules, members);
-    let mut all = Vec::from_iter(low_shares.into_iter().map(|(_, warning)| warning));
+    let mut all: Vec<_> = low_shares.into_iter().map(|(_, warning)| warning).collect();
     let suggested = suggested_people_per_year(rules, members);
     let admitted = yearly_total(rules, &[Topic::Admit]);
     let count = admitted.max(yearly_total(rules, &[Topic::Suspend, Topic::Expel]));

@@ -21,11 +21,12 @@ impl Rulebook {
         let usual = self
             .procedure_for(ActionKind::Seats)
             .and_then(Procedure::round);
-        let round = match is_on {
-            true => special.or(usual).map(room_elections::round),
-            false => special
+        let round = if is_on {
+            special.or(usual).map(room_elections::round)
+        } else {
+            special
                 .and_then(room_elections::fallback)
-                .or_else(|| usual.cloned()),
+                .or_else(|| usual.cloned())
         };
         if let Some(round) = round {
             self.set_vote(&Matter::Topic(Topic::Elect), &round);

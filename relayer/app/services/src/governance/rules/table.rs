@@ -40,9 +40,12 @@ pub fn rows(words: &Words, rules: &Rulebook, members: u32) -> Vec<RuleRow> {
         rules,
         members,
     };
-    let mut special = Vec::from_iter(&rules.special.rules);
+    let mut special: Vec<_> = rules.special.rules.iter().collect();
     special.sort_by_key(|rule| (rule.office.is_none(), rule.topics.is_empty()));
-    let mut rows = Vec::from_iter(special.into_iter().map(|rule| table.special_rule(rule)));
+    let mut rows: Vec<_> = special
+        .into_iter()
+        .map(|rule| table.special_rule(rule))
+        .collect();
     for (number, procedure) in (1..).zip(&rules.charter.procedures) {
         // A lone procedure decides "everything else" if it follows special rules.
         let number = if rows.is_empty() { number } else { number + 1 };
@@ -136,7 +139,9 @@ impl Table<'_> {
             deciding == Some(procedure)
         };
         let kinds = bylaws.notice_for.iter().filter(is_decided_here);
-        let kinds = Vec::from_iter(kinds.map(|kind| words.term("kind", kind.as_str())));
+        let kinds: Vec<_> = kinds
+            .map(|kind| words.term("kind", kind.as_str()))
+            .collect();
         (!kinds.is_empty()).then(|| {
             say!(
                 words,
@@ -243,10 +248,12 @@ impl Table<'_> {
 
     fn threshold(&self, rule: &Threshold) -> String {
         let words = self.words;
-        let share = match rule.strict {
-            true if rule.threshold == Ratio::HALF => say!(words, "passes-majority"),
-            true => words.required_share(rule),
-            false => words.fraction(rule.threshold),
+        let share = if !rule.strict {
+            words.fraction(rule.threshold)
+        } else if rule.threshold == Ratio::HALF {
+            say!(words, "passes-majority")
+        } else {
+            words.required_share(rule)
         };
         let text = match rule.base {
             Base::Cast => share,

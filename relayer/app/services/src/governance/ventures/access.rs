@@ -32,9 +32,10 @@ pub(super) fn require_in_inviter(
         return Err(Error::forbidden("delegate-only"));
     }
     let inviter = cx.model.group(plan.inviter());
-    match plan.original.is_none() && inviter.is_some_and(|group| cx.may(group, operation)) {
-        true => Ok(()),
-        false => Err(Error::forbidden("plan-inviter-only")),
+    if plan.original.is_none() && inviter.is_some_and(|group| cx.may(group, operation)) {
+        Ok(())
+    } else {
+        Err(Error::forbidden("plan-inviter-only"))
     }
 }
 
@@ -100,13 +101,13 @@ pub async fn plan(cx: Context<'_>, id: &str) -> Result<Plan, Error> {
     cx.wallet()?;
     let plan = store::by_id(cx.db, id).await?;
     let plan = plan.ok_or_else(|| Error::missing("plan-unknown"))?;
-    match groups_for(cx, Operation::ReadPlans)
+    if !groups_for(cx, Operation::ReadPlans)
         .into_iter()
         .any(|group| is_party(cx, &plan, group))
     {
-        true => Ok(plan),
-        false => Err(Error::members_only()),
+        return Err(Error::members_only());
     }
+    Ok(plan)
 }
 
 /// Returns all plans of the caller's groups, newest first.

@@ -89,9 +89,10 @@ impl<'m> Sides<'m> {
         }
         match self.offered() {
             Some(link) if self.team.group.is_none() && link.state == LinkState::Linked => {
-                Some(match self.team.has_agreed {
-                    true => ReviewState::Running,
-                    false => ReviewState::NotInRules,
+                Some(if self.team.has_agreed {
+                    ReviewState::Running
+                } else {
+                    ReviewState::NotInRules
                 })
             }
             Some(_) => Some(ReviewState::AwaitsTeam),
@@ -211,10 +212,10 @@ impl<'m> Sides<'m> {
 /// Concerns and vetoes need members with seats of their own.
 pub(super) fn check_overseer(group: &Group) -> Result<(), Error> {
     let mut seats = group.state.seats.held();
-    match seats.any(|seat| !seat.holder.is_group()) {
-        true => Ok(()),
-        false => Err(Error::conflict("oversight-needs-people")),
+    if !seats.any(|seat| !seat.holder.is_group()) {
+        return Err(Error::conflict("oversight-needs-people"));
     }
+    Ok(())
 }
 
 /// Checks that a group could take the side of a plan that its link offers.
@@ -223,14 +224,16 @@ pub(super) fn check_answer(chain: &Model, plan: &Plan, group: &Group) -> Result<
         return Ok(());
     };
     let Some(inviter) = plan.group_of(chain, INVITER) else {
-        return match oversight.is_asked_by_team() {
-            true => check_overseer(group),
-            false => Ok(()),
+        return if oversight.is_asked_by_team() {
+            check_overseer(group)
+        } else {
+            Ok(())
         };
     };
-    let (team, overseer) = match oversight.is_asked_by_team() {
-        true => (inviter, group),
-        false => (group, inviter),
+    let (team, overseer) = if oversight.is_asked_by_team() {
+        (inviter, group)
+    } else {
+        (group, inviter)
     };
     check_overseer(overseer)?;
     match review_state(team, overseer) {

@@ -104,9 +104,12 @@ impl Step {
         let Action::ProposeUpstream { group, proposal } = action else {
             return false;
         };
-        proposal.actions.iter().any(|inner| match group == target {
-            true => self.is_taken_by(plan, chain, inner),
-            false => self.is_passed_on_by(plan, chain, target, inner),
+        proposal.actions.iter().any(|inner| {
+            if group == target {
+                self.is_taken_by(plan, chain, inner)
+            } else {
+                self.is_passed_on_by(plan, chain, target, inner)
+            }
         })
     }
 }
@@ -172,9 +175,10 @@ impl PartnerProgress {
             | PartnerState::ToPropose => {
                 let lacks_venture =
                     plan.kind() == PlanKind::Venture && plan.venture_in(chain).is_none();
-                match lacks_venture || must_wait(plan, chain, number) {
-                    true => PartnerState::Waiting,
-                    false => PartnerState::ToPropose,
+                if lacks_venture || must_wait(plan, chain, number) {
+                    PartnerState::Waiting
+                } else {
+                    PartnerState::ToPropose
                 }
             }
             reported => reported,
@@ -305,8 +309,9 @@ fn is_requested(plan: &Plan, chain: &Model, group: &Group, steps: &[Step]) -> bo
 impl Progress {
     pub fn of(plan: &Plan, chain: &Model) -> Self {
         let numbers = 0..plan.partners.len();
-        let partners =
-            Vec::from_iter(numbers.map(|number| PartnerProgress::of(plan, chain, number)));
+        let partners: Vec<_> = numbers
+            .map(|number| PartnerProgress::of(plan, chain, number))
+            .collect();
         let count = |state| {
             partners
                 .iter()

@@ -64,9 +64,10 @@ pub async fn proposal<H: Host>(
             actions.extend(sides.admissions(cx).await?);
         }
         keep_one_decision(group, untrusted.as_ref(), &mut actions);
-        match steps.contains(&Step::Oversee) {
-            true => ("oversight-title-oversee", sides.team.name),
-            false => ("oversight-title-appoint", sides.overseer.name),
+        if steps.contains(&Step::Oversee) {
+            ("oversight-title-oversee", sides.team.name)
+        } else {
+            ("oversight-title-appoint", sides.overseer.name)
         }
     } else if plan.is_admission() && number == INVITER {
         let newcomer = Member::of(&plan, &chain, NEWCOMER).ok_or_else(Error::try_later)?;
@@ -86,9 +87,10 @@ pub async fn proposal<H: Host>(
             actions.extend(appointment(cx, group, representative)?);
         }
         keep_one_decision(group, untrusted.as_ref(), &mut actions);
-        match steps.contains(&Step::Join) {
-            true => ("forming-title-join", plan.name.as_str()),
-            false => ("forming-title-pay", plan.name.as_str()),
+        if steps.contains(&Step::Join) {
+            ("forming-title-join", plan.name.as_str())
+        } else {
+            ("forming-title-pay", plan.name.as_str())
         }
     };
     Box::pin(require_free_shares(cx, group, &actions)).await?;
@@ -248,9 +250,9 @@ fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Actio
                 || is_contract_before(&venture?.state.about.group.contract, [0, 4, 3]);
             let partners = venture?.joint_books()?.partners.iter();
             let asked = partners.filter(|partner| repeats && !partner.requested.is_zero());
-            let mut shares = Vec::from_iter(
-                asked.map(|partner| ShareRequest::new(&partner.group, partner.requested.u128())),
-            );
+            let mut shares: Vec<_> = asked
+                .map(|partner| ShareRequest::new(&partner.group, partner.requested.u128()))
+                .collect();
             shares.push(ShareRequest::new(
                 newcomer.group.as_deref()?,
                 newcomer.share.u128(),

@@ -17,7 +17,9 @@ pub fn refused_by(
     let numbers = 0..plan.partners.len();
     let refusers =
         numbers.filter(|number| progress.state_of(*number) == Some(PartnerState::Refused));
-    let names = Vec::from_iter(refusers.map(|number| words.foreign(plan.name_of(chain, number))));
+    let names: Vec<_> = refusers
+        .map(|number| words.foreign(plan.name_of(chain, number)))
+        .collect();
     if names.is_empty() {
         return None;
     }

@@ -198,7 +198,7 @@ async fn founding_sharing_terms(
     joint: &Group,
 ) -> Result<Option<SharingTerms>, Error> {
     let seats = joint.state.seats.of_groups();
-    let partners = Vec::from_iter(seats.flat_map(|seat| seat.holder.keys()));
+    let partners: Vec<_> = seats.flat_map(|seat| seat.holder.keys()).collect();
     for partner in partners {
         for plan in store::of_group(cx.db, partner, 0).await? {
             if plan.venture.as_deref() == Some(joint.address()) && !plan.is_admission() {
@@ -382,7 +382,7 @@ fn newcomer_weight(joint: &Group, share: Uint128) -> u64 {
 fn check_name(name: &str) -> Result<(), Error> {
     match name_fault(&Words::default(), name) {
         Some(fault) => {
-            let start = String::from_iter(name.chars().take(MAX_NAME));
+            let start: String = name.chars().take(MAX_NAME).collect();
             Err(Error::invalid("plan-terms").because(format!("the name {start:?}: {fault}")))
         }
         None => Ok(()),
@@ -395,10 +395,10 @@ fn check_range<T: Copy + PartialOrd + std::fmt::Display>(
     least: T,
     most: T,
 ) -> Result<(), Error> {
-    match (least..=most).contains(&value) {
-        true => Ok(()),
-        false => Err(Error::invalid("plan-terms").because(format!(
+    if !(least..=most).contains(&value) {
+        return Err(Error::invalid("plan-terms").because(format!(
             "{what} must be from {least} to {most}, but is {value}"
-        ))),
+        )));
     }
+    Ok(())
 }

@@ -64,13 +64,14 @@ fn oversight_terms(
     let sides = Sides::of(plan, chain);
     let period = oversight.review_period;
     let period = sides.map_or(period, |sides| period.max(sides.response_time()));
-    let (money, privacy) = match oversight.has_funders {
-        _ if plan.crosses_sites() => ("oversight-terms-no-money", "pairing-terms-reading"),
-        false => ("oversight-terms-no-money", "oversight-terms-reading"),
-        true if sides.is_none_or(Sides::can_admit_funders) => {
-            ("oversight-terms-funders", "oversight-terms-observers")
-        }
-        true => ("oversight-terms-many-funders", "oversight-terms-reading"),
+    let (money, privacy) = if plan.crosses_sites() {
+        ("oversight-terms-no-money", "pairing-terms-reading")
+    } else if !oversight.has_funders {
+        ("oversight-terms-no-money", "oversight-terms-reading")
+    } else if sides.is_none_or(Sides::can_admit_funders) {
+        ("oversight-terms-funders", "oversight-terms-observers")
+    } else {
+        ("oversight-terms-many-funders", "oversight-terms-reading")
     };
     let sentences = [
         (Topic::Votes, "oversight-terms-review"),
@@ -144,14 +145,16 @@ fn newcomer_terms(words: &Words, chain: &Model, plan: &Plan) -> Option<(Topic, S
 fn sharing_terms(words: &Words, plan: &Plan) -> Option<(Topic, String)> {
     let sharing = plan.sharing?;
     let limit = words.money(&Coin::new(sharing.limit, plan.denom.as_deref()?));
-    let (topic, key) = match sharing.covers_paying {
-        _ if plan.crosses_sites() && plan.is_admission() => {
-            (Topic::Warning, "sharing-terms-remote-newcomer")
-        }
-        _ if plan.crosses_sites() => (Topic::Warning, "sharing-terms-other-site"),
-        _ if sharing.limit.is_zero() => (Topic::Money, "sharing-terms-no-limit"),
-        true => (Topic::Money, "sharing-terms-paying"),
-        false => (Topic::Money, "sharing-terms-booking"),
+    let (topic, key) = if plan.crosses_sites() && plan.is_admission() {
+        (Topic::Warning, "sharing-terms-remote-newcomer")
+    } else if plan.crosses_sites() {
+        (Topic::Warning, "sharing-terms-other-site")
+    } else if sharing.limit.is_zero() {
+        (Topic::Money, "sharing-terms-no-limit")
+    } else if sharing.covers_paying {
+        (Topic::Money, "sharing-terms-paying")
+    } else {
+        (Topic::Money, "sharing-terms-booking")
     };
     Some((topic, say!(words, key, limit = limit)))
 }
@@ -183,9 +186,10 @@ fn site_terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)>
 }
 
 fn venture_terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String); 4] {
-    let privacy = match plan.is_public {
-        true => "forming-terms-public",
-        false => "forming-terms-private",
+    let privacy = if plan.is_public {
+        "forming-terms-public"
+    } else {
+        "forming-terms-private"
     };
     let leaving = match plan.denom {
         Some(_) => "forming-terms-leaving-books",
@@ -234,9 +238,10 @@ fn federation_terms(
         }
         None => say!(words, "federation-terms-no-dues"),
     };
-    let privacy = match plan.is_public {
-        true => "federation-terms-public",
-        false => "federation-terms-private",
+    let privacy = if plan.is_public {
+        "federation-terms-public"
+    } else {
+        "federation-terms-private"
     };
     [
         (Topic::Votes, voting.join(" ")),
@@ -253,9 +258,11 @@ fn admitting<'m>(chain: &'m Model, plan: &Plan) -> Option<&'m Group> {
 
 fn votes(words: &Words, chain: &Model, plan: &Plan) -> String {
     let weights = plan.partners.iter().enumerate();
-    let mut weights = Vec::from_iter(weights.filter_map(|(number, partner)| {
-        Some((plan.name_of(chain, number).to_owned(), partner.weight?))
-    }));
+    let mut weights: Vec<_> = weights
+        .filter_map(|(number, partner)| {
+            Some((plan.name_of(chain, number).to_owned(), partner.weight?))
+        })
+        .collect();
     match plan.votes {
         VentureVotes::Equal if plan.is_admission() => say!(words, "forming-terms-one-vote"),
         VentureVotes::Equal if plan.partners.len() == 2 => say!(words, "forming-terms-both"),

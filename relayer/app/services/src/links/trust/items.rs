@@ -251,8 +251,8 @@ fn check_limit<T: PartialOrd + std::fmt::Display>(
     found: T,
     limit: T,
 ) -> Result<(), String> {
-    match found <= limit {
-        true => Ok(()),
-        false => Err(format!("at most {limit} {what} are allowed, not {found}")),
+    if found > limit {
+        return Err(format!("at most {limit} {what} are allowed, not {found}"));
     }
+    Ok(())
 }

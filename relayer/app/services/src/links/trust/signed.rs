@@ -131,7 +131,7 @@ pub fn is_signed(terms: &Terms, accounts: &[String], signed: &SignedStatement) -
         let own = signatures.find(|signature| signature.signer == **account);
         own.is_some_and(|own| check_text_signature(&wallet_signature(own), &text).is_ok())
     };
-    let mut signers = Vec::from_iter(accounts.iter().filter(has_signed));
+    let mut signers: Vec<_> = accounts.iter().filter(has_signed).collect();
     signers.sort_unstable();
     signers.dedup();
     signers.len() >= usize::from(party.threshold.max(1))

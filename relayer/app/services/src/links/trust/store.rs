@@ -219,7 +219,7 @@ pub(crate) async fn since<T: DeserializeOwned>(
         .into_iter()
         .map(|(proxy, name, body)| ((proxy, name), body));
     let mut all = Vec::new();
-    for ((proxy, _), body) in BTreeMap::from_iter(by_name) {
+    for ((proxy, _), body) in by_name.collect::<BTreeMap<_, _>>() {
         all.push((proxy, serde_json::from_str(&body).map_err(damaged)?));
     }
     Ok(all)

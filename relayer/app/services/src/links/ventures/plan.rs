@@ -183,16 +183,18 @@ pub struct RemoteLink {
 impl RemoteLink {
     /// Returns the address that the other group has on this site's chain.
     pub fn proxy(&self) -> &str {
-        match self.is_upper {
-            true => &self.terms.upper.proxy,
-            false => &self.terms.lower.proxy,
+        if self.is_upper {
+            &self.terms.upper.proxy
+        } else {
+            &self.terms.lower.proxy
         }
     }
 
     pub const fn partner(&self) -> &Party {
-        match self.is_upper {
-            true => &self.terms.lower,
-            false => &self.terms.upper,
+        if self.is_upper {
+            &self.terms.lower
+        } else {
+            &self.terms.upper
         }
     }
 }
@@ -251,9 +253,10 @@ impl Plan {
 
     /// Returns `None` unless the plan is for oversight.
     pub fn side_of(&self, number: usize) -> Option<OversightSide> {
-        Some(match self.oversight?.team == number {
-            true => OversightSide::Team,
-            false => OversightSide::Overseer,
+        Some(if self.oversight?.team == number {
+            OversightSide::Team
+        } else {
+            OversightSide::Overseer
         })
     }
 

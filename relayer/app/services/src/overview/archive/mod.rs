@@ -59,9 +59,10 @@ pub fn require_mover(cx: Context<'_>, group: &Group) -> Result<(), Error> {
         let moves_partner = found
             .iter()
             .any(|member| cx.may(member.home, Operation::MoveGroup));
-        match moves_partner && !has_people {
-            true => Ok(()),
-            false => Err(refusal),
+        if moves_partner && !has_people {
+            Ok(())
+        } else {
+            Err(refusal)
         }
     })
 }
@@ -69,10 +70,10 @@ pub fn require_mover(cx: Context<'_>, group: &Group) -> Result<(), Error> {
 /// Refuses a caller who may not import a group. Call it before a large upload is parsed.
 pub fn require_importer(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Result<(), Error> {
     require_mover(cx, group)?;
-    match host.lets_import(cx.wallet()?) {
-        true => Ok(()),
-        false => Err(Error::forbidden("import-not-allowed")),
+    if !host.lets_import(cx.wallet()?) {
+        return Err(Error::forbidden("import-not-allowed"));
     }
+    Ok(())
 }
 
 /// Whether the chain shows that a group has a private register, which this site doesn't have.

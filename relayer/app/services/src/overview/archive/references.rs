@@ -42,7 +42,7 @@ pub(super) fn all_in(chain: &Model, group: &Group) -> HashSet<Reference> {
 fn payees(group: &Group) -> Vec<&String> {
     let movements = group.history.movements.iter();
     let booked = movements.filter(|movement| is_booked(&movement.coin));
-    let mut payees = Vec::from_iter(booked.map(|movement| &movement.other));
+    let mut payees: Vec<_> = booked.map(|movement| &movement.other).collect();
     for action in group
         .proposals()
         .flat_map(|proposal| &proposal.content.actions)
@@ -72,9 +72,10 @@ pub(crate) fn failed_requests(group: &Group) -> HashMap<Reference, &Proposal> {
                 Action::Spend { to, .. } => Reference::from_address(to),
                 _ => None,
             });
-        match status.is_final() && status != Status::Executed {
-            true => failed.extend(records.map(|record| (record, proposal))),
-            false => needed.extend(records),
+        if status.is_final() && status != Status::Executed {
+            failed.extend(records.map(|record| (record, proposal)));
+        } else {
+            needed.extend(records);
         }
     }
     failed.retain(|record, _| !needed.contains(record));

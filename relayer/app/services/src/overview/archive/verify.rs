@@ -78,10 +78,10 @@ pub(super) fn check(
             id = id.to_string()
         )));
     }
-    match has_fitting_settings(cx, group, archive) {
-        true => Ok(()),
-        false => Err(invalid(say!(words, "fault-archive-settings"))),
+    if !has_fitting_settings(cx, group, archive) {
+        return Err(invalid(say!(words, "fault-archive-settings")));
     }
+    Ok(())
 }
 
 pub(super) fn is_intact(text: &TextRow) -> bool {
@@ -152,7 +152,7 @@ pub(super) fn count_missing(cx: Context<'_>, group: &Group, archive: &Archive) -
         let payment: Payment = serde_json::from_str(texts.get(reference)?).ok()?;
         Some(payment.receipt?.1)
     });
-    let receipts = Vec::from_iter(receipts);
+    let receipts: Vec<_> = receipts.collect();
     wanted.extend(receipts);
     let missing = wanted
         .iter()

@@ -24,10 +24,10 @@ impl Context<'_> {
     }
 
     pub async fn require_host(self) -> Result<(), Error> {
-        match self.is_host().await? {
-            true => Ok(()),
-            false => Err(Error::forbidden("host-only")),
+        if !self.is_host().await? {
+            return Err(Error::forbidden("host-only"));
         }
+        Ok(())
     }
 }
 

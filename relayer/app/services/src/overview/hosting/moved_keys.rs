@@ -41,7 +41,7 @@ impl Admin<'_> {
         for group in self.chain.groups.values() {
             let held = group.state.seats.held();
             let late = held.filter(|seat| !can_sign(seat, &moved));
-            let seats = Vec::from_iter(late.map(|seat| seat.seat));
+            let seats: Vec<_> = late.map(|seat| seat.seat).collect();
             if !seats.is_empty() {
                 all.push(NotMoved {
                     group: group.address().to_owned(),

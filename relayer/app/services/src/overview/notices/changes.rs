@@ -178,7 +178,7 @@ fn counterparties<'m>(chain: &'m Model, groups: &[&Group]) -> Vec<&'m Group> {
     if groups.is_empty() {
         return Vec::new();
     }
-    let addresses = BTreeSet::from_iter(groups.iter().map(|group| group.address()));
+    let addresses: BTreeSet<_> = groups.iter().map(|group| group.address()).collect();
     let mut found = BTreeSet::new();
     for (address, payer) in &chain.groups {
         let is_listed = addresses.contains(address.as_str());

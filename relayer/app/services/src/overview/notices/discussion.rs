@@ -39,9 +39,10 @@ pub(super) async fn new_topics(cx: Context<'_>, group: &Group) -> Result<Vec<Not
         if is_own(cx, &thread.post) {
             continue;
         }
-        let message = match thread.is_announcement() {
-            true => "update-announcement",
-            false => "update-thread",
+        let message = if thread.is_announcement() {
+            "update-announcement"
+        } else {
+            "update-thread"
         };
         let path = paths::thread(group.address(), thread.post.id);
         let mut notice = update(message, thread.title(), path, thread.post.at);
@@ -88,9 +89,10 @@ pub(super) async fn for_attendee(reader: Reader<'_>, group: &Group) -> Result<Ve
         if !meeting.invites_caller(cx, group) {
             continue;
         }
-        match meeting.has_begun(cx) {
-            true => all.extend(in_progress(cx, group, meeting).await?),
-            false => all.push(of_meeting(cx, group, meeting)),
+        if meeting.has_begun(cx) {
+            all.extend(in_progress(cx, group, meeting).await?);
+        } else {
+            all.push(of_meeting(cx, group, meeting));
         }
     }
     all.extend(Box::pin(letters::of_meetings(cx, group, &called)).await?);
@@ -125,9 +127,10 @@ async fn in_progress(
     let title = cx.words.quoted(&meeting.title);
     let title = say!(cx.words, "meeting-has-begun", title = title);
     let caller = meetings::arriving(cx, group, meeting, &record);
-    let mut notice = match caller.is_ok_and(|caller| !record.present.contains(&caller)) {
-        true => Notice::task(cx, group, key, title, path),
-        false => Notice::update(cx, group, key, title, path, meeting.at),
+    let mut notice = if caller.is_ok_and(|caller| !record.present.contains(&caller)) {
+        Notice::task(cx, group, key, title, path)
+    } else {
+        Notice::update(cx, group, key, title, path, meeting.at)
     };
     notice.mail.delivery = Delivery::Never;
     Ok(Some(notice))
@@ -139,9 +142,10 @@ fn of_meeting(cx: Context<'_>, group: &Group, meeting: &Meeting) -> Notice {
     let title = words.foreign(&meeting.title);
     let path = paths::meeting(group.address(), meeting.id);
     let at = words.full_moment(meeting.at);
-    let (kind, message) = match meeting.is_cancelled {
-        true => (Kind::Cancellation, "notice-cancelled"),
-        false => (Kind::Meeting, "news-meeting"),
+    let (kind, message) = if meeting.is_cancelled {
+        (Kind::Cancellation, "notice-cancelled")
+    } else {
+        (Kind::Meeting, "news-meeting")
     };
     let headline = say!(words, message, group = name, title = title, at = at);
     Notice {
@@ -166,7 +170,7 @@ pub fn comment(reader: Reader<'_>, found: &Found<'_>) -> Notice {
         Some(name) => name.clone(),
         None => member_name(words, group, post.author().seat),
     };
-    let mut excerpt = Vec::from_iter(post.text.split_whitespace()).join(" ");
+    let mut excerpt = post.text.split_whitespace().collect::<Vec<_>>().join(" ");
     if let Some((end, _)) = excerpt.char_indices().nth(MAX_EXCERPT) {
         excerpt.replace_range(end.., "…");
     }

@@ -64,7 +64,7 @@ fn contestable(cx: Context<'_>, group: &Group, waiting: &[WaitingStake]) -> Vec<
         StakeStage::Confirmed { counts_at } if stake.may_contest => Some((counts_at, stake)),
         _ => None,
     });
-    let mut running = Vec::from_iter(running);
+    let mut running: Vec<_> = running.collect();
     running.sort_by_key(|(counts_at, stake)| (*counts_at, stake.height));
     let notice = |counts_at: u64, stake: &WaitingStake, label: String| {
         let key = format!(
@@ -106,9 +106,9 @@ pub(super) async fn after_leaving(cx: Context<'_>) -> Vec<Notice> {
     let Some(wallet) = cx.caller.wallet() else {
         return Vec::new();
     };
-    let left = Vec::from_iter(
-        (cx.chain.seats_of(wallet)).filter_map(|(group, seat)| Some((group, seat.left_at?))),
-    );
+    let left: Vec<_> = (cx.chain.seats_of(wallet))
+        .filter_map(|(group, seat)| Some((group, seat.left_at?)))
+        .collect();
     let mut all = Vec::new();
     for (group, left_at) in left {
         let own = funding::own_money(cx, group.address())

@@ -71,7 +71,7 @@ pub fn due<'a>(
     earlier: &Mailed,
 ) -> Due<'a> {
     let now = model.now.at;
-    let mut covered = Vec::from_iter(notices);
+    let mut covered: Vec<_> = notices.iter().collect();
     covered.retain(|notice| to.groups.covers_notice(model, notice));
     let mut urgent = Vec::new();
     let mut news = Vec::new();
@@ -90,7 +90,7 @@ pub fn due<'a>(
     }
     let mut mails = urgent_mails(&urgent, earlier);
     let tasks = covered.iter().filter(|notice| notice.kind == Kind::Task);
-    let mut times = Vec::from_iter(tasks.map(|task| next_recall(task, earlier, now)));
+    let mut times: Vec<_> = tasks.map(|task| next_recall(task, earlier, now)).collect();
     if to.is_digest {
         times.extend((!covered.is_empty()).then_some((now / DAY + 1) * DAY));
         mails.extend(to_do_list(&covered, earlier, now));

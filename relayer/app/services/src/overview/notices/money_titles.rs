@@ -25,9 +25,12 @@ pub fn hide(reader: Reader<'_>, notice: &mut Notice) {
     }
     let quoted = reader.quoted_title(group, proposal);
     let neutral = say!(cx.words, "mail-proposal", number = proposal.view.proposal);
-    let replace = |text: &str| match text.contains(&quoted) {
-        true => text.replace(&quoted, &neutral),
-        false => text.replace(&title, &neutral),
+    let replace = |text: &str| {
+        if text.contains(&quoted) {
+            text.replace(&quoted, &neutral)
+        } else {
+            text.replace(&title, &neutral)
+        }
     };
     notice.mail.subject = replace(&notice.mail.subject);
     notice.mail.brief = Some(replace(&notice.headline));

@@ -103,9 +103,10 @@ fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
         NewsKind::Decided(proposal) => ("news-decided", proposal),
         NewsKind::Vetoed(proposal) => ("news-vetoed", proposal),
         NewsKind::OfficeEnding(role, until) => {
-            let message = match group.special_rules().holds_over(role) {
-                true => "news-office-stays",
-                false => "news-office",
+            let message = if group.special_rules().holds_over(role) {
+                "news-office-stays"
+            } else {
+                "news-office"
             };
             let role = words.quoted_name(role);
             let at = words.full_moment(until);

@@ -71,16 +71,21 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
         let title = format!("{news}: {label}");
         Notice::update(cx, home, key, title, path, at.min(cx.now()))
     };
-    let others = Vec::from_iter((0..plan.partners.len()).filter(|number| *number != own));
+    let others: Vec<_> = (0..plan.partners.len())
+        .filter(|number| *number != own)
+        .collect();
     if !progress.is_open() {
         let news = outcome(cx, plan, own, progress.stage).zip(progress.ended_at);
-        return Vec::from_iter(news.map(|(what, at)| {
-            let mut notice = update(what, String::new(), &others, Some(at));
-            notice
-                .details
-                .extend(ventures::refused_by(cx.words, cx.chain, plan, &progress));
-            notice
-        }));
+        return news
+            .map(|(what, at)| {
+                let mut notice = update(what, String::new(), &others, Some(at));
+                notice
+                    .details
+                    .extend(ventures::refused_by(cx.words, cx.chain, plan, &progress));
+                notice
+            })
+            .into_iter()
+            .collect();
     }
     let mut all = Vec::new();
     cx.note_deadline(plan.deadline);

@@ -38,10 +38,12 @@ fn of_partner(cx: Context<'_>, joint: &Group, partner: SilentPartner) -> Option<
     let site_notice = joint
         .proxy(&address)
         .and_then(|proxy| silent_since(cx, proxy));
-    let at = match cx.has_reached(partner.removable_from) {
-        true => partner.removable_from,
-        false if site_notice.is_some() => return None,
-        false => WARN_AFTER.after(partner.since),
+    let at = if cx.has_reached(partner.removable_from) {
+        partner.removable_from
+    } else if site_notice.is_some() {
+        return None;
+    } else {
+        WARN_AFTER.after(partner.since)
     };
     let key = format!("silent-partner/{}/{}/{at}", joint.address(), partner.seat);
     let path = paths::group(joint.address());

@@ -26,9 +26,10 @@ pub async fn all(reader: Reader<'_>) -> Result<Vec<Notice>, Error> {
     let mut memberships = all_memberships(cx.model, reader.wallet);
     memberships.retain(|membership| cx.caller.covers(membership.group().address()));
     memberships.sort_by_key(|membership| (membership.path.len(), membership.group().name()));
-    let plans = match reader.is_signed_in() {
-        true => current_plans(cx).await?,
-        false => Vec::new(),
+    let plans = if reader.is_signed_in() {
+        current_plans(cx).await?
+    } else {
+        Vec::new()
     };
     let mut all = decisions::tasks(reader);
     for membership in &memberships {

@@ -18,9 +18,10 @@ pub struct SummaryDay {
 impl SummaryDay {
     pub fn at(now: u64, zone: &TimeZone) -> Self {
         let local = zone.to_datetime(Timestamp::from_second(now.cast_signed()).unwrap_or_default());
-        let date = match local.hour() < HOUR {
-            true => local.date().yesterday().unwrap_or(Date::MIN),
-            false => local.date(),
+        let date = if local.hour() < HOUR {
+            local.date().yesterday().unwrap_or(Date::MIN)
+        } else {
+            local.date()
         };
         let morning_of = |date: Date| {
             let morning = zone.to_timestamp(date.at(HOUR, 0, 0, 0));

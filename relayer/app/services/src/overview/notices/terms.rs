@@ -105,7 +105,7 @@ impl RoleNews<'_> {
     /// Asks for an election in good time, and again every four weeks while a holder stays on without one.
     fn election(&self) -> Option<Notice> {
         let cx = self.cx;
-        let mut due = Vec::from_iter(&self.role.holders);
+        let mut due: Vec<_> = self.role.holders.iter().collect();
         due.retain(|holder| {
             terms::due_from(self.role, holder).is_some_and(|at| cx.has_reached(at))
         });

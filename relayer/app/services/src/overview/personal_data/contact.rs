@@ -97,7 +97,7 @@ fn state(
     pending: &[String],
     now: u64,
 ) -> State {
-    let mut batches = Vec::from_iter(group.batches());
+    let mut batches: Vec<_> = group.batches().iter().collect();
     batches.retain(|batch| batch.spec.list.to_hex() == row.list);
     // Without the group's whole history, a claim may be unknown.
     let is_uncertain = group.history.missing_to.is_some() && !batches.is_empty();
@@ -117,9 +117,10 @@ fn state(
         .any(|action| matches!(action, Action::Invite(spec) if spec.list.to_hex() == row.list));
     let is_unconfirmed = entry.is_some_and(|entry| entry.status == Status::Unconfirmed);
     let is_pending = is_proposed || is_unconfirmed || pending.contains(&row.list);
-    match is_pending || batches.iter().any(|batch| group.is_open(batch, now)) {
-        true => State::Open,
-        false => State::Void,
+    if is_pending || batches.iter().any(|batch| group.is_open(batch, now)) {
+        State::Open
+    } else {
+        State::Void
     }
 }
 

@@ -69,12 +69,13 @@ fn find_group<'a>(cx: Context<'a>, address: &str) -> Result<&'a Group, Error> {
 
 fn require_eraser(cx: Context<'_>, group: &Group, subjects: &[Subject<'_>]) -> Result<(), Error> {
     // A former member who now belongs through a partner has that role in the table.
-    match subjects
+    if subjects
         .last()
         .is_some_and(|last| last.seat.left_at.is_some())
     {
-        true => Ok(()),
-        false => cx.require(group, Operation::EraseOwnData),
+        Ok(())
+    } else {
+        cx.require(group, Operation::EraseOwnData)
     }
 }
 
@@ -142,7 +143,7 @@ async fn erase_membership(
 /// Returns all the member's names as people write them.
 fn names(subject: Subject<'_>, own_texts: &[texts::OwnText]) -> Vec<String> {
     let private = own_texts.iter().filter(|text| text.is_name());
-    let mut names = Vec::from_iter(private.map(|text| text.body.clone()));
+    let mut names: Vec<_> = private.map(|text| text.body.clone()).collect();
     if Reference::parse(&subject.seat.name).is_none() {
         names.push(subject.seat.name.clone());
     }

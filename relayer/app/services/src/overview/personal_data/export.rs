@@ -31,7 +31,7 @@ pub struct OwnMembership<'a> {
 }
 
 pub async fn memberships(cx: Context<'_>) -> Result<Vec<OwnMembership<'_>>, Error> {
-    let seats = Vec::from_iter(cx.chain.seats_of(cx.wallet()?));
+    let seats: Vec<_> = cx.chain.seats_of(cx.wallet()?).collect();
     let mut memberships = Vec::new();
     for (group, seat) in seats {
         let mut has_unsigned = false;
@@ -108,10 +108,10 @@ async fn membership(
     let mut names = Vec::new();
     let mut reasons = Vec::new();
     for text in texts::find(cx, subject, &invited_as).await? {
-        match text.is_name() {
-            true if text.is_unsigned() => {}
-            true => names.push(text.body),
-            false => reasons.push(text.body),
+        if !text.is_name() {
+            reasons.push(text.body);
+        } else if !text.is_unsigned() {
+            names.push(text.body);
         }
     }
     let join_requests = contact::join_requests(db, subject, email.as_deref().unwrap_or_default());

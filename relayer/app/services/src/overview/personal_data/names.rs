@@ -132,7 +132,7 @@ fn skeleton(name: &str) -> String {
             .find(|pair| pair.0 == letter)
             .map_or(letter, |pair| pair.1)
     };
-    let simple = simplified(&String::from_iter(name.nfkc()));
+    let simple = simplified(&name.nfkc().collect::<String>());
     let letters = simple.chars().filter(|letter| letter.is_alphabetic());
     letters.map(latin).collect()
 }
@@ -147,7 +147,7 @@ pub async fn former(
     let request = PageRequest::<u32>::new(query)?;
     let group = group.on_chain();
     let register = cx.registers.load(cx.db, group.address()).await?;
-    let mut renamed = BTreeSet::from_iter(register.corrected_seats());
+    let mut renamed: BTreeSet<_> = register.corrected_seats().collect();
     renamed.extend(decided_names(group).into_iter().map(|(seat, _)| seat));
     renamed.retain(|seat| Some(seat.0) > request.after);
     let page = request.take(renamed, |seat| seat.0);
@@ -210,7 +210,10 @@ async fn all_names(
         on_chain.extend(decided.filter_map(|(other, name)| (other == seat.seat).then_some(name)));
     }
     on_chain.push(seat.name.as_str());
-    let mut names = Vec::from_iter(on_chain.into_iter().map(|name| register.name(name)));
+    let mut names: Vec<_> = on_chain
+        .into_iter()
+        .map(|name| register.name(name))
+        .collect();
     names.extend(register.corrected_names(seat.seat, subject.since().cast_unsigned()));
     names.retain(|name| !name.is_empty());
     Ok(names.into_iter().map(str::to_owned).collect())

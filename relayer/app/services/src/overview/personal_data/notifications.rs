@@ -115,7 +115,7 @@ async fn remove_group(
         .fetch_optional(&mut *db)
         .await?;
     let groups = groups.unwrap_or_default();
-    let mut others = Vec::from_iter(groups.split_whitespace());
+    let mut others: Vec<_> = groups.split_whitespace().collect();
     others.retain(|group| *group != subject.address());
     if others.is_empty() {
         let delete = format!("DELETE FROM {table} WHERE wallet = $1");

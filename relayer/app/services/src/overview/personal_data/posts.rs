@@ -78,12 +78,11 @@ fn with_labels(mut answer: Post) -> Post {
     let stored = serde_json::from_str::<Stored>(&answer.details);
     let labels = stored.map(|Stored { choice, poll }| {
         let indexes = poll.chosen(choice);
-        Vec::from_iter(
-            indexes
-                .iter()
-                .map(|&index| poll.choices[index].label.as_str()),
-        )
-        .join(", ")
+        indexes
+            .iter()
+            .map(|&index| poll.choices[index].label.as_str())
+            .collect::<Vec<_>>()
+            .join(", ")
     });
     answer.details = json!({ "answer": labels.ok() }).to_string();
     answer

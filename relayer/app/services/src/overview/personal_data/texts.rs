@@ -116,7 +116,7 @@ async fn is_invitees_name(db: &Database, subject: Subject<'_>, name: &str) -> sq
 
 /// Returns the actions of every version of a proposal.
 fn all_actions<'g>(group: &'g Group, proposal: &'g Proposal) -> Vec<&'g Action> {
-    let mut actions = Vec::from_iter(&proposal.content.actions);
+    let mut actions: Vec<_> = proposal.content.actions.iter().collect();
     if let Some(timeline) = group.timeline(proposal.view.proposal) {
         actions.extend(
             timeline
@@ -182,7 +182,7 @@ pub(super) fn admitted_as(subject: Subject<'_>) -> Option<&str> {
     if succession.is_some() || group.invitation_of(seat.seat).is_some() {
         return None;
     }
-    let mut others = Vec::from_iter(group.state.seats.iter());
+    let mut others: Vec<_> = group.state.seats.iter().collect();
     others.retain(|other| other.since == seat.since && other.seat != seat.seat);
     let is_of_other = |spec: &SeatSpec| {
         others.iter().any(|other| {
@@ -269,12 +269,12 @@ fn objections_and_concerns<'a>(cx: Context<'a>, subject: Subject<'a>) -> Vec<(&'
     if found.is_empty() {
         return found;
     }
-    let mut groups = BTreeSet::from_iter(found.iter().map(|(register, _)| *register));
+    let mut groups: BTreeSet<_> = found.iter().map(|(register, _)| *register).collect();
     groups.insert(subject.address());
     let groups = groups
         .into_iter()
         .filter_map(|address| cx.chain.group(address));
-    let uses = Vec::from_iter(groups.flat_map(shown_in));
+    let uses: Vec<_> = groups.flat_map(shown_in).collect();
     found.retain(|(_, text)| {
         let reference = Reference::parse(text);
         uses.iter().filter(|used| Some(**used) == reference).count() == 1
@@ -287,7 +287,7 @@ pub(super) async fn proposals(
     db: &Database,
     subject: Subject<'_>,
 ) -> sqlx::Result<Vec<OwnProposal>> {
-    let mut proposals = Vec::from_iter(subject.group.proposals());
+    let mut proposals: Vec<_> = subject.group.proposals().collect();
     proposals.retain(|proposal| {
         matches!(proposal.view.origin, Origin::Own { seat } if seat == subject.seat.seat)
             && proposal.view.opened_at.cast_signed() >= subject.since()

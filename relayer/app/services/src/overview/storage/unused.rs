@@ -226,9 +226,10 @@ async fn receipts_of_drafts(
 
 /// Returns the group in which a post's author had their seat.
 fn home_of(post: &Post) -> &str {
-    match post.home.is_empty() {
-        true => &post.group,
-        false => &post.home,
+    if post.home.is_empty() {
+        &post.group
+    } else {
+        &post.home
     }
 }
 

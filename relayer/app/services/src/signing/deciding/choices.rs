@@ -99,9 +99,10 @@ impl Choices {
         let offices = self.offices.iter().map(|name| Some(name.as_str()));
         let stricter = self.stricter.iter().map(|name| Some(name.as_str()));
         let members = [None].into_iter().chain(stricter);
-        match self.members_first {
-            true => members.chain(offices).collect(),
-            false => offices.chain(members).collect(),
+        if self.members_first {
+            members.chain(offices).collect()
+        } else {
+            offices.chain(members).collect()
         }
     }
 }
@@ -115,7 +116,7 @@ pub fn for_statement<'g>(cx: Context<'_>, group: &'g Group) -> Vec<Option<&'g Sp
     }
     let offices = offices::for_actions(group, &[]).into_iter();
     let able = offices.filter(|(_, office)| office.can_act);
-    let mut rules = Vec::from_iter(able.map(|(rule, _)| Some(rule)));
+    let mut rules: Vec<_> = able.map(|(rule, _)| Some(rule)).collect();
     rules.push(None);
     rules.extend(stricter.into_iter().map(Some));
     rules

@@ -41,7 +41,9 @@ pub(super) fn for_actions<'g>(
     group: &'g Group,
     actions: &[Action],
 ) -> Vec<(&'g SpecialRule, &'g OfficeView)> {
-    let mut found = Vec::from_iter(all(group).filter(|(rule, _)| rule.has_topics_of(actions)));
+    let mut found: Vec<_> = all(group)
+        .filter(|(rule, _)| rule.has_topics_of(actions))
+        .collect();
     found.sort_by_key(|(rule, office)| {
         let limit = rule.payment_limits().map(|(each, _)| each.amount);
         (office.places, limit)

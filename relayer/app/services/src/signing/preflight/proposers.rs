@@ -38,8 +38,8 @@ pub fn may_propose(member: &Membership<'_>, now: u64) -> bool {
 
 pub fn require_proposer(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     let member = proposer(cx.model, cx.wallet()?, group.address());
-    match may_propose(&member.ok_or_else(Error::members_only)?, cx.now()) {
-        true => Ok(()),
-        false => Err(Error::forbidden("may-not-propose")),
+    if !may_propose(&member.ok_or_else(Error::members_only)?, cx.now()) {
+        return Err(Error::forbidden("may-not-propose"));
     }
+    Ok(())
 }

@@ -7,18 +7,18 @@ use crate::base::context::Context;
 
 /// Explains a warning in the caller's language.
 pub fn warning_sentence(cx: Context<'_>, warning: &Warning) -> String {
-    let reason = match needs_upgrade(&warning.reason) {
-        true => say!(cx.words, "problem-would-need-upgrade"),
-        false => {
-            cx.words
-                .reason_for_members(&with_names(cx, &warning.reason))
-                .0
-        }
+    let reason = if needs_upgrade(&warning.reason) {
+        say!(cx.words, "problem-would-need-upgrade")
+    } else {
+        cx.words
+            .reason_for_members(&with_names(cx, &warning.reason))
+            .0
     };
     let reason = cx.words.foreign(&reason);
-    match warning.is_failure() {
-        true => say!(cx.words, "would-fail-today", reason = reason),
-        false => say!(cx.words, "would-affect-money", reason = reason),
+    if warning.is_failure() {
+        say!(cx.words, "would-fail-today", reason = reason)
+    } else {
+        say!(cx.words, "would-affect-money", reason = reason)
     }
 }
 

@@ -260,9 +260,10 @@ fn seat(visitor: &mut dyn Visitor, group: &str, spec: &mut SeatSpec) {
         standing: _,
         weight: _,
     } = spec;
-    match holder.is_group() {
-        true => visitor.public(Field::GroupName, name),
-        false => visitor.sealable(group, Field::MemberName(0), name),
+    if holder.is_group() {
+        visitor.public(Field::GroupName, name);
+    } else {
+        visitor.sealable(group, Field::MemberName(0), name);
     }
 }
 

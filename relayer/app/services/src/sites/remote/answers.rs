@@ -35,14 +35,16 @@ pub(super) async fn to_send(
     local.sort_by(|one, other| one.author.cmp(&other.author));
     let mut by_home = BTreeMap::<&str, Vec<SharedAnswer>>::new();
     for answer in &local {
-        let home = match answer.author.is_direct() {
-            true => group.address(),
-            false => answer.author.home.as_str(),
+        let home = if answer.author.is_direct() {
+            group.address()
+        } else {
+            answer.author.home.as_str()
         };
         let answers = by_home.entry(home).or_default();
-        let name = match details.is_for_date() && answers.len() < MAX_NAMED {
-            true => authors.name(home, answer.author.seat, poll.at).await?,
-            false => String::new(),
+        let name = if details.is_for_date() && answers.len() < MAX_NAMED {
+            authors.name(home, answer.author.seat, poll.at).await?
+        } else {
+            String::new()
         };
         let choice = answer.choice;
         answers.push(SharedAnswer { choice, name });

@@ -21,9 +21,10 @@ pub(super) struct Authors<'a> {
 impl Authors<'_> {
     /// `first_id` is the ID of the author's first post in the group.
     pub(super) async fn of_post(self, post: &Post, first_id: i64) -> sqlx::Result<SharedAuthor> {
-        let address = match post.home.is_empty() {
-            true => &post.group,
-            false => &post.home,
+        let address = if post.home.is_empty() {
+            &post.group
+        } else {
+            &post.home
         };
         if let Some(name) = post.remote_author() {
             return Ok(SharedAuthor {
@@ -35,9 +36,10 @@ impl Authors<'_> {
         let seat = SeatId(post.seat);
         let home = self.scope.chain.group(address);
         let has_seat = home.is_some_and(|home| anchors::is_same_seat(home, seat, post.seat_since));
-        let name = match has_seat && !is_anonymous(post) {
-            true => self.name(address, seat, post.at).await?,
-            false => String::new(),
+        let name = if has_seat && !is_anonymous(post) {
+            self.name(address, seat, post.at).await?
+        } else {
+            String::new()
         };
         Ok(SharedAuthor {
             group: address.clone(),

@@ -29,7 +29,7 @@ pub(crate) async fn delete_link_data(
         delete.execute(&mut *db).await?;
     }
     let described = keys.iter().filter_map(|key| key.strip_prefix("group/"));
-    let mut copies = Vec::from_iter(described.map(|there| local_address(proxy, there)));
+    let mut copies: Vec<_> = described.map(|there| local_address(proxy, there)).collect();
     copies.push(proxy.address().to_owned());
     Ok(copies)
 }

@@ -91,7 +91,7 @@ fn reads_change(scope: &Scope<'_>, change: &HolderChange) -> bool {
 pub(super) fn seats(departure: &Scope<'_>) -> Vec<SeatView> {
     let seats = departure.local.state.seats.of_groups();
     let earlier = seats.filter(|seat| has_joined(seat) && seat.since < departure.until);
-    let mut all = Vec::from_iter(earlier.cloned());
+    let mut all: Vec<_> = earlier.cloned().collect();
     for seat in &mut all {
         seat.left_at = seat.left_at.filter(|at| *at <= departure.until);
     }

@@ -305,9 +305,10 @@ impl Cursor {
 
     fn next_part(&mut self, queue: Queue, key: String, number: i64, json: &str) -> Piece {
         let whole = BASE64_STANDARD.encode(json);
-        let offset = match self.partial == number {
-            true => self.offset.min(whole.len()),
-            false => 0,
+        let offset = if self.partial == number {
+            self.offset.min(whole.len())
+        } else {
+            0
         };
         let end = whole.len().min(offset + PAGE_BYTES);
         let is_last = end == whole.len();

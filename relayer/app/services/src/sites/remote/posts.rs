@@ -198,9 +198,10 @@ impl Sender<'_> {
         let key = origin.map_or_else(|| own_key(&post), |(key, _)| key.clone());
         let is_partners = origin.is_some_and(|(_, proxy)| proxy == scope.proxy.address());
         let author = (post.home.clone(), post.seat, post.seat_since);
-        let first_id = match details::is_anonymous(&post) {
-            true => post.id,
-            false => *self.numbers.entry(author).or_insert(post.id),
+        let first_id = if details::is_anonymous(&post) {
+            post.id
+        } else {
+            *self.numbers.entry(author).or_insert(post.id)
         };
         if post.text.is_empty() {
             self.shared.insert(post.id, (key, String::new()));
@@ -376,9 +377,10 @@ pub(super) async fn store(
     };
     // A restored partner sends a name again that has been erased since its backup.
     let is_erased = from_json::<Value>(&stored).is_some_and(|earlier| earlier["author"] == "");
-    details["author"] = match is_erased {
-        true => "".into(),
-        false => post.author.name.as_str().into(),
+    details["author"] = if is_erased {
+        "".into()
+    } else {
+        post.author.name.as_str().into()
     };
     if post.is_announcement {
         details["is_announcement"] = true.into();

@@ -213,9 +213,10 @@ impl<'a> Receiver<'a> {
         let fits = offset == self.partial.len()
             && (offset + data.len()) / 4 * 3 <= MAX_ITEM_BYTES
             && data.bytes().all(|byte| byte.is_ascii_graphic());
-        match fits {
-            true => self.partial.push_str(data),
-            false => self.partial.clear(),
+        if fits {
+            self.partial.push_str(data);
+        } else {
+            self.partial.clear();
         }
     }
 

@@ -85,9 +85,10 @@ impl<'m> Scope<'m> {
             local: venture,
             shared: vec![venture],
             until,
-            reader: match has_left_first {
-                true => member.address(),
-                false => self.reader,
+            reader: if has_left_first {
+                member.address()
+            } else {
+                self.reader
             },
             ..*self
         })
@@ -187,7 +188,13 @@ fn joint_groups<'m>(chain: &'m Model, joint: &'m Group, proxy: &Proxy) -> (Vec<&
     let seats = joint.state.seats.with_key(proxy.address());
     let joined = seats.iter().rfind(|seat| has_joined(seat));
     let Some(seat) = joined else {
-        return (Vec::from_iter((!seats.is_empty()).then_some(joint)), 0);
+        return (
+            (!seats.is_empty())
+                .then_some(joint)
+                .into_iter()
+                .collect::<Vec<_>>(),
+            0,
+        );
     };
     if let Some(left_at) = seat.left_at.filter(|_| !stayed_to_the_end(joint, seat)) {
         return (vec![joint], left_at);

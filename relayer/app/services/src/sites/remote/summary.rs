@@ -71,7 +71,10 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
         all.extend(votes.map(|vote| proposal_summary(group, vote, false)));
         all.push(books_summary(group, joint_payments(scope, group), false));
     }
-    let mut groups = BTreeMap::from_iter(partners.iter().map(|group| (group.address(), *group)));
+    let mut groups: BTreeMap<_, _> = partners
+        .iter()
+        .map(|group| (group.address(), *group))
+        .collect();
     if scope.proxy.side == LinkSide::Above {
         for joint in &scope.shared {
             let json = to_json(&*joint.state.about);
@@ -172,7 +175,7 @@ fn name_only(scope: &Scope<'_>, group: &Group) -> GroupSummary {
     about.uplinks.clear();
     about.houses.clear();
     about.reviewed.clear();
-    about.documents = Vec::from_iter(group.renaming().cloned());
+    about.documents = group.renaming().cloned().into_iter().collect();
     let view = &mut about.group;
     group.founding_name().clone_into(&mut view.name);
     group.address().clone_into(&mut view.address);
@@ -276,23 +279,26 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         joint_books: group.joint_books().filter(|_| has_books).cloned(),
         sums: sums.cloned().collect(),
         notices,
-        privacy: match is_shared {
-            true => profile.privacy.as_str().to_owned(),
-            false => Privacy::Members.as_str().to_owned(),
+        privacy: if is_shared {
+            profile.privacy.as_str().to_owned()
+        } else {
+            Privacy::Members.as_str().to_owned()
         },
         currency: profile.currency,
         relayed: relayed(group),
-        silent: match is_joint {
-            true => silence::lasting(group, scope.chain.now.at),
-            false => Vec::new(),
+        silent: if is_joint {
+            silence::lasting(group, scope.chain.now.at)
+        } else {
+            Vec::new()
         },
         special_rules: (is_joint && *special_rules != SpecialRules::default())
             .then(|| special_rules.clone()),
         reads_special_rules: reads_special_rules(group),
         reads_balances: reads_balances(group),
-        filled_roles: match is_joint {
-            true => filled_roles(group, scope.chain.now.at),
-            false => Vec::new(),
+        filled_roles: if is_joint {
+            filled_roles(group, scope.chain.now.at)
+        } else {
+            Vec::new()
         },
         refused_share_at: match scope.proxy.side {
             LinkSide::Above => refused_share_at(group, scope.local.address()),
@@ -323,7 +329,7 @@ fn about(scope: &Scope<'_>, group: &Group, is_joint: bool) -> About {
         representatives: Vec::new(),
         roles: Vec::new(),
         delegations: Vec::new(),
-        documents: Vec::from_iter(group.renaming().cloned()),
+        documents: group.renaming().cloned().into_iter().collect(),
     };
     about.group.founder.clear();
     about.group.founded_at = Some(founded_at(group));

@@ -98,7 +98,9 @@ pub(super) async fn to_send(
 
 fn shared_references(scope: &Scope<'_>, summaries: &[Summary]) -> Vec<Reference> {
     let with_texts = summaries.iter().filter(|summary| summary.has_texts);
-    let mut found = Vec::from_iter(with_texts.flat_map(|summary| references_in(&summary.json)));
+    let mut found: Vec<_> = with_texts
+        .flat_map(|summary| references_in(&summary.json))
+        .collect();
     for request in &scope.proxy.requests {
         if let ExecuteMsg::TakeAnswer { text, .. } = &request.message {
             found.extend(Reference::parse(text));

@@ -274,7 +274,7 @@ pub(super) async fn voters(
 ) -> Result<Vec<DecisionVoter>, Error> {
     let number = proposal.view.proposal;
     let reader = GroupReader::new(env.client, joint.address());
-    let seats = Vec::from_iter(proposal.electorate.iter().take(MAX_SEATS));
+    let seats: Vec<_> = proposal.electorate.iter().take(MAX_SEATS).collect();
     let mut voters = Vec::new();
     for page in seats.chunks(MAX_PAGE as usize) {
         let votes = reader.seat_votes(number, page.to_vec()).await;

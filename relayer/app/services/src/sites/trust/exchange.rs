@@ -42,9 +42,10 @@ pub async fn note_votes(env: Env<'_>, link: &LinkStatus) -> Result<bool, Error> 
     if link.side == LinkSide::Reviewed {
         index::search_results(env, proxy, epoch).await?;
     }
-    match counts_votes(link) {
-        true => index::refresh(env, proxy, epoch).await,
-        false => Ok(false),
+    if counts_votes(link) {
+        index::refresh(env, proxy, epoch).await
+    } else {
+        Ok(false)
     }
 }
 
@@ -80,9 +81,10 @@ pub async fn outgoing(
     });
     let before = cursor.clone();
     let items = match link.side {
-        LinkSide::Below | LinkSide::House => {
-            Vec::from_iter(records_out::next(env, link, &mut cursor.records).await?)
-        }
+        LinkSide::Below | LinkSide::House => records_out::next(env, link, &mut cursor.records)
+            .await?
+            .into_iter()
+            .collect::<Vec<_>>(),
         LinkSide::Above => joint_items(env, link, &mut cursor).await?,
         LinkSide::Reviewed => Vec::new(),
     };

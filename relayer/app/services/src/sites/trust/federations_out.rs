@@ -69,7 +69,7 @@ pub(super) async fn next(
         let Some(&(top, address)) = path.last() else {
             continue;
         };
-        let addresses = Vec::from_iter(path.iter().map(|(_, address)| *address));
+        let addresses: Vec<_> = path.iter().map(|(_, address)| *address).collect();
         let mut key = id_of(&addresses.concat());
         key.truncate(KEY_DIGITS);
         let is_known = position.here.contains_key(&key) || position.elsewhere.contains_key(&key);

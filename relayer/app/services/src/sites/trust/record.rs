@@ -157,9 +157,10 @@ impl VoteRecord {
         }
         let verified = folkmoot_booth::verify(count).map_err(|error| error.to_string())?;
         let Some(&[yes, no]) = verified.totals.as_deref() else {
-            return match self.tally.weight.yes == 0 && self.tally.seats.yes == 0 {
-                true => Ok(()),
-                false => Err("the totals have yes votes, but no ballots were counted".to_owned()),
+            return if self.tally.weight.yes == 0 && self.tally.seats.yes == 0 {
+                Ok(())
+            } else {
+                Err("the totals have yes votes, but no ballots were counted".to_owned())
             };
         };
         let abstain = u64::from(verified.ballots).saturating_sub(yes.saturating_add(no));
@@ -186,10 +187,10 @@ impl VoteRecord {
                 ..measure
             })
         };
-        match cast(counted) == cast(&self.tally) {
-            true => Ok(()),
-            false => Err("the ballots don't add up to the record's totals".to_owned()),
+        if cast(counted) != cast(&self.tally) {
+            return Err("the ballots don't add up to the record's totals".to_owned());
         }
+        Ok(())
     }
 }
 

@@ -183,7 +183,7 @@ async fn the_treasurers_obligations_have_every_unsettled_account() {
             .await
             .unwrap()
             .items;
-        let mut owed = Vec::from_iter(listed.iter().map(|dues| dues.sides[0].owed));
+        let mut owed: Vec<_> = listed.iter().map(|dues| dues.sides[0].owed).collect();
         owed.sort_unstable();
         assert_eq!(owed, expected, "{name}");
         assert!(

@@ -48,8 +48,13 @@ impl Club {
     }
 
     async fn names(&self) -> String {
-        self.read(|list| Vec::from_iter(list.members().map(|entry| entry.name)).join(", "))
-            .await
+        self.read(|list| {
+            list.members()
+                .map(|entry| entry.name)
+                .collect::<Vec<_>>()
+                .join(", ")
+        })
+        .await
     }
 
     async fn debt(&self, number: SeatId) -> i64 {
@@ -169,7 +174,12 @@ async fn a_search_finds_members_without_seats_by_any_part_of_their_names() {
     ] {
         let query = Query::new(typed);
         let found = club
-            .read(|list| Vec::from_iter(list.search(&query).map(|entry| entry.name)).join(" "))
+            .read(|list| {
+                list.search(&query)
+                    .map(|entry| entry.name)
+                    .collect::<Vec<_>>()
+                    .join(" ")
+            })
             .await;
         assert_eq!(found, expected, "{typed}");
     }

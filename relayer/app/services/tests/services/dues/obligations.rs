@@ -74,7 +74,7 @@ async fn taking_back_a_transfer_reopens_the_obligation_the_account_and_the_task(
     assert_eq!(repeated.unwrap_err().code, "transfers-changed");
 
     let listed = club.obligations().await;
-    let owed = Vec::from_iter(listed.iter().map(|dues| dues.sides[0].owed));
+    let owed: Vec<_> = listed.iter().map(|dues| dues.sides[0].owed).collect();
     assert_eq!(owed, [1_000, 1_000, 600]);
     assert_eq!(club.owed().await, owed);
     assert_eq!(club.site.tasks("Hugo", &club.address).await, ["pay-dues"]);

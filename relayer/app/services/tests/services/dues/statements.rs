@@ -71,7 +71,11 @@ async fn import(club: &Club, file: &str) {
         .await
         .unwrap();
     let rows = books::statement_view(cx, group).await.unwrap().rows;
-    let charges = Vec::from_iter(rows.iter().filter(|row| row.amount < 0).map(|row| &row.id));
+    let charges: Vec<_> = rows
+        .iter()
+        .filter(|row| row.amount < 0)
+        .map(|row| &row.id)
+        .collect();
     record(club, json!({})).await;
     record(club, json!({ "rows": charges, "charges": true })).await;
 }
@@ -79,13 +83,12 @@ async fn import(club: &Club, file: &str) {
 async fn read_by_finn(club: &Club) -> String {
     let visit = club.site.visit("Finn Hart").await;
     let (cx, group) = visit.in_group(&club.address);
-    let titles = Vec::from_iter(
-        books::announcements(cx, group)
-            .await
-            .unwrap()
-            .into_iter()
-            .map(|notice| notice.title),
-    );
+    let titles: Vec<_> = books::announcements(cx, group)
+        .await
+        .unwrap()
+        .into_iter()
+        .map(|notice| notice.title)
+        .collect();
     json!([titles, books::ledger(cx, group).await.unwrap()]).to_string()
 }
 

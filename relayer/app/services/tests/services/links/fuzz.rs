@@ -73,9 +73,10 @@ proptest! {
     fn a_changed_statement_is_refused_or_answers_the_same_question(change in change(), is_question: bool) {
         let PartnerVote { question, vote, .. } = partner_vote();
         let original = Vote::read(&question, &vote.statement).unwrap();
-        let read = match is_question {
-            true => Vote::read(&mutate_text(&question, change), &vote.statement),
-            false => Vote::read(&question, &mutate_text(&vote.statement, change)),
+        let read = if is_question {
+            Vote::read(&mutate_text(&question, change), &vote.statement)
+        } else {
+            Vote::read(&question, &mutate_text(&vote.statement, change))
         };
         if let Ok(read) = read {
             prop_assert_eq!((read.proposal, read.content_hash), (original.proposal, original.content_hash));

@@ -364,7 +364,7 @@ async fn the_holder_advances_a_late_cost_above_the_books() {
     );
     let lines = swimmers.balances().await.partners.remove(0).lines;
     assert_eq!(
-        Vec::from_iter(lines.iter().map(|line| line.amount)),
+        lines.iter().map(|line| line.amount).collect::<Vec<_>>(),
         [20_000, -16_667, -20_000]
     );
     assert_eq!(finish(&both).await, [60_000, 83_333]);

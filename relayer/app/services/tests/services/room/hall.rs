@@ -112,8 +112,8 @@ impl Hall {
 
     async fn found() -> Self {
         let site = DefaultSite::empty().await;
-        let names = Vec::from_iter((1..=32).map(name));
-        let names = Vec::from_iter(names.iter().map(String::as_str));
+        let names: Vec<_> = (1..=32).map(name).collect();
+        let names: Vec<_> = names.iter().map(String::as_str).collect();
         let answers = NewClub::new("Workshop", &names).with(&[("preset", "worker-cooperative")]);
         let club = site.found(&answers, 17).await;
         let hall = Self { site, club };

@@ -419,7 +419,10 @@ async fn a_running_meeting_is_a_task_until_the_member_is_present() {
     let sitting = hall.meet().await;
     let kinds = async |member| {
         let notices = hall.notices(member, "todo/attend").await;
-        Vec::from_iter(notices.iter().map(|one| (one.kind, one.mail.delivery)))
+        notices
+            .iter()
+            .map(|one| (one.kind, one.mail.delivery))
+            .collect::<Vec<_>>()
     };
     sitting.attend(4..=4).await;
     assert_eq!(kinds(4).await, [(Kind::Update, Delivery::Never)]);

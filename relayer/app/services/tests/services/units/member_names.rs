@@ -28,7 +28,7 @@ fn seats(count: u32, edit: impl Fn(&mut SeatView)) -> Arc<Seats> {
         edit(&mut seat);
         seat
     };
-    Arc::new(Seats::from(Vec::from_iter((1..=count).map(seat))))
+    Arc::new(Seats::from((1..=count).map(seat).collect::<Vec<_>>()))
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn an_index_agrees_with_a_scan_and_rebuilds_only_the_parts_that_changed() {
     });
     let after = Index::new(&changed, &[Arc::clone(&before)]);
     let pairs = before.parts.iter().zip(&after.parts);
-    let shared = Vec::from_iter(pairs.map(|(old, new)| Arc::ptr_eq(old, new)));
+    let shared: Vec<_> = pairs.map(|(old, new)| Arc::ptr_eq(old, new)).collect();
     assert_eq!(shared, [false, true, false, false]);
     for (name, members) in [
         ("anna núñez 4001", 2),

@@ -37,9 +37,10 @@ impl ListCache {
                 return cached.index;
             }
             Some(cached) if cached.index.admitted.is_current(group, register) => {
-                match cached.seats.ptr_eq(&seats) {
-                    true => cached.index,
-                    false => Arc::new(ListIndex::new(group, &cached.index.admitted)),
+                if cached.seats.ptr_eq(&seats) {
+                    cached.index
+                } else {
+                    Arc::new(ListIndex::new(group, &cached.index.admitted))
                 }
             }
             _ => Arc::new(ListIndex::new(

@@ -43,9 +43,10 @@ pub(crate) fn name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
     let list = MemberList::of(cx, group);
     let current = list.index.current(number);
     let lacks_seat = list.get(current).is_some_and(|entry| entry.seat.is_none());
-    match lacks_seat && cx.readable.contains_key(group.address()) {
-        true => list.label(cx.words, current),
-        false => member_names::member_name(cx.words, group, current),
+    if lacks_seat && cx.readable.contains_key(group.address()) {
+        list.label(cx.words, current)
+    } else {
+        member_names::member_name(cx.words, group, current)
     }
 }
 
@@ -167,9 +168,9 @@ impl<'a> MemberList<'a> {
     pub fn without_open_places(&self, now: u64) -> impl Iterator<Item = Entry<'_>> {
         let group = self.group;
         let batches = group.batches().iter();
-        let is_open = Vec::from_iter(batches.map(|batch| group.is_open(batch, now)));
+        let is_open: Vec<_> = batches.map(|batch| group.is_open(batch, now)).collect();
         // The wrong person has used their place.
-        let displaced = BTreeSet::from_iter(self.index.detached.values());
+        let displaced: BTreeSet<_> = self.index.detached.values().collect();
         let members = self.index.members.iter().zip(&self.index.latest_batches);
         let doubtful = members.filter(move |(number, batch)| {
             let has_open_batch = batch.is_some_and(|position| is_open.get(position) == Some(&true));
@@ -182,8 +183,9 @@ impl<'a> MemberList<'a> {
     /// Like [`Self::numbers`], for the former members.
     pub fn former_numbers(&self) -> Vec<SeatId> {
         let ended = self.group.state.seats.ended_since(0).map(|seat| seat.seat);
-        let mut numbers =
-            Vec::from_iter(ended.filter(|seat| !self.index.detached.contains_key(seat)));
+        let mut numbers: Vec<_> = ended
+            .filter(|seat| !self.index.detached.contains_key(seat))
+            .collect();
         numbers.sort_unstable();
         numbers.extend(&self.index.former);
         numbers

@@ -43,9 +43,10 @@ pub async fn set_mail_stopped(
     is_stopped: bool,
     now: u64,
 ) -> sqlx::Result<()> {
-    match is_stopped {
-        true => add(db, group, number, NO_MAIL, now).await,
-        false => remove(db, group, &[number], NO_MAIL).await,
+    if is_stopped {
+        add(db, group, number, NO_MAIL, now).await
+    } else {
+        remove(db, group, &[number], NO_MAIL).await
     }
 }
 
@@ -64,9 +65,10 @@ pub(crate) async fn forget_sign_in_requests(
     group: &str,
     numbers: &[SeatId],
 ) -> sqlx::Result<()> {
-    match numbers.is_empty() {
-        true => Ok(()),
-        false => remove(db, group, numbers, SIGN_IN).await,
+    if numbers.is_empty() {
+        Ok(())
+    } else {
+        remove(db, group, numbers, SIGN_IN).await
     }
 }
 

@@ -66,7 +66,7 @@ pub async fn ask_for_date(
         seat_since: None,
         at: Some(at),
     });
-    let choices = Vec::from_iter(choices);
+    let choices: Vec<_> = choices.collect();
     open(cx, group, question, choices, poll.days).await
 }
 
@@ -99,12 +99,14 @@ pub async fn open_election(
 pub fn candidates_matching(group: &Group, typed: &str) -> Vec<SeatId> {
     let seats = &group.state.seats;
     let found = match typed.parse::<SeatId>() {
-        Ok(number) => Vec::from_iter(seats.get(number)),
+        Ok(number) => seats.get(number).into_iter().collect::<Vec<_>>(),
         Err(_) => {
             let name = folded(typed);
             let query = Query::new(typed);
             let similar = member_names::search(group, &query);
-            Vec::from_iter(similar.filter(|seat| folded(&seat.name) == name))
+            similar
+                .filter(|seat| folded(&seat.name) == name)
+                .collect::<Vec<_>>()
         }
     };
     found

@@ -29,11 +29,11 @@ impl Poll {
         if !self.details.is_for_date() {
             return Ok(Vec::new());
         }
-        let mut named = Vec::from_iter(
-            self.answers
-                .iter()
-                .filter(|answer| !answer.wallet.is_empty() || !answer.remote_name.is_empty()),
-        );
+        let mut named: Vec<_> = self
+            .answers
+            .iter()
+            .filter(|answer| !answer.wallet.is_empty() || !answer.remote_name.is_empty())
+            .collect();
         named.sort_by(|one, other| one.author.cmp(&other.author));
         named.truncate(limit);
         let mut authors = PartnerAuthors::default();

@@ -81,7 +81,7 @@ pub(crate) async fn counted_answers(
     if !received.is_empty() {
         let asked = with_partners_at(cx.chain, group, closes_at);
         let remote = asked.iter().filter(|home| home.remote().is_some());
-        let homes = HashSet::<&str>::from_iter(remote.map(|home| home.address()));
+        let homes: HashSet<&str> = remote.map(|home| home.address()).collect();
         let is_asked = |answer: &PollAnswer| homes.contains(answer.author.home.as_str());
         answers.extend(received.into_iter().filter(is_asked));
     }
@@ -163,9 +163,12 @@ impl Details {
 
     /// Returns the indexes of the choices in a stored answer.
     pub(crate) fn chosen(&self, stored: u32) -> Vec<usize> {
-        let is_chosen = |index: u32| match self.is_for_date() {
-            true => stored.checked_shr(index).is_some_and(|bits| bits & 1 == 1),
-            false => stored == index,
+        let is_chosen = |index: u32| {
+            if self.is_for_date() {
+                stored.checked_shr(index).is_some_and(|bits| bits & 1 == 1)
+            } else {
+                stored == index
+            }
         };
         let indexes = (0..self.choices.len()).zip(0..);
         indexes
@@ -217,9 +220,10 @@ impl Details {
     }
 
     pub fn title(&self, words: &Words, post: &Post) -> String {
-        match self.is_election {
-            true => say!(words, "election-of", role = words.preset_label(&post.text)),
-            false => words.foreign(&post.text),
+        if self.is_election {
+            say!(words, "election-of", role = words.preset_label(&post.text))
+        } else {
+            words.foreign(&post.text)
         }
     }
 }
@@ -310,7 +314,12 @@ impl Poll {
 
     /// Returns each choice with its count, in the order in which the choices were given.
     pub fn counts(&self) -> Vec<(&Choice, usize)> {
-        let mut counts = Vec::from_iter(self.details.choices.iter().map(|choice| (choice, 0)));
+        let mut counts: Vec<_> = self
+            .details
+            .choices
+            .iter()
+            .map(|choice| (choice, 0))
+            .collect();
         for answer in &self.answers {
             for index in self.details.chosen(answer.choice) {
                 counts[index].1 += 1;

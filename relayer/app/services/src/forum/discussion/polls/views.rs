@@ -22,7 +22,7 @@ pub async fn page(
         .iter()
         .filter(|poll| request.after.is_none_or(|after| poll.post.id < after));
     let page = request.take(rest, |poll| poll.post.id);
-    let posts = Vec::from_iter(page.items.iter().map(|poll| &poll.post));
+    let posts: Vec<_> = page.items.iter().map(|poll| &poll.post).collect();
     let authors = PartnerAuthors::of(cx, &posts).await?;
     Ok(page.map(|poll| summary(cx, group, &authors, &poll.post, &poll.details)))
 }

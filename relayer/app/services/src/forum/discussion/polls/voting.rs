@@ -51,10 +51,10 @@ pub async fn answer_with(
 }
 
 pub fn require_open(cx: Context<'_>, details: &Details) -> Result<(), Error> {
-    match details.is_open(cx.now()) {
-        true => Ok(()),
-        false => Err(Error::conflict("poll-closed")),
+    if !details.is_open(cx.now()) {
+        return Err(Error::conflict("poll-closed"));
     }
+    Ok(())
 }
 
 /// Closes the caller's own poll now.

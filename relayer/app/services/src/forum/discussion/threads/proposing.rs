@@ -80,7 +80,10 @@ pub async fn proposals_from<'g>(
 ) -> Result<Vec<&'g Proposal>, Error> {
     let mut notes = read_thread(cx, group, PROPOSED).await?;
     notes.retain(|note| note.reply_to() == Some(thread.post.id));
-    let mut found = Vec::from_iter(notes.iter().filter_map(|note| proposal_of(group, note)));
+    let mut found: Vec<_> = notes
+        .iter()
+        .filter_map(|note| proposal_of(group, note))
+        .collect();
     found.sort_by_key(|proposal| proposal.view.proposal);
     found.dedup_by_key(|proposal| proposal.view.proposal);
     Ok(found)

@@ -101,18 +101,18 @@ async fn check_announcements(cx: Context<'_>, new: &Post) -> Result<(), Error> {
         .bind(&new.text)
         .fetch_one(cx.db.readers())
         .await?;
-    match earlier < MAX_ANNOUNCEMENTS {
-        true => Ok(()),
-        false => Err(Error::new(429, "too-many-announcements").because(MAX_ANNOUNCEMENTS)),
+    if earlier >= MAX_ANNOUNCEMENTS {
+        return Err(Error::new(429, "too-many-announcements").because(MAX_ANNOUNCEMENTS));
     }
+    Ok(())
 }
 
 pub async fn read(cx: Context<'_>, group: &Group, id: i64) -> Result<Thread, Error> {
     let post = read_post(cx, group, id).await?;
-    match post.thread == THREADS {
-        true => Ok(Thread { post }),
-        false => Err(Error::missing("no-such-path")),
+    if post.thread != THREADS {
+        return Err(Error::missing("no-such-path"));
     }
+    Ok(Thread { post })
 }
 
 /// Returns a group's threads, oldest first, including the deleted ones.

@@ -21,11 +21,11 @@ pub async fn page(
 ) -> Result<Paged<ThreadSummary>, Error> {
     let listed = by_activity(cx, group).await?;
     let request = PageRequest::<i64>::new(query)?;
-    let mut threads = Vec::from_iter(listed.iter().map(|(thread, _)| thread));
+    let mut threads: Vec<_> = listed.iter().map(|(thread, _)| thread).collect();
     threads.retain(|thread| request.after.is_none_or(|after| thread.post.id < after));
     threads.sort_by_key(|thread| std::cmp::Reverse(thread.post.id));
     let page = request.take(threads, |thread| thread.post.id);
-    let posts = Vec::from_iter(page.items.iter().map(|thread| &thread.post));
+    let posts: Vec<_> = page.items.iter().map(|thread| &thread.post).collect();
     let authors = PartnerAuthors::of(cx, &posts).await?;
     Ok(page.map(|thread| summary(cx, group, &authors, thread)))
 }
@@ -37,7 +37,10 @@ pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<ThreadView,
     Ok(ThreadView {
         thread: summary(cx, group, &authors, &thread),
         text: thread.text().to_owned(),
-        proposals: Vec::from_iter(proposals.iter().map(|proposal| proposal.view.proposal)),
+        proposals: proposals
+            .iter()
+            .map(|proposal| proposal.view.proposal)
+            .collect(),
     })
 }
 

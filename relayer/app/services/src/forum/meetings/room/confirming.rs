@@ -44,7 +44,7 @@ pub(super) async fn held_since(
     let Some(first) = meetings.first() else {
         return Ok(Vec::new());
     };
-    let mut earlier = Vec::from_iter(group.changed_since(first.at));
+    let mut earlier: Vec<_> = group.changed_since(first.at).collect();
     earlier.retain(|proposal| proposal.mirrors().is_none() && proposal.view.parties.is_empty());
     let mut proposals = Vec::new();
     let mut all = Vec::new();
@@ -135,7 +135,10 @@ async fn steps(
                     && (is_same(group, question, proposal)
                         || is_same_payment(cx, group, question, proposal))
             });
-            Vec::from_iter(repeated.map(|proposal| Step::Contradicted(proposal.view.proposal)))
+            repeated
+                .map(|proposal| Step::Contradicted(proposal.view.proposal))
+                .into_iter()
+                .collect::<Vec<_>>()
         }
         (
             Outcome::Passed,
@@ -205,7 +208,10 @@ fn motion_steps(group: &Group, question: &Question, proposals: &mut Vec<&Proposa
     let failed = proposals
         .iter()
         .rfind(|proposal| is_same(group, question, proposal));
-    let mut steps = Vec::from_iter(failed.map(|proposal| Step::of(proposal)));
+    let mut steps: Vec<_> = failed
+        .map(|proposal| Step::of(proposal))
+        .into_iter()
+        .collect();
     steps.push(Step::Ready(spec));
     steps
 }

@@ -68,15 +68,17 @@ fn by_count(rule: Rule, roll: &Roll, result: &RoomResult) -> Option<Outcome> {
                 Base::Cast => yes + no,
                 Base::Eligible => roll.voters as u128,
             };
-            match vote.strict {
-                true => vote.threshold.exceeded_by(yes, whole),
-                false => vote.threshold.reached_by(yes, whole),
+            if vote.strict {
+                vote.threshold.exceeded_by(yes, whole)
+            } else {
+                vote.threshold.reached_by(yes, whole)
             }
         }
     };
-    Some(match has_majority && yes > 0 {
-        true => Outcome::Passed,
-        false => Outcome::Lost,
+    Some(if has_majority && yes > 0 {
+        Outcome::Passed
+    } else {
+        Outcome::Lost
     })
 }
 

@@ -46,9 +46,10 @@ pub(crate) async fn notices(
         return Ok(all);
     };
     let since = cx.now().saturating_sub(FOLLOWED_FOR.0);
-    let meetings = match called.iter().any(Meeting::is_in_room) {
-        true => held_since(cx, group, since).await?,
-        false => Vec::new(),
+    let meetings = if called.iter().any(Meeting::is_in_room) {
+        held_since(cx, group, since).await?
+    } else {
+        Vec::new()
     };
     for held in &meetings {
         for follow_up in &held.follow_ups {
@@ -95,9 +96,10 @@ pub(crate) async fn notices(
 
 fn results_path(group: &Group, meeting: &Meeting) -> String {
     let page = paths::meeting(group.address(), meeting.id);
-    match meeting.is_in_room() {
-        true => format!("{page}/results"),
-        false => page,
+    if meeting.is_in_room() {
+        format!("{page}/results")
+    } else {
+        page
     }
 }
 
@@ -208,21 +210,21 @@ fn appointment(cx: Context<'_>, group: &Group, proposal: &Proposal, meetings: &[
         .iter()
         .filter(|held| held.meeting.office().is_none())
         .flat_map(|held| &held.follow_ups);
-    let message =
-        match follow_ups.any(|found| found.steps.contains(&Step::Confirming(view.proposal))) {
-            true => "room-appointment-supported",
-            false => "room-appointment-unsupported",
-        };
-    let seats = Vec::from_iter(
-        proposal
-            .content
-            .actions
-            .iter()
-            .filter_map(|action| match action {
-                Action::Appoint { seat, .. } => Some(*seat),
-                _ => None,
-            }),
-    );
+    let message = if follow_ups.any(|found| found.steps.contains(&Step::Confirming(view.proposal)))
+    {
+        "room-appointment-supported"
+    } else {
+        "room-appointment-unsupported"
+    };
+    let seats: Vec<_> = proposal
+        .content
+        .actions
+        .iter()
+        .filter_map(|action| match action {
+            Action::Appoint { seat, .. } => Some(*seat),
+            _ => None,
+        })
+        .collect();
     let title = say!(cx.words, message, names = names(cx, group, &seats));
     let path = paths::proposal(group.address(), view.proposal);
     let key = format!("update{path}/appointment/{}", view.version);

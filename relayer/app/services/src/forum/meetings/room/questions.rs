@@ -41,9 +41,10 @@ pub fn require_open(
     }
     let as_editor = require_editor(cx, group, meeting, record);
     let is_over = meeting.is_cancelled || meeting.has_ended(cx) || record.minutes.is_some();
-    match as_editor.is_ok() || is_over || !meeting.invites_caller(cx, group) {
-        true => as_editor,
-        false => require_proposer(cx, group),
+    if as_editor.is_ok() || is_over || !meeting.invites_caller(cx, group) {
+        as_editor
+    } else {
+        require_proposer(cx, group)
     }
 }
 
@@ -96,11 +97,12 @@ fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Erro
         Matter::Election { role, places } => {
             let found = group.state.about.charter.charter.role(role);
             let most = found.map_or(0, |role| role.places);
-            match (1..=most).contains(places) {
-                true => Ok(()),
-                false => Err(malformed(format!(
+            if (1..=most).contains(places) {
+                Ok(())
+            } else {
+                Err(malformed(format!(
                     "the role {role:?} has {most} places, so an election can't fill {places}"
-                ))),
+                )))
             }
         }
         Matter::Dues {
@@ -134,10 +136,10 @@ pub fn require_withdrawable(
     if cx.member_of(group)?.seat != item.proposer || meeting.has_begun(cx) {
         require_editor(cx, group, meeting, record)?;
     }
-    match item.result == RoomResult::default() && !item.is_adjourned {
-        true => Ok(()),
-        false => Err(Error::conflict("room-has-result")),
+    if item.result != RoomResult::default() || item.is_adjourned {
+        return Err(Error::conflict("room-has-result"));
     }
+    Ok(())
 }
 
 /// An item with notes stays on the agenda, without a vote.

@@ -74,7 +74,11 @@ fn check_counts(item: &RoomItem, result: &RoomResult) -> Result<(), Error> {
             "a count may be at most {MAX_COUNT}, but is {count}"
         )));
     }
-    let counted = Vec::from_iter(result.votes.iter().map(|candidate| candidate.member));
+    let counted: Vec<_> = result
+        .votes
+        .iter()
+        .map(|candidate| candidate.member)
+        .collect();
     for members in [&counted, &result.elected] {
         let mut unused = BTreeSet::from_iter(&item.candidates);
         if let Some(member) = members.iter().find(|member| !unused.remove(member)) {
@@ -145,12 +149,11 @@ fn check_proxies(
             return Err(Error::invalid("room-own-proxy"));
         }
     }
-    let ended = Vec::from_iter(
-        change
-            .ended_proxies
-            .iter()
-            .flat_map(|member| lasting(*member)),
-    );
+    let ended: Vec<_> = change
+        .ended_proxies
+        .iter()
+        .flat_map(|member| lasting(*member))
+        .collect();
     change.ended_proxies.extend(ended);
     Ok(())
 }

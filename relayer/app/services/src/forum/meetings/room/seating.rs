@@ -25,12 +25,12 @@ impl Seating<'_> {
     /// Removes the proposals that confirm this election from `proposals`.
     pub(super) fn steps(&self, proposals: &mut Vec<&Proposal>) -> Vec<Step> {
         let list = MemberList::of(self.cx, self.group);
-        let winners = Vec::from_iter(
-            self.decision
-                .winners
-                .iter()
-                .map(|member| list.account(*member)),
-        );
+        let winners: Vec<_> = self
+            .decision
+            .winners
+            .iter()
+            .map(|member| list.account(*member))
+            .collect();
         let mut waiting = winners.clone();
         let mut steps = Vec::new();
         let mut incoming = Vec::new();
@@ -107,16 +107,20 @@ impl Seating<'_> {
         let is_holder = |seat: &SeatId| holders.iter().any(|holder| holder.seat == *seat);
         let (mut ready, mut newcomers): (Vec<_>, Vec<_>) = able.into_iter().partition(is_holder);
         // A result that has passed and still waits for its place could be rescinded, so it isn't proposed any earlier.
-        let lead = match room_elections::is_used(self.group.special_rules()) {
-            true => OBJECTION_PERIOD.0,
-            false => 0,
+        let lead = if room_elections::is_used(self.group.special_rules()) {
+            OBJECTION_PERIOD.0
+        } else {
+            0
         };
         let replaceable_at = |holder: &RoleHolder| holder.until.map(|at| at.saturating_sub(lead));
-        let staying = Vec::from_iter(holders.iter().filter(|holder| {
-            !winners.contains(&holder.seat)
-                && !replaceable_at(holder).is_some_and(|at| self.cx.has_reached(at))
-                && !self.is_interim(holder)
-        }));
+        let staying: Vec<_> = holders
+            .iter()
+            .filter(|holder| {
+                !winners.contains(&holder.seat)
+                    && !replaceable_at(holder).is_some_and(|at| self.cx.has_reached(at))
+                    && !self.is_interim(holder)
+            })
+            .collect();
         let taken = staying.len()
             + winners
                 .iter()

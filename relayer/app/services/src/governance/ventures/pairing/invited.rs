@@ -286,9 +286,10 @@ pub async fn hear(cx: Context<'_>, before: &Pairing, heard: &Heard) -> Result<Pa
             return close(cx, before, Closure::Mismatch).await;
         }
         update(cx, plan, &before.site, &invitation.status);
-        pairing.until = match invitation.status.is_final() {
-            true => 0,
-            false => AFTERMATH.after(plan.deadline),
+        pairing.until = if invitation.status.is_final() {
+            0
+        } else {
+            AFTERMATH.after(plan.deadline)
         };
     }
     if plan == plan_before && known.is_some_and(|known| known.status == invitation.status) {

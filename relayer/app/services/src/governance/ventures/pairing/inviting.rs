@@ -56,9 +56,7 @@ pub async fn refer_to_site(
         Err(error) if error.code != "pairing-quota" => return Err(error),
         _ => {}
     }
-    let from = String::from_iter(url::form_urlencoded::byte_serialize(
-        host.origin().as_bytes(),
-    ));
+    let from: String = url::form_urlencoded::byte_serialize(host.origin().as_bytes()).collect();
     Ok(format!("{site}/partner/{secret}?from={from}"))
 }
 
@@ -277,9 +275,10 @@ fn check_answer(
         is_same(link.partner())
             && inviter.is_some_and(|inviter| has_place(plan, inviter, &link.own().proxy))
     });
-    match is_in_plan || is_linked {
-        true => Ok(Err(Closure::AlreadyPartner)),
-        false => Ok(Ok(())),
+    if is_in_plan || is_linked {
+        Ok(Err(Closure::AlreadyPartner))
+    } else {
+        Ok(Ok(()))
     }
 }
 

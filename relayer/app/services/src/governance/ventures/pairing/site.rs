@@ -15,9 +15,10 @@ pub fn origin_of(typed: &str) -> Result<String, Error> {
     let typed = typed.trim();
     let invalid = || Error::invalid("site-address");
     let has_scheme = typed.contains("://");
-    let whole = match has_scheme {
-        true => typed.to_owned(),
-        false => format!("https://{typed}"),
+    let whole = if has_scheme {
+        typed.to_owned()
+    } else {
+        format!("https://{typed}")
     };
     let url = Url::parse(&whole).map_err(|_| invalid())?;
     let has_credentials = !url.username().is_empty() || url.password().is_some();
@@ -29,9 +30,10 @@ pub fn origin_of(typed: &str) -> Result<String, Error> {
         return Err(invalid());
     }
     // A practice site has no certificate.
-    match !has_scheme && is_loopback(&origin) {
-        true => Ok(origin.replacen("https", "http", 1)),
-        false => Ok(origin),
+    if !has_scheme && is_loopback(&origin) {
+        Ok(origin.replacen("https", "http", 1))
+    } else {
+        Ok(origin)
     }
 }
 
@@ -39,7 +41,10 @@ pub fn origin_of(typed: &str) -> Result<String, Error> {
 pub fn split_link(link: &str) -> Result<(String, String), Error> {
     let invalid = || Error::invalid("partner-link-malformed");
     let (site, rest) = link.trim().split_once("/partner/").ok_or_else(invalid)?;
-    let secret = String::from_iter(rest.chars().take_while(char::is_ascii_alphanumeric));
+    let secret: String = rest
+        .chars()
+        .take_while(char::is_ascii_alphanumeric)
+        .collect();
     if secret.is_empty() || secret.len() > MAX_ADDRESS {
         return Err(invalid());
     }

@@ -16,9 +16,13 @@ impl Club {
         let (cx, group) = visit.in_group(&self.address);
         let rows: Vec<PersonToReview> = input(rows);
         let review = review_list(cx, group, &rows).await.unwrap();
-        json!(Vec::from_iter(
-            review.people.into_iter().filter_map(|person| person.draft)
-        ))
+        json!(
+            review
+                .people
+                .into_iter()
+                .filter_map(|person| person.draft)
+                .collect::<Vec<_>>()
+        )
     }
 }
 

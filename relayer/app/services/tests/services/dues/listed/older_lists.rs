@@ -18,7 +18,10 @@ async fn released_club() -> Club {
     club.set_dues(rate(5_000, "month", "2026-02-01")).await;
     let mut texts =
         Vec::from(["Nora", "Walt"].map(|name| PrivateText::new(TextKind::Name, name.to_owned())));
-    let names = Vec::from_iter(texts.iter().map(|text| text.reference().to_string()));
+    let names: Vec<_> = texts
+        .iter()
+        .map(|text| text.reference().to_string())
+        .collect();
     texts.push(PrivateText::record(&names));
     let list = texts[2].reference().hex();
     let visit = club.site.visit("Hana").await;

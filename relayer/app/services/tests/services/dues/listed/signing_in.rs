@@ -41,7 +41,7 @@ impl Club {
         let visit = self.site.visit(self.voters[0]).await;
         let (cx, group) = visit.in_group(&self.address);
         let waiting = requests::waiting(cx, group).await.unwrap();
-        let ids = Vec::from_iter(waiting.into_iter().map(|request| request.id));
+        let ids: Vec<_> = waiting.into_iter().map(|request| request.id).collect();
         let list = requests::approve(cx, group, &ids).await.unwrap();
         self.decide(json!({ "invite": list.spec })).await;
     }

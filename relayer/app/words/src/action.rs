@@ -50,9 +50,10 @@ impl Words {
             Action::ChangeSeat { seat: id, revision, name, standing, holder, weight } => {
                 let changes = [
                     name.as_ref().map(|name| say!(self, "change-name", name = self.foreign(name))),
-                    standing.map(|one| match one.is_core() {
-                        true => say!(self, "change-to-voter"),
-                        false => say!(self, "change-standing", standing = self.term("standing", one.as_str())),
+                    standing.map(|one| if one.is_core() {
+                        say!(self, "change-to-voter")
+                    } else {
+                        say!(self, "change-standing", standing = self.term("standing", one.as_str()))
                     }),
                     holder.as_ref().map(|holder| say!(self, "change-holder", holder = self.holder(holder))),
                     weight.map(|weight| say!(self, "change-weight", weight = weight)),
@@ -127,9 +128,10 @@ impl Words {
             return say!(self, "do-rename", name = self.foreign(title));
         }
         if reserved::is_federation(kind) {
-            return match uri == reserved::FEDERATION_LINK {
-                true => say!(self, "do-become-federation"),
-                false => say!(self, "do-end-federation"),
+            return if uri == reserved::FEDERATION_LINK {
+                say!(self, "do-become-federation")
+            } else {
+                say!(self, "do-end-federation")
             };
         }
         if reserved::is_same_member(kind) {

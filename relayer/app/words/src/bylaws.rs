@@ -11,10 +11,10 @@ impl Words {
     /// Describes bylaws, with one sentence for each rule that applies. The ballot box is left for the caller to show.
     #[rustfmt::skip]
     pub fn bylaws(&self, bylaws: &Bylaws) -> Vec<String> {
-        let kinds = |kinds: &[ActionKind]| Vec::from_iter(kinds.iter().map(|kind| self.term("kind", kind.as_str())));
+        let kinds = |kinds: &[ActionKind]| kinds.iter().map(|kind| self.term("kind", kind.as_str())).collect::<Vec<_>>();
         let elections = || say!(self, "bylaws-elections");
         let with_notice = self.list([elections()].into_iter().chain(kinds(&bylaws.notice_for)));
-        let mut secret = Vec::from_iter(bylaws.secret_elections.then(elections));
+        let mut secret: Vec<_> = bylaws.secret_elections.then(elections).into_iter().collect();
         secret.extend(kinds(&bylaws.secret_for));
         secret.extend(bylaws.secret_upstream.then(|| say!(self, "bylaws-joint-decisions")));
         let can_be_secret = !secret.is_empty() || bylaws.secret_on_demand.is_some();

@@ -66,8 +66,8 @@ pub enum Passage {
 /// Internal. Compares two texts word by word. The passages cover both texts in full, with their spaces.
 #[doc(hidden)]
 pub fn changed_words(old: &str, new: &str) -> Vec<Passage> {
-    let old = Vec::from_iter(old.split_inclusive(char::is_whitespace));
-    let new = Vec::from_iter(new.split_inclusive(char::is_whitespace));
+    let old: Vec<_> = old.split_inclusive(char::is_whitespace).collect();
+    let new: Vec<_> = new.split_inclusive(char::is_whitespace).collect();
     let deadline = Some(Instant::now() + DIFF_TIMEOUT);
     let mut passages = Vec::new();
     for step in capture_diff_slices_deadline(Algorithm::Myers, &old, &new, deadline) {

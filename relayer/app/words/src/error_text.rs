@@ -74,9 +74,10 @@ impl Words {
         }
         let mut reworded = Vec::new();
         for (name, value) in template.variables.iter().zip(values) {
-            let phrase = match PHRASES.contains(name) {
-                true => self.plain_english("phrase", value, depth),
-                false => None,
+            let phrase = if PHRASES.contains(name) {
+                self.plain_english("phrase", value, depth)
+            } else {
+                None
             };
             reworded.push(phrase.unwrap_or_else(|| value.to_owned()));
         }

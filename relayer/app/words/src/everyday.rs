@@ -148,9 +148,10 @@ impl Words {
 
     /// Formats the share of yes votes that a rule requires, such as `more than half`.
     pub fn required_share(&self, rule: &Threshold) -> String {
-        match rule.threshold.is_one() && !rule.strict {
-            true => say!(self, "ratio-percent", percent = 100_u32),
-            false => self.bar(rule.threshold, rule.strict),
+        if rule.threshold.is_one() && !rule.strict {
+            say!(self, "ratio-percent", percent = 100_u32)
+        } else {
+            self.bar(rule.threshold, rule.strict)
         }
     }
 

@@ -35,5 +35,5 @@ impl Words {
 
 fn key_of(text: &str) -> String {
     let words = text.split([' ', ',', '\'']).filter(|word| !word.is_empty());
-    format!("preset-text-{}", Vec::from_iter(words).join("-"))
+    format!("preset-text-{}", words.collect::<Vec<_>>().join("-"))
 }

@@ -49,9 +49,10 @@ impl Words {
             Count::Both => self.list([quorum("of-all-weight"), quorum("of-all-seats")]),
         };
         let compares_votes = matches!((rule.count, rule.base), (Count::Weight, Base::Cast));
-        match compares_votes && rule.strict && rule.threshold == Ratio::HALF {
-            true => say!(self, "rule-simple-majority", quorum = present),
-            false => say!(self, "rule-threshold", yes = yes, quorum = present),
+        if compares_votes && rule.strict && rule.threshold == Ratio::HALF {
+            say!(self, "rule-simple-majority", quorum = present)
+        } else {
+            say!(self, "rule-threshold", yes = yes, quorum = present)
         }
     }
 
@@ -101,9 +102,10 @@ impl Words {
 
     /// Describes a share of a total. `of` is the catalog key for the total.
     fn share(&self, ratio: Ratio, strict: bool, of: &str) -> String {
-        match ratio.is_one() && !strict {
-            true => self.term("all", of),
-            false => format!("{} {}", self.bar(ratio, strict), say!(self, of)),
+        if ratio.is_one() && !strict {
+            self.term("all", of)
+        } else {
+            format!("{} {}", self.bar(ratio, strict), say!(self, of))
         }
     }
 

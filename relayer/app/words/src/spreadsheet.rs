@@ -89,9 +89,10 @@ fn quoted(cell: String) -> String {
     let size = cell.strip_prefix('-').unwrap_or(&cell);
     let (whole, fraction) = size.split_once('.').unwrap_or((size, "0"));
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    match is_digits(whole) && is_digits(fraction) && (whole == "0" || !whole.starts_with('0')) {
-        true => cell,
-        false => format!("\"{}\"", cell.replace('"', "\"\"")),
+    if is_digits(whole) && is_digits(fraction) && (whole == "0" || !whole.starts_with('0')) {
+        cell
+    } else {
+        format!("\"{}\"", cell.replace('"', "\"\""))
     }
 }
 

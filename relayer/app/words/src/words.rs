@@ -89,9 +89,10 @@ impl Words {
 
     fn isolated(&self, text: String) -> String {
         let runs_left = |character| matches!(character, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
-        match self.isolates && text.chars().any(runs_left) {
-            true => format!("\u{2068}{text}\u{2069}"),
-            false => text,
+        if self.isolates && text.chars().any(runs_left) {
+            format!("\u{2068}{text}\u{2069}")
+        } else {
+            text
         }
     }
 
@@ -205,9 +206,10 @@ fn and_key(next: &str) -> &'static str {
     let is_diphthong = ["hia", "hiá", "hie", "hié"]
         .into_iter()
         .any(|start| word.starts_with(start));
-    match spoken.starts_with(['i', 'í']) && !is_diphthong {
-        true => "and-before-i",
-        false => "and",
+    if spoken.starts_with(['i', 'í']) && !is_diphthong {
+        "and-before-i"
+    } else {
+        "and"
     }
 }
 
@@ -217,9 +219,10 @@ fn or_key(next: &str) -> &'static str {
     let spoken = word.trim_start_matches('h');
     let digits = spoken.chars().take_while(char::is_ascii_digit).count();
     let is_eleven = spoken.starts_with("11") && digits % 3 == 2;
-    match spoken.starts_with(['o', 'ó', '8']) || is_eleven {
-        true => "or-before-o",
-        false => "or",
+    if spoken.starts_with(['o', 'ó', '8']) || is_eleven {
+        "or-before-o"
+    } else {
+        "or"
     }
 }
 

@@ -62,7 +62,7 @@ impl Words {
                 say!(self, "set-new-procedure", name = self.quoted_name(before), text = self.whole_procedure(procedure))
             }
             RuleChange::Procedures(procedures) => {
-                let texts = Vec::from_iter(procedures.iter().map(|procedure| self.whole_procedure(procedure)));
+                let texts: Vec<_> = procedures.iter().map(|procedure| self.whole_procedure(procedure)).collect();
                 say!(self, "set-procedures", text = texts.join(" "))
             }
             RuleChange::SpecialRules { from, to } => self.special_rules_change(from, to),

@@ -45,14 +45,15 @@ impl Words {
             }
         }
         let smaller = ways.pop().unwrap_or_else(|| say!(self, "nobody"));
-        match ways.is_empty() {
-            true => say!(self, "follows-payments", by = smaller),
-            false => say!(
+        if ways.is_empty() {
+            say!(self, "follows-payments", by = smaller)
+        } else {
+            say!(
                 self,
                 "follows-payments-by-size",
                 larger = self.either(ways),
                 smaller = smaller
-            ),
+            )
         }
     }
 

@@ -146,9 +146,12 @@ impl Words {
         let sunset = sunset.map(|at| say!(self, "ending-sunset", at = self.full_moment(at)));
         sunset
             .into_iter()
-            .chain(heir.map(|heir| match is_nobody(heir) {
-                true => say!(self, "ending-no-heir"),
-                false => say!(self, key, heir = self.address(heir)),
+            .chain(heir.map(|heir| {
+                if is_nobody(heir) {
+                    say!(self, "ending-no-heir")
+                } else {
+                    say!(self, key, heir = self.address(heir))
+                }
             }))
             .collect()
     }

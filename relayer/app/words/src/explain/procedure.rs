@@ -131,9 +131,10 @@ impl Words {
                 say!(self, "proposers-anybody", coins = self.rule_amount(deposit))
             }
         };
-        match may_cover(covers, ActionKind::AmendCharter) || may_cover(covers, ActionKind::Seats) {
-            true => say!(self, "proposers-but-core", who = who),
-            false => format!("{who}."),
+        if may_cover(covers, ActionKind::AmendCharter) || may_cover(covers, ActionKind::Seats) {
+            say!(self, "proposers-but-core", who = who)
+        } else {
+            format!("{who}.")
         }
     }
 

@@ -131,7 +131,11 @@ impl Words {
     /// Internal: explains every setting, so that two records differ exactly where their explanations do.
     #[doc(hidden)]
     pub fn explain_special(&self, rules: &SpecialRules) -> Vec<Section> {
-        let mut sections = Vec::from_iter(rules.rules.iter().map(|rule| self.special_rule(rule)));
+        let mut sections: Vec<_> = rules
+            .rules
+            .iter()
+            .map(|rule| self.special_rule(rule))
+            .collect();
         let cap = rules
             .quorum_cap
             .map(|count| say!(self, "quorum-cap", count = count));
@@ -141,7 +145,7 @@ impl Words {
             .map(|role| say!(self, "rules-holdover", role = self.quoted_name(role)));
         let calling = rules.calling.as_ref().map(|rule| self.calling(Some(rule)));
         for (title, lines) in [
-            ("rules-quorum-heading", Vec::from_iter(cap)),
+            ("rules-quorum-heading", cap.into_iter().collect::<Vec<_>>()),
             ("rules-terms-heading", staying.collect()),
             ("page-meetings", calling.unwrap_or_default()),
         ] {

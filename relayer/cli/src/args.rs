@@ -281,9 +281,10 @@ impl SignerArgs {
             let found = keys.into_iter().find(|key| &key.name == name);
             return found.ok_or_else(|| {
                 let locked = Path::new(&format!("{folder}.locked")).join(format!("{name}.age"));
-                let remedy = match locked.exists() {
-                    true => "it was restored without its passphrase, so import its recovery words with `folkmoot keys import",
-                    false => "make it with `folkmoot keys new",
+                let remedy = if locked.exists() {
+                    "it was restored without its passphrase, so import its recovery words with `folkmoot keys import"
+                } else {
+                    "make it with `folkmoot keys new"
                 };
                 CliError::refused(format!("there is no key {name} in {folder}: {remedy} {name}`"))
             });

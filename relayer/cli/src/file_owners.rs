@@ -95,7 +95,9 @@ impl RootFiles {
 
     pub fn describe(&self) -> String {
         let named = self.files.iter().take(MAX_NAMED);
-        let mut names = Vec::from_iter(named.map(|file| display::line(&file.to_string_lossy())));
+        let mut names: Vec<_> = named
+            .map(|file| display::line(&file.to_string_lossy()))
+            .collect();
         if self.files.len() > MAX_NAMED {
             names.push(format!("{} more", self.files.len() - MAX_NAMED));
         }
@@ -125,9 +127,10 @@ fn owner(metadata: &Metadata) -> (u32, u32) {
 fn allows(metadata: &Metadata, group: u32, is_written: bool) -> bool {
     use std::os::unix::fs::MetadataExt;
     let for_others = if is_written { 0o6 } else { 0o4 };
-    let needed = match metadata.gid() == group {
-        true => for_others << 3,
-        false => for_others,
+    let needed = if metadata.gid() == group {
+        for_others << 3
+    } else {
+        for_others
     };
     metadata.mode() & needed == needed
 }

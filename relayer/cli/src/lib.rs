@@ -111,9 +111,10 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let command_line = argv::CommandLine::new(&program, &matches);
     signing::site_texts::start(&command_line);
     signing::closed_chain::start(&command_line);
-    let arguments = match command_line.may_contain_names() {
-        true => runtime::build().and_then(|runtime| runtime.block_on(command_line.resolve_names())),
-        false => Ok(arguments),
+    let arguments = if command_line.may_contain_names() {
+        runtime::build().and_then(|runtime| runtime.block_on(command_line.resolve_names()))
+    } else {
+        Ok(arguments)
     };
     let parse =
         |arguments| Cli::from_arg_matches(&program.clone().try_get_matches_from(arguments)?);
@@ -180,8 +181,9 @@ fn parsing_advice(cause: &(dyn Error + 'static)) -> Option<&'static str> {
 }
 
 fn print_error(text: &str, json: bool) {
-    match json {
-        true => output::print_stderr_verbatim(text),
-        false => output::print_stderr(&format!("{}{text}", output::bad("error: "))),
+    if json {
+        output::print_stderr_verbatim(text);
+    } else {
+        output::print_stderr(&format!("{}{text}", output::bad("error: ")));
     }
 }

@@ -77,10 +77,10 @@ pub fn read_with_statuses(path: &Path, statuses: &[String]) -> Result<MemberList
             _ => input::warn(path, &format!("{asked} It was ignored. {advice}")),
         }
     }
-    match open.is_empty() {
-        true => Ok(list),
-        false => Err(invalid(path, open.join("\n"))),
+    if !open.is_empty() {
+        return Err(invalid(path, open.join("\n")));
     }
+    Ok(list)
 }
 
 fn subject(question: &StatusQuestion) -> String {
@@ -113,7 +113,7 @@ fn read_sheet(path: &Path) -> Result<MemberList, CliError> {
             let choices = sheets
                 .iter()
                 .map(|(name, _)| format!("“{}#{name}”", path.display()));
-            let choices = display::line(&Vec::from_iter(choices).join(" or "));
+            let choices = display::line(&choices.collect::<Vec<_>>().join(" or "));
             let Some((name, sheet)) = default_sheet(&sheets).filter(|_| wanted.is_empty()) else {
                 return Err(invalid(
                     path,

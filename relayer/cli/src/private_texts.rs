@@ -89,7 +89,9 @@ pub fn check() -> Result<(), CliError> {
 
 /// Returns the known texts for the references in some output.
 fn texts_in(output: &str) -> Texts {
-    let found = BTreeSet::from_iter(references::find(output).map(|(_, text)| text.to_owned()));
+    let found: BTreeSet<_> = references::find(output)
+        .map(|(_, text)| text.to_owned())
+        .collect();
     if found.is_empty() {
         return Texts::new();
     }
@@ -139,7 +141,7 @@ pub fn csv<const N: usize>(
     columns: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
 ) -> String {
-    let rows = Vec::from_iter(rows);
+    let rows: Vec<_> = rows.into_iter().collect();
     let texts = texts_in(&rows.as_flattened().join(" "));
     let reveal_cell = |cell: String| {
         references::replace(&cell, |reference| {

@@ -225,15 +225,16 @@ impl RelayerApi {
         let url = &self.url;
         if !status.is_success() {
             let problem = problem(body);
-            return Err(match status.is_server_error() {
-                true => CliError::refused(format!(
+            return Err(if status.is_server_error() {
+                CliError::refused(format!(
                     "relayer {url} is unavailable ({status}): {problem}"
-                )),
-                false => CliError::RelayerRefused {
+                ))
+            } else {
+                CliError::RelayerRefused {
                     url: url.clone(),
                     status,
                     problem,
-                },
+                }
             });
         }
         serde_json::from_str(body).map_err(|error| {
@@ -268,13 +269,15 @@ pub fn check_address(relayer: &str) -> Result<(), CliError> {
 }
 
 fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
-    let reason = match error.is_timeout() {
-        true => format!(
+    let reason = if error.is_timeout() {
+        format!(
             "the request timed out after {} s",
             REQUEST_TIMEOUT.as_secs()
-        ),
-        false if error.is_connect() || error.is_builder() => no_connection(relayer),
-        false => "the connection was lost".to_owned(),
+        )
+    } else if error.is_connect() || error.is_builder() {
+        no_connection(relayer)
+    } else {
+        "the connection was lost".to_owned()
     };
     CliError::refused(format!("relayer {relayer} does not answer: {reason}"))
 }

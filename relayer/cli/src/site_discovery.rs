@@ -172,9 +172,12 @@ impl Discovery {
 }
 
 fn unchecked(command: Command) -> Command {
-    let any_value = |arg: Arg| match arg.get_action().takes_values() {
-        true => arg.value_parser(ValueParser::os_string()),
-        false => arg,
+    let any_value = |arg: Arg| {
+        if arg.get_action().takes_values() {
+            arg.value_parser(ValueParser::os_string())
+        } else {
+            arg
+        }
     };
     command.mut_args(any_value).mut_subcommands(unchecked)
 }
@@ -239,10 +242,11 @@ pub fn existing(home: &HomeArgs) -> Result<SiteHome, CliError> {
 
 pub fn not_running(home: &SiteHome) -> CliError {
     let folder = home.home().folder().display();
-    CliError::refused(match has_moved(home) {
-        true => format!(
+    CliError::refused(if has_moved(home) {
+        format!(
             "the site in {folder} has moved to a network: `folkmoot relay` serves it now, and `folkmoot relay check` tests its settings"
-        ),
-        false => format!("the site in {folder} is not running: start it with `folkmoot serve`"),
+        )
+    } else {
+        format!("the site in {folder} is not running: start it with `folkmoot serve`")
     })
 }

@@ -111,7 +111,12 @@ fn the_barbecue_is_told_on_two_chains_with_two_web_addresses() {
         .lines()
         .map(|line| serde_json::from_str(line).unwrap());
     let steps: Vec<Value> = steps.collect();
-    let all = |name: &str| Vec::from_iter(steps.iter().filter(|step| step["step"] == name));
+    let all = |name: &str| {
+        steps
+            .iter()
+            .filter(|step| step["step"] == name)
+            .collect::<Vec<_>>()
+    };
     let started = all("started");
     assert_ne!(started[0]["rpc"], started[1]["rpc"]);
     assert_ne!(started[0]["api"], started[1]["api"]);
@@ -119,7 +124,7 @@ fn the_barbecue_is_told_on_two_chains_with_two_web_addresses() {
     let decided = all("decided").into_iter();
     let tallies = decided.map(|step| json!([step["group"], step["yes"], step["no"]]));
     assert_eq!(
-        Vec::from_iter(tallies),
+        tallies.collect::<Vec<_>>(),
         [
             json!(["Swim Buddies", 3, 1]),
             json!(["Outdoor Enthusiasts", 4, 2])

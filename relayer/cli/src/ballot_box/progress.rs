@@ -169,10 +169,10 @@ impl Progress {
         };
         if !stands {
             let is_rejected = view.outcome == Outcome::Rejected;
-            return Vec::from_iter(
-                is_rejected
-                    .then(|| "Winners: nobody, because too many ballots were blank".to_owned()),
-            );
+            return is_rejected
+                .then(|| "Winners: nobody, because too many ballots were blank".to_owned())
+                .into_iter()
+                .collect();
         }
         let result = as_seated(count, self.seating.as_ref());
         let mut lines = results::winners(&result, &|seat| self.named.seat(seat));

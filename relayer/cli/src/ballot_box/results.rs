@@ -68,7 +68,7 @@ fn round(stv: &StvCount, round: &Round, name: Namer<'_>) -> Vec<String> {
         let seats = indexes
             .iter()
             .filter_map(|index| stv.candidates.get(*index));
-        list(&Vec::from_iter(seats.copied()), name)
+        list(&seats.copied().collect::<Vec<_>>(), name)
     };
     let mut lines = vec![match &round.step {
         Step::FirstPreferences => "first preferences".to_owned(),

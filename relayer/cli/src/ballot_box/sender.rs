@@ -100,9 +100,10 @@ impl Sender {
             self.seat(group).await?,
             self.reader(group).proposal(proposal).await?,
         );
-        let did = match session.dry_run {
-            true => format!("would {}", request.words()),
-            false => past_tense(&request),
+        let did = if session.dry_run {
+            format!("would {}", request.words())
+        } else {
+            past_tense(&request)
         };
         let sent = session
             .act(group, ExecuteMsg::BallotBox { proposal, request })

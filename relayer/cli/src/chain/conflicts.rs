@@ -32,9 +32,10 @@ pub async fn warnings(
     let words = display::locale();
     if rules.rules_out(actions) {
         // The contract refuses a new proposal itself, and gives the exact reason.
-        return Ok(Vec::from_iter(
-            own.map(|_| format!("Warning: {}", say!(words, "change-ruled-out"))),
-        ));
+        return Ok(own
+            .map(|_| format!("Warning: {}", say!(words, "change-ruled-out")))
+            .into_iter()
+            .collect::<Vec<_>>());
     }
     let mut warnings = Vec::new();
     for other in reader.proposals(false).await? {

@@ -46,9 +46,10 @@ impl Attention {
     pub fn words(&self) -> String {
         let (words, key) = (display::locale(), format!("cli-attention-{}", self.what));
         let reason = display::plain_reason(&words.reason(&self.reason));
-        display::line(&match words.knows(&key) {
-            true => say!(words, key, subject = self.subject, reason = reason),
-            false => format!("{} {}: {reason}", self.what.replace('_', " "), self.subject),
+        display::line(&if words.knows(&key) {
+            say!(words, key, subject = self.subject, reason = reason)
+        } else {
+            format!("{} {}: {reason}", self.what.replace('_', " "), self.subject)
         })
     }
 }
@@ -81,13 +82,10 @@ impl ProposalWarning {
     pub fn words(&self) -> String {
         let action = self.action;
         let reason = display::plain_reason(&display::locale().reason(&self.reason));
-        match self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
-            true => {
-                format!("Warning: action {action} affects the current member's money: {reason}.")
-            }
-            false => {
-                format!("Warning: action {action} would fail if it were executed today: {reason}.")
-            }
+        if self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
+            format!("Warning: action {action} affects the current member's money: {reason}.")
+        } else {
+            format!("Warning: action {action} would fail if it were executed today: {reason}.")
         }
     }
 }

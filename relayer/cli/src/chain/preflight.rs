@@ -54,9 +54,10 @@ pub async fn check_transaction(
 
 pub fn print(warning: &Warning) {
     let reason = display::plain_reason(&display::locale().reason(&warning.reason));
-    let effect = match warning.is_failure() {
-        true => "would fail if it were executed today",
-        false => "affects a member's money",
+    let effect = if warning.is_failure() {
+        "would fail if it were executed today"
+    } else {
+        "affects a member's money"
     };
     print_stderr(&display::line(&format!(
         "Warning: the proposal {effect}: {reason}."

@@ -187,9 +187,10 @@ impl Session {
                 // The command's report has the others, unless there is no transaction.
                 warnings.retain(|warning| self.dry_run || !warning.is_reported);
                 warnings.iter().for_each(preflight::print);
-                match self.dry_run {
-                    true => Ok(Sent::Unsigned),
-                    false => relayer.submit(&self.client, &file).await,
+                if self.dry_run {
+                    Ok(Sent::Unsigned)
+                } else {
+                    relayer.submit(&self.client, &file).await
                 }
             }
         }
@@ -227,7 +228,11 @@ impl Session {
                 .await;
         }
         let group = file.group.as_str();
-        let orders = Vec::from_iter(file.order.map(|order| order.signed(vec![signature])));
+        let orders: Vec<_> = file
+            .order
+            .map(|order| order.signed(vec![signature]))
+            .into_iter()
+            .collect();
         let call = execute(
             &self.address,
             group,

@@ -40,9 +40,10 @@ pub async fn run(args: BackupArgs, output: &mut Output) -> Result<(), CliError> 
         None => Encryption::Recipients(args.recipient),
     };
     let now = SystemClock.now();
-    let backup = match args.retire {
-        true => folkmoot_backup::retire(&layout, &args.file, &encryption, now).await,
-        false => folkmoot_backup::backup(&layout, &args.file, &encryption, now).await,
+    let backup = if args.retire {
+        folkmoot_backup::retire(&layout, &args.file, &encryption, now).await
+    } else {
+        folkmoot_backup::backup(&layout, &args.file, &encryption, now).await
     };
     output.print(&BackupReport {
         backup: backup.map_err(|error| CliError::other("no backup was made", error))?,

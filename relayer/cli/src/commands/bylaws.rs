@@ -134,9 +134,10 @@ async fn propose(
         }
         let send = |message| async move { session.send(vec![message]).await.map(drop) };
         bylaws.ballot_box = standard.ensure(client, sender, send).await?;
-        let outcome = match standard.is_earlier_at(client, &bylaws.ballot_box).await? {
-            true => "The current ballot box couldn't be deployed. Using the earlier one",
-            false => "Deployed the ballot box",
+        let outcome = if standard.is_earlier_at(client, &bylaws.ballot_box).await? {
+            "The current ballot box couldn't be deployed. Using the earlier one"
+        } else {
+            "Deployed the ballot box"
         };
         print_stderr(&format!("{outcome} at {}.", bylaws.ballot_box));
     }

@@ -311,13 +311,14 @@ fn refuse(files: &mut [FileOutcome], index: usize, reason: String) {
 
 impl Report for Carried {
     fn words(&self) -> String {
-        let (did, not, replaced) = match self.dry_run {
-            true => (
+        let (did, not, replaced) = if self.dry_run {
+            (
                 "would be submitted",
                 "would be refused",
                 "would be replaced",
-            ),
-            false => ("submitted", "refused", "replaced"),
+            )
+        } else {
+            ("submitted", "refused", "replaced")
         };
         let mut lines: Vec<String> = Vec::new();
         for outcome in &self.files {

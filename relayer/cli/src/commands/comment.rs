@@ -87,7 +87,7 @@ async fn all_comments(app: &WebApp, group: &str, proposal: &str) -> Result<Comme
 
 impl Report for Comments {
     fn words(&self) -> String {
-        let mut paragraphs = Vec::from_iter(self.comments.iter().map(describe));
+        let mut paragraphs: Vec<_> = self.comments.iter().map(describe).collect();
         if paragraphs.is_empty() {
             paragraphs.push("No comments yet.".to_owned());
         }

@@ -72,9 +72,10 @@ impl Args {
 fn story_parser() -> impl TypedValueParser<Value = &'static Story> {
     let stories = Story::all().chain([&two_sites::STORY]);
     PossibleValuesParser::new(stories.map(|story| PossibleValue::new(story.name))).try_map(|name| {
-        match name == two_sites::STORY.name {
-            true => Ok(&two_sites::STORY),
-            false => name.parse::<&'static Story>(),
+        if name == two_sites::STORY.name {
+            Ok(&two_sites::STORY)
+        } else {
+            name.parse::<&'static Story>()
         }
     })
 }
@@ -164,10 +165,10 @@ async fn play_on_two_sites(args: &Args, output: &mut Output) -> Result<(), CliEr
     }
     for site in both {
         let (group, url) = (site.club_name(), site.pages.url());
-        match output.is_json() {
-            true => output
-                .object(&serde_json::json!({ "step": "pages", "url": url, "group": group }))?,
-            false => output.line(&format!("{group}: {url}"))?,
+        if output.is_json() {
+            output.object(&serde_json::json!({ "step": "pages", "url": url, "group": group }))?;
+        } else {
+            output.line(&format!("{group}: {url}"))?;
         }
     }
     sites.serve().await;
@@ -186,9 +187,10 @@ async fn serve(
     let pages = pages.map_err(|error| CliError::other("the demo can't start", error))?;
     // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
     let requests = is_built_in.then(|| pages.open_playground(host.node_url()));
-    let scene = match is_built_in {
-        true => Scene::after(story, host, &pages, SystemClock.now()).await,
-        false => Ok(Scene::default()),
+    let scene = if is_built_in {
+        Scene::after(story, host, &pages, SystemClock.now()).await
+    } else {
+        Ok(Scene::default())
     };
     let scene = scene.map_err(|error| CliError::other("the demo can't start", error))?;
     if output.is_json() {
@@ -198,9 +200,10 @@ async fn serve(
         for chapter in &chapters {
             print_chapter(chapter, output)?;
         }
-        let invitation = match chapters.is_empty() {
-            true => "Explore the results and try voting:",
-            false => "Open this address, and choose \"Try the demo\":",
+        let invitation = if chapters.is_empty() {
+            "Explore the results and try voting:"
+        } else {
+            "Open this address, and choose \"Try the demo\":"
         };
         let url = pages.url();
         output.line(&format!("\n{} {url}\n{}", bold(invitation), open.words()))?;

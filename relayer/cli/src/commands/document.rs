@@ -127,9 +127,10 @@ pub async fn run(args: DocumentArgs, output: &mut Output) -> Result<(), CliError
         } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            let documents = match all {
-                true => reader.document_versions(&document).await?,
-                false => vec![reader.document(document, version).await?],
+            let documents = if all {
+                reader.document_versions(&document).await?
+            } else {
+                vec![reader.document(document, version).await?]
             };
             print_documents(&reader, documents, output).await
         }

@@ -138,9 +138,10 @@ impl Report for Inbox {
                 display::locale().term("need", one.what),
                 display::line(&one.about)
             );
-            let until = match one.has_deadline {
-                true => format!(", until {}", display::until(one.until, self.now)),
-                false => String::new(),
+            let until = if one.has_deadline {
+                format!(", until {}", display::until(one.until, self.now))
+            } else {
+                String::new()
             };
             let remedy = match &one.remedy {
                 Some(command) => format!("\n  If you didn't ask for this, cancel it: {command}"),

@@ -281,15 +281,16 @@ async fn claim(
         ));
     }
     let on_site = ActingArgs::through(page.to_owned(), sign);
-    let session = match from.is_none() && wallet.is_none() {
-        true => match Session::acting(&on_site).await {
+    let session = if from.is_none() && wallet.is_none() {
+        match Session::acting(&on_site).await {
             // A closed chain answers only once the key has joined.
             Err(CliError::Chain(ChainError::NoNode { .. })) if !sign.dry_run => {
                 return claim_without_node(page, &key, published, &on_site).await;
             }
             session => session?,
-        },
-        false => Session::open(sign).await?,
+        }
+    } else {
+        Session::open(sign).await?
     };
     let Published {
         chain,
@@ -382,9 +383,10 @@ impl Batches {
 
 impl Report for Batches {
     fn words(&self) -> String {
-        match self.lines.is_empty() {
-            true => "This group has approved no invitations.".to_owned(),
-            false => self.lines.join("\n"),
+        if self.lines.is_empty() {
+            "This group has approved no invitations.".to_owned()
+        } else {
+            self.lines.join("\n")
         }
     }
 }

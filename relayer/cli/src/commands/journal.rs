@@ -64,11 +64,12 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
                 .check(&BTreeSet::new())
                 .await?;
             output.print(&checked)?;
-            match checked.differences.is_empty() && checked.unread.is_empty() {
-                true => Ok(()),
-                false => Err(CliError::Failed(
+            if checked.differences.is_empty() && checked.unread.is_empty() {
+                Ok(())
+            } else {
+                Err(CliError::Failed(
                     "the journal does not fully match the chain: check again to see which differences remain".to_owned(),
-                )),
+                ))
             }
         }
         Command::Verify { against, config } => {

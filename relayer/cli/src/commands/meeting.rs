@@ -211,12 +211,13 @@ pub async fn run(args: MeetingArgs, output: &mut Output) -> Result<(), CliError>
             send,
         } => {
             let number = meeting.to_string();
-            let work = async |app: &WebApp| match send {
-                true => {
+            let work = async |app: &WebApp| {
+                if send {
                     app.call(&SEND_NOTICE, &[&site.group, &number], &Done {})
                         .await
+                } else {
+                    app.call(&NOTICE, &[&site.group, &number], &()).await
                 }
-                false => app.call(&NOTICE, &[&site.group, &number], &()).await,
             };
             site.report(output, work).await
         }
@@ -368,9 +369,14 @@ async fn all_meetings(app: &WebApp, group: &str) -> Result<Meetings, CliError> {
 
 impl Report for Meetings {
     fn words(&self) -> String {
-        match self.meetings.is_empty() {
-            true => "No meetings yet.".to_owned(),
-            false => Vec::from_iter(self.meetings.iter().map(heading)).join("\n"),
+        if self.meetings.is_empty() {
+            "No meetings yet.".to_owned()
+        } else {
+            self.meetings
+                .iter()
+                .map(heading)
+                .collect::<Vec<_>>()
+                .join("\n")
         }
     }
 }
@@ -381,9 +387,10 @@ impl Report for MeetingDetails {
         lines.extend(self.meeting.place.as_deref().map(display::line));
         lines.extend(self.meeting.link.as_deref().map(display::line));
         lines.push(String::new());
-        lines.push(match self.agenda.is_empty() {
-            true => "Nothing is on the agenda.".to_owned(),
-            false => "Agenda:".to_owned(),
+        lines.push(if self.agenda.is_empty() {
+            "Nothing is on the agenda.".to_owned()
+        } else {
+            "Agenda:".to_owned()
         });
         for item in &self.agenda {
             let number = item.proposal.map(|proposal| format!("#{proposal} "));
@@ -394,11 +401,11 @@ impl Report for MeetingDetails {
             ));
         }
         if !self.present.is_empty() {
-            let names = Vec::from_iter(
-                self.present
-                    .iter()
-                    .map(|person| display::line(&person.name)),
-            );
+            let names: Vec<_> = self
+                .present
+                .iter()
+                .map(|person| display::line(&person.name))
+                .collect();
             lines.push(format!("Present: {}", names.join(", ")));
         }
         if let Some(minutes) = &self.minutes {

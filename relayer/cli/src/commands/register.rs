@@ -97,9 +97,10 @@ pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError
         }
         Command::MyData(sign_in) => {
             let data = WebApp::with(&sign_in, my_data).await?;
-            match output.is_json() {
-                true => output.object(&data),
-                false => output.line(&sanitize(&format!("{data:#}"))),
+            if output.is_json() {
+                output.object(&data)
+            } else {
+                output.line(&sanitize(&format!("{data:#}")))
             }
         }
         Command::Erase { site, yes } => {

@@ -141,9 +141,10 @@ pub async fn run(args: RoleArgs, output: &mut Output) -> Result<(), CliError> {
         Command::List { group, chain } => return list(group, &chain, output).await,
         Command::Appoint { about, apprentice } => {
             let SeatArgs { role, seat, .. } = &about;
-            let title = match apprentice {
-                true => format!("Seat {seat} learns to be {role}"),
-                false => format!("Seat {seat} becomes {role}"),
+            let title = if apprentice {
+                format!("Seat {seat} learns to be {role}")
+            } else {
+                format!("Seat {seat} becomes {role}")
             };
             let appoint = Action::Appoint {
                 seat: *seat,

@@ -260,11 +260,12 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
     let signable = signable(&file, &args.file)?;
     let given = match (args.wallet, args.signature) {
         (Some(wallet), Some(answer)) => {
-            let answer = match answer.starts_with('{') {
-                true => serde_json::from_str(&answer).map_err(|error| {
+            let answer = if answer.starts_with('{') {
+                serde_json::from_str(&answer).map_err(|error| {
                     CliError::refused(format!("the signature of wallet {wallet}: {error}"))
-                })?,
-                false => Value::String(answer),
+                })?
+            } else {
+                Value::String(answer)
             };
             let signed = normalize_signature(&wallet, &answer, &signable.digest, &signable.text);
             Some(signed.map_err(|error| {
@@ -276,11 +277,11 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
     if let Some(signed) = &given {
         file.signatures.push(Signature::from_signed(signed));
     }
-    let signed = match file.signatures.is_empty() {
-        true => Vec::new(),
-        false => file
-            .verify_signatures()
-            .map_err(|error| invalid_file(&args.file, error.to_string()))?,
+    let signed = if file.signatures.is_empty() {
+        Vec::new()
+    } else {
+        file.verify_signatures()
+            .map_err(|error| invalid_file(&args.file, error.to_string()))?
     };
     if given.is_some() {
         file.signatures = signed.iter().map(Signature::from_signed).collect();

@@ -140,12 +140,12 @@ async fn last_year(client: &Client, address: &str) -> Result<(u32, Vec<f64>), Cl
             past.push(view.tally.seats.present() as f64 / f64::from(view.electorate.seats));
         }
     }
-    match past.is_empty() {
-        true => Err(CliError::refused(format!(
+    if past.is_empty() {
+        return Err(CliError::refused(format!(
             "group {address} has made no decisions in the past year: use --seats and --turnout instead"
-        ))),
-        false => Ok((group.electorate.seats, past)),
+        )));
     }
+    Ok((group.electorate.seats, past))
 }
 
 impl SimulateArgs {

@@ -115,9 +115,14 @@ impl Report for CreatedApiToken {
 
 impl Report for ApiTokens {
     fn words(&self) -> String {
-        match self.tokens.is_empty() {
-            true => "You have no tokens.".to_owned(),
-            false => Vec::from_iter(self.tokens.iter().map(describe)).join("\n"),
+        if self.tokens.is_empty() {
+            "You have no tokens.".to_owned()
+        } else {
+            self.tokens
+                .iter()
+                .map(describe)
+                .collect::<Vec<_>>()
+                .join("\n")
         }
     }
 }

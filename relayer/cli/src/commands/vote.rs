@@ -120,9 +120,10 @@ async fn vote_openly(
         reason: args.reason,
     };
     let sent = session.act(&args.on.group, message).await?;
-    let proposal = match session.dry_run {
-        true => would,
-        false => reader.proposal(args.on.proposal).await?,
+    let proposal = if session.dry_run {
+        would
+    } else {
+        reader.proposal(args.on.proposal).await?
     };
     output.print(&Voted {
         named: NameCache::groups_in(&reader, &proposal.origin).await,

@@ -28,7 +28,7 @@ pub(crate) async fn upload(
             person.standing.as_str().to_owned(),
         ]
     };
-    let mut rows = Vec::from_iter(list.people.iter().map(row));
+    let mut rows: Vec<_> = list.people.iter().map(row).collect();
     rows.shuffle(&mut rand::thread_rng());
     let list = csv(["name", "email", "standing"], rows);
     let fields = [

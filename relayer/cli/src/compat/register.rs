@@ -46,7 +46,7 @@ pub async fn my_data(app: &WebApp) -> Result<Value, CliError> {
 pub async fn erase(app: &WebApp, group: &str) -> Result<Vec<u32>, CliError> {
     let PersonalData { groups, .. } = read_json(app.get(MY_DATA).await?).await?;
     let own = groups.iter().filter(|data| data.address == group);
-    let seats = Vec::from_iter(own.map(|data| data.member_number));
+    let seats: Vec<_> = own.map(|data| data.member_number).collect();
     if seats.is_empty() {
         return Err(CliError::refused(format!(
             "the site has no membership of your key in group {group}"

@@ -17,9 +17,10 @@ pub fn action_in(words: &Words, action: &Action) -> String {
         Action::AmendCharter { charter: next, .. } => lines.push(indent(&charter(words, next))),
         Action::ProposeUpstream { group, proposal } => {
             let (above, actions) = (words.within(group), &proposal.actions);
-            lines.push(match actions.is_empty() {
-                true => say!(words, "cli-statement"),
-                false => words.list(actions.iter().map(|one| action_in(&above, one))),
+            lines.push(if actions.is_empty() {
+                say!(words, "cli-statement")
+            } else {
+                words.list(actions.iter().map(|one| action_in(&above, one)))
             });
             return lines.join(" ");
         }
@@ -71,9 +72,10 @@ pub fn adopted_document(view: &DocumentView) -> String {
     let (kind, version, title) = (words.document(&view.kind), view.version, &view.title);
     let (id, at) = (view.proposal, words.instant(view.at));
     let seats = words.list(view.parties.iter().map(ToString::to_string));
-    let adopted = match view.parties.is_empty() {
-        true => "cli-adopted",
-        false => "cli-adopted-between",
+    let adopted = if view.parties.is_empty() {
+        "cli-adopted"
+    } else {
+        "cli-adopted-between"
     };
     let mut lines = vec![
         say!(

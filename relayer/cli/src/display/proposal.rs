@@ -237,9 +237,10 @@ pub fn describe_roll_up(named: &Words, view: &ProposalView, now: u64) -> Option<
         let key = "cli-roll-up-due";
         return Some(say!(named, key, id = proposal, group = group, until = end));
     };
-    let key = match roll_up.by_group_account {
-        true => "cli-roll-up-signed",
-        false => "cli-roll-up",
+    let key = if roll_up.by_group_account {
+        "cli-roll-up-signed"
+    } else {
+        "cli-roll-up"
     };
     let ballot = named.upstream_ballot(&roll_up.ballot);
     let at = named.instant(roll_up.at);

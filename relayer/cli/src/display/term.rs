@@ -5,8 +5,9 @@ use super::sanitize::line;
 
 /// Returns the message `{topic}-{code}`. A newer server may send a code that has none, which is then shown as it is.
 pub fn term(topic: &str, code: &str) -> String {
-    match locale().knows(&format!("{topic}-{code}")) {
-        true => locale().term(topic, code),
-        false => line(&code.replace('_', " ")),
+    if locale().knows(&format!("{topic}-{code}")) {
+        locale().term(topic, code)
+    } else {
+        line(&code.replace('_', " "))
     }
 }

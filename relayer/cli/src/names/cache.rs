@@ -48,9 +48,10 @@ impl NameCache {
     /// Like [`Self::groups_in`], for commands that work offline. It contacts the node only if a group is mentioned, and
     /// ignores a failure to connect.
     pub async fn groups_at(node: &str, value: &impl Serialize) -> Words {
-        let client = match contracts_in(value).is_empty() {
-            true => None,
-            false => Client::connect(node).await.ok(),
+        let client = if contracts_in(value).is_empty() {
+            None
+        } else {
+            Client::connect(node).await.ok()
         };
         match client {
             Some(client) => Self::groups_in(&Reader::new(&client, ""), value).await,

@@ -294,9 +294,10 @@ impl SignedFile {
         };
         let fields = signed.fields(&json, &place);
         let fields = fields.ok_or_else(|| FileError::NotAnAct(name_of(&order.act)))?;
-        let payments = match self.payment_format {
-            true => order.act.payments(),
-            false => Vec::new(),
+        let payments = if self.payment_format {
+            order.act.payments()
+        } else {
+            Vec::new()
         };
         Ok(Signable {
             digest: fields.eip712_digest_with(&payments),
@@ -350,10 +351,10 @@ impl SignedFile {
                 reason: error.to_string(),
             })?);
         }
-        match checked.is_empty() {
-            true => Err(FileError::Unsigned),
-            false => Ok(checked),
+        if checked.is_empty() {
+            return Err(FileError::Unsigned);
         }
+        Ok(checked)
     }
 
     /// Describes the order or ballot in one line.
@@ -370,9 +371,10 @@ impl SignedFile {
             ),
             _ => "nothing".to_owned(),
         };
-        match self.title.is_empty() {
-            true => format!("{}, {what}", self.group_name),
-            false => format!("{}, {what} ({})", self.group_name, self.title),
+        if self.title.is_empty() {
+            format!("{}, {what}", self.group_name)
+        } else {
+            format!("{}, {what} ({})", self.group_name, self.title)
         }
     }
 

@@ -197,7 +197,10 @@ fn group_of_texts<'a>(own: &'a str, message: &'a ExecuteMsg) -> &'a str {
 
 /// Warns about the texts that sealing has left, such as a role's name, or a title in a group that hides only names.
 fn warn_of_remaining(sealed: &ExecuteMsg) {
-    let labels = BTreeSet::from_iter(public_texts(sealed).iter().map(|text| text.field.label()));
+    let labels: BTreeSet<_> = public_texts(sealed)
+        .iter()
+        .map(|text| text.field.label())
+        .collect();
     if !labels.is_empty() {
         let fields = labels.into_iter().map(|label| format!("the {label}"));
         let fields = display::locale().list(fields);

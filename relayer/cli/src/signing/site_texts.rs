@@ -24,9 +24,10 @@ struct SiteTexts {
 pub fn start(line: &CommandLine<'_>) {
     let login = SiteLogin::of(line);
     let is_scripted = login.has_token() && !line.has_option("key");
-    let demand = match line.is_set("show_private") || is_scripted {
-        true => Demand::Required,
-        false => Demand::IfPossible,
+    let demand = if line.is_set("show_private") || is_scripted {
+        Demand::Required
+    } else {
+        Demand::IfPossible
     };
     let source = SiteTexts {
         login,
@@ -57,7 +58,11 @@ impl SiteTexts {
         let session = self.session.take().map_or_else(|| self.connect(), Ok)?;
         let SiteSession { runtime, app } = self.session.insert(session);
         let mut texts = Texts::new();
-        for chunk in Vec::from_iter(references).chunks(MAX_REFERENCES) {
+        for chunk in references
+            .into_iter()
+            .collect::<Vec<_>>()
+            .chunks(MAX_REFERENCES)
+        {
             let request = References {
                 references: chunk.iter().cloned().collect(),
             };

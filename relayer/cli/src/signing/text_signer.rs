@@ -16,9 +16,10 @@ pub enum TextSigner {
 
 impl TextSigner {
     pub fn load(args: &SignerArgs, prefix: &str) -> Result<Self, CliError> {
-        Ok(match args.is_ethereum()? {
-            true => Self::Ethereum(args.keys.load_ethereum(&args.key()?.name)?),
-            false => Self::Cosmos(args.signer()?, prefix.to_owned()),
+        Ok(if args.is_ethereum()? {
+            Self::Ethereum(args.keys.load_ethereum(&args.key()?.name)?)
+        } else {
+            Self::Cosmos(args.signer()?, prefix.to_owned())
         })
     }
 

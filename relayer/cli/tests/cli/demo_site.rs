@@ -170,9 +170,10 @@ fn the_terminal_introduces_the_two_tasks_that_the_browser_offers() {
     let _process = Daemon::start_with_log(command, &log);
     let told = wait::until_ok(|| {
         let told = std::fs::read_to_string(&log).unwrap();
-        match told.contains("Ctrl-C") {
-            true => Ok(Vec::from_iter(told.split_whitespace()).join(" ")),
-            false => Err(told),
+        if told.contains("Ctrl-C") {
+            Ok(told.split_whitespace().collect::<Vec<_>>().join(" "))
+        } else {
+            Err(told)
         }
     });
     assert!(!told.contains("barbecue"), "{told}");

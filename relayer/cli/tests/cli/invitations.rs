@@ -27,7 +27,7 @@ impl Club {
     }
 
     fn run(&self, line: &str) -> CommandOutput {
-        self.0.run(0, &Vec::from_iter(line.split(' ')))
+        self.0.run(0, &line.split(' ').collect::<Vec<_>>())
     }
 
     fn on_list(&self, command: &str, options: &str) -> CommandOutput {
@@ -36,7 +36,10 @@ impl Club {
 
     fn links<const N: usize>(&self, command: &str, options: &str) -> [String; N] {
         let rows = read_csv(&self.on_list(command, options).text());
-        Vec::from_iter(rows.into_iter().skip(1).map(|(_, row)| row[2].clone()))
+        rows.into_iter()
+            .skip(1)
+            .map(|(_, row)| row[2].clone())
+            .collect::<Vec<_>>()
             .try_into()
             .unwrap()
     }

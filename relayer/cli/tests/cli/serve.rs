@@ -422,7 +422,7 @@ fn common_mistakes_on_a_site_get_advice() {
             "leave out --key",
         ),
     ] {
-        let output = site.run(&Vec::from_iter(command.split(' ')));
+        let output = site.run(&command.split(' ').collect::<Vec<_>>());
         assert_has(&output.stderr, &[advice]);
     }
 }

@@ -108,11 +108,12 @@ impl Report for BackupReport {
                 "The keystore's passphrase is never in a backup. Keep a copy elsewhere: the keys are useless without it.",
             ));
         }
-        lines.push(match self.encrypted {
-            true => "The backup is encrypted.".to_owned(),
-            false => "The backup is not encrypted: anybody who has it can read members' names, addresses, comments and bank details. \
+        lines.push(if self.encrypted {
+            "The backup is encrypted.".to_owned()
+        } else {
+            "The backup is not encrypted: anybody who has it can read members' names, addresses, comments and bank details. \
                       To encrypt one, use --recipient or --backup-passphrase-file."
-                .to_owned(),
+                .to_owned()
         });
         lines.join("\n")
     }
@@ -130,10 +131,10 @@ impl Report for RestoreReport {
             self.home
         ))];
         lines.extend(contents(manifest));
-        match self.is_move {
-            true => lines
-                .push("The site has moved with all its data. Members stay signed in.".to_owned()),
-            false => lines.extend(self.losses(&from, &to)),
+        if self.is_move {
+            lines.push("The site has moved with all its data. Members stay signed in.".to_owned());
+        } else {
+            lines.extend(self.losses(&from, &to));
         }
         lines.extend(self.describe_addresses());
         if self.restored.needs_postgres_setting {
@@ -141,12 +142,13 @@ impl Report for RestoreReport {
                 "First set `postgres` in relay.toml, or the service's FOLKMOOT_POSTGRES, to the database that you restored into.",
             ));
         }
-        lines.push(match self.restored.chain_rolled_back || self.is_move {
-            true => format!(
+        lines.push(if self.restored.chain_rolled_back || self.is_move {
+            format!(
                 "Start the site's service, or run `folkmoot serve --home {}`.",
                 self.home
-            ),
-            false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),
+            )
+        } else {
+            "Run `folkmoot relay check`, then start the relayer.".to_owned()
         });
         // A forgotten flag comes last, where it is seen.
         lines.extend(describe_keys(keys));
@@ -171,7 +173,7 @@ impl RestoreReport {
             lines.push(format!(
                 "It must also serve {}, where members still move their passkeys. With Caddy, start the site's block in /etc/caddy/folkmoot.caddy with:\n  {} {{",
                 former.join(", "),
-                Vec::from_iter(names).join(", ")
+                names.collect::<Vec<_>>().join(", ")
             ));
         }
         Some(warn(&lines.join("\n")))
@@ -180,9 +182,10 @@ impl RestoreReport {
     fn losses(&self, from: &str, to: &str) -> Vec<String> {
         let manifest = &self.restored.manifest;
         let mut lines = Vec::new();
-        lines.push(match self.restored.chain_rolled_back {
-            true => format!("Everything that members did between {from} and {to} is lost."),
-            false => format!("What the relayer stored between {from} and {to} is lost. The chain is not affected."),
+        lines.push(if self.restored.chain_rolled_back {
+            format!("Everything that members did between {from} and {to} is lost.")
+        } else {
+            format!("What the relayer stored between {from} and {to} is lost. The chain is not affected.")
         });
         if manifest.has(Part::Pages) {
             lines.push("The web app shows this period to members for four weeks. Everybody has to sign in again.".to_owned());

@@ -28,14 +28,14 @@ pub fn price(units: i64, currency: &str) -> String {
 /// Fails unless the site has read the amount in the same way, and in the same currency.
 pub fn check_amount(asked: &Coin, prepared: &[Coin]) -> Result<(), CliError> {
     let asked = std::slice::from_ref(asked);
-    match prepared == asked {
-        true => Ok(()),
-        false => Err(CliError::refused(format!(
+    if prepared != asked {
+        return Err(CliError::refused(format!(
             "you entered {}, but the site prepared {}: use the currency of the group's books",
             display::coins(asked),
             display::coins(prepared)
-        ))),
+        )));
     }
+    Ok(())
 }
 
 /// Returns an amount in the smallest unit of the books' currency. Fails for another currency.

@@ -64,12 +64,12 @@ fn check_message(text: &str, group: &str, details: &str) -> Result<(), CliError>
     let is_expected = text.split_once("\n\n").is_some_and(|(head, body)| {
         head.starts_with("Folkmoot bank details\n") && head.contains(group) && body == details
     });
-    match is_expected {
-        true => Ok(()),
-        false => Err(CliError::refused(format!(
+    if !is_expected {
+        return Err(CliError::refused(format!(
             "the site asked you to sign something other than these bank details: {text:?}"
-        ))),
+        )));
     }
+    Ok(())
 }
 
 impl Report for OwnBankDetails {

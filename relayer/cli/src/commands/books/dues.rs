@@ -140,12 +140,11 @@ impl Report for OwnDues {
         let Some(terms) = &self.terms else {
             return "No dues are set.".to_owned();
         };
-        let mut lines = Vec::from_iter(
-            terms
-                .sentences
-                .iter()
-                .map(|sentence| display::line(sentence)),
-        );
+        let mut lines: Vec<_> = terms
+            .sentences
+            .iter()
+            .map(|sentence| display::line(sentence))
+            .collect();
         if let Some(own) = &self.own {
             let [owed, paid] = [own.owed, own.paid].map(|amount| money(amount, &self.currency));
             lines.push(format!("You owe {owed}, and have paid {paid}."));
@@ -175,6 +174,6 @@ impl Report for Arrears {
                 account.member
             )
         });
-        Vec::from_iter(lines).join("\n")
+        lines.collect::<Vec<_>>().join("\n")
     }
 }

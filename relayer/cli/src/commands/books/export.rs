@@ -47,9 +47,10 @@ pub async fn run(app: &WebApp, group: &str, output: &mut Output) -> Result<(), C
 }
 
 fn in_and_out(row: &LedgerRow, amount: String) -> [String; 2] {
-    match row.is_incoming {
-        true => [amount, String::new()],
-        false => [String::new(), amount],
+    if row.is_incoming {
+        [amount, String::new()]
+    } else {
+        [String::new(), amount]
     }
 }
 

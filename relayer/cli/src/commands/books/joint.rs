@@ -138,12 +138,13 @@ async fn propose(
     let names = NameCache::for_actions(&reader, std::slice::from_ref(action)).await;
     let effect = indent(&names.action(group, action));
     let mut outcome = prepared::send(&session, &prepared.group, prepared.act).await?;
-    outcome.heading = Some(match outcome.group == group {
-        true => format!("If it passes, it will:\n{effect}"),
-        false => format!(
+    outcome.heading = Some(if outcome.group == group {
+        format!("If it passes, it will:\n{effect}")
+    } else {
+        format!(
             "{} first votes on passing this on:\n{effect}",
             outcome.group_name
-        ),
+        )
     });
     output.print(&outcome)
 }

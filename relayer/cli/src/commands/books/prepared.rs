@@ -131,7 +131,7 @@ pub async fn record(
 
 impl Report for Outcome {
     fn words(&self) -> String {
-        let mut lines = Vec::from_iter(self.heading.clone());
+        let mut lines: Vec<_> = self.heading.clone().into_iter().collect();
         if let Some(number) = self.proposal {
             let state = self.transaction.tense("would be opened", "is open");
             lines.push(format!("Proposal {number} {state} in {}.", self.group_name));

@@ -273,13 +273,14 @@ impl Report for Requested {
         }
         lines.extend_from_slice(&self.other_deciders);
         // The site's notices include the contract's warnings.
-        match self.notices.is_empty() {
-            true => lines.extend(outcome.warnings.iter().map(ProposalWarning::words)),
-            false => lines.extend(
+        if self.notices.is_empty() {
+            lines.extend(outcome.warnings.iter().map(ProposalWarning::words));
+        } else {
+            lines.extend(
                 self.notices
                     .iter()
                     .map(|notice| warn(&display::line(notice))),
-            ),
+            );
         }
         lines.push(outcome.transaction.words());
         lines.join("\n")

@@ -267,12 +267,11 @@ async fn propose(acting: &Acting, decision: Decision, output: &mut Output) -> Re
     }
     let names =
         NameCache::for_actions(&Reader::new(&session.client, group), &proposal.actions).await;
-    let effects = Vec::from_iter(
-        proposal
-            .actions
-            .iter()
-            .map(|action| indent(&names.action(group, action))),
-    );
+    let effects: Vec<_> = proposal
+        .actions
+        .iter()
+        .map(|action| indent(&names.action(group, action)))
+        .collect();
     let mut outcome = prepared::send(&session, group, prepared.act).await?;
     outcome.heading = Some(format!("If it passes, it will:\n{}", effects.join("\n")));
     output.print(&outcome)
@@ -349,7 +348,10 @@ impl Report for Mine {
             ("Unspent in the running round", unspent.unwrap_or_default()),
             ("Waiting for the treasurer's transfer", own.owed),
         ];
-        Vec::from_iter(parts.map(|(label, amount)| format!("{label}: {}", money(amount))))
+        parts
+            .map(|(label, amount)| format!("{label}: {}", money(amount)))
+            .into_iter()
+            .collect::<Vec<_>>()
             .join("\n")
     }
 }

@@ -240,10 +240,17 @@ pub fn reading(view: &StatementView) -> Vec<String> {
             .columns
             .iter()
             .map(|column| format!("{} ({})", column.name, column.role));
-        lines.push(format!("Columns: {}", Vec::from_iter(columns).join(", ")));
+        lines.push(format!(
+            "Columns: {}",
+            columns.collect::<Vec<_>>().join(", ")
+        ));
     }
     for answer in &view.answers {
-        let options = Vec::from_iter(answer.options.iter().map(|option| option.id.as_str()));
+        let options: Vec<_> = answer
+            .options
+            .iter()
+            .map(|option| option.id.as_str())
+            .collect();
         lines.push(format!(
             "{} {} (change it with --question {} --answer {})",
             answer.text,

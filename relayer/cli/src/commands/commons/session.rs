@@ -229,9 +229,10 @@ impl CommonsSession<'_> {
 
     pub async fn show(&mut self, all: &[Aggregate], is_whole: bool) -> Result<(), CliError> {
         let cooperatives = self.all(Kind::Cooperative, None).await?;
-        let disputes = match all.iter().any(|one| one.kind().is_dealing()) {
-            true => self.all(Kind::Dispute, None).await?,
-            false => Vec::new(),
+        let disputes = if all.iter().any(|one| one.kind().is_dealing()) {
+            self.all(Kind::Dispute, None).await?
+        } else {
+            Vec::new()
         };
         if all.is_empty() && !self.output.is_json() {
             self.output.line("There are none.")?;
@@ -239,14 +240,13 @@ impl CommonsSession<'_> {
         // They cost a request for each record. A list in JSON doesn't say who has yet to decide, so it needs none.
         let needs_decisions = is_whole || !self.output.is_json();
         for one in all {
-            let decisions = match needs_decisions && one.head.motion.is_some() {
-                true => {
-                    self.client
-                        .aggregate_with_decisions(one.head.id)
-                        .await?
-                        .decisions
-                }
-                false => Vec::new(),
+            let decisions = if needs_decisions && one.head.motion.is_some() {
+                self.client
+                    .aggregate_with_decisions(one.head.id)
+                    .await?
+                    .decisions
+            } else {
+                Vec::new()
             };
             self.output.print(&RecordReport {
                 one,
@@ -294,15 +294,14 @@ impl CommonsSession<'_> {
             CommonCommand::Show(RecordId { id }) => {
                 self.show(&[self.client.aggregate(id).await?], true).await?;
                 // Someone who only votes on a registration isn't allowed to read the log yet.
-                match self.client.me().await?.is_among(true, &[]) {
-                    true => {
-                        self.events(EventQuery {
-                            aggregate_id: Some(id),
-                            ..EventQuery::default()
-                        })
-                        .await
-                    }
-                    false => Ok(()),
+                if self.client.me().await?.is_among(true, &[]) {
+                    self.events(EventQuery {
+                        aggregate_id: Some(id),
+                        ..EventQuery::default()
+                    })
+                    .await
+                } else {
+                    Ok(())
                 }
             }
             CommonCommand::PutToVote(RecordId { id }) => self.put_to_vote(id).await,

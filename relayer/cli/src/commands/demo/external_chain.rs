@@ -81,12 +81,12 @@ async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
         client.chain_id(),
         display::count(groups as u128, "group")
     );
-    match input::confirm(&format!("Warning: {warning}. Continue?"))? {
-        true => Ok(()),
-        false => Err(CliError::refused(format!(
+    if !input::confirm(&format!("Warning: {warning}. Continue?"))? {
+        return Err(CliError::refused(format!(
             "{warning}: use another chain, or add --yes"
-        ))),
+        )));
     }
+    Ok(())
 }
 
 /// Checks that the signing account can pay for the whole story.

@@ -48,7 +48,7 @@ pub fn build_charter(
     }
     let mut parsed = CharterOptions::try_parse_from(options)
         .map_err(|error| CliError::refused(format!("charter: {}", explain(&error, table))))?;
-    let seats = Vec::from_iter(seats.iter().map(spec));
+    let seats: Vec<_> = seats.iter().map(spec).collect();
     parsed.preset.house.clone_from(&house);
     let mut charter = parsed.preset.charter(&seats)?;
     let oversight = house.map(|house| Oversight::take_from(&mut charter, house));

@@ -181,9 +181,10 @@ impl<'a> Deployment<'a> {
             checked.map_err(|error| in_group(&group.name, &error))?;
             let address = self.address(group)?;
             let there = client.contract_info(address).await?.is_some();
-            let founded = match there {
-                true => self.check_founded(group, address).await?,
-                false => false,
+            let founded = if there {
+                self.check_founded(group, address).await?
+            } else {
+                false
             };
             if !founded {
                 unpaid.extend(&group.deposit);
@@ -326,9 +327,10 @@ impl<'a> Deployment<'a> {
         done: Option<usize>,
         has_bylaws: bool,
     ) -> Result<Vec<Transaction>, CliError> {
-        let bylaws = match has_bylaws {
-            true => Some(first_bylaws(self.session, &founding.group.charter).await?),
-            false => None,
+        let bylaws = if has_bylaws {
+            Some(first_bylaws(self.session, &founding.group.charter).await?)
+        } else {
+            None
         };
         let mut transactions = vec![];
         for batch in founding.batches_with_bylaws(done, bylaws.as_ref())? {
@@ -399,9 +401,10 @@ impl<'a> Deployment<'a> {
     }
 
     fn save_manifest(&self) -> Result<(), CliError> {
-        match self.session.dry_run {
-            true => Ok(()),
-            false => self.manifest.write(&self.path),
+        if self.session.dry_run {
+            Ok(())
+        } else {
+            self.manifest.write(&self.path)
         }
     }
 }

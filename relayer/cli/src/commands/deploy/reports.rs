@@ -136,11 +136,10 @@ impl Report for Step {
             Self::Done {
                 manifest, complete, ..
             } => {
-                let rest = match complete {
-                    true => "Everything is done.",
-                    false => {
-                        "The groups must decide the remaining steps. Run this again to continue."
-                    }
+                let rest = if *complete {
+                    "Everything is done."
+                } else {
+                    "The groups must decide the remaining steps. Run this again to continue."
                 };
                 format!("{rest} Addresses are in {manifest}.")
             }

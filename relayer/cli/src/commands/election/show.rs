@@ -69,20 +69,18 @@ async fn count(
     vote: &VoteView,
     progress: &Progress,
 ) -> Result<(ElectionCount, u64), CliError> {
-    let ballots = match vote.formalities.secret {
-        true => Vec::new(),
-        false => {
-            reader
-                .ballot_box(&vote.formalities.ballot_box)
-                .ballots(id)
-                .await?
-        }
+    let ballots = if vote.formalities.secret {
+        Vec::new()
+    } else {
+        reader
+            .ballot_box(&vote.formalities.ballot_box)
+            .ballots(id)
+            .await?
     };
-    let rankings = Vec::from_iter(
-        ballots
-            .iter()
-            .filter_map(|one| results::open_marks(&one.content)),
-    );
+    let rankings: Vec<_> = ballots
+        .iter()
+        .filter_map(|one| results::open_marks(&one.content))
+        .collect();
     Ok((
         recount_election(vote, &rankings, progress.election_result.as_ref())?.0,
         blank_ballots(vote, &rankings),

@@ -71,11 +71,10 @@ fn candidate(standing: &[SeatView], name: &str) -> Result<SeatId, CliError> {
         Err(_) => find_seat(standing, name)?,
     };
     found.map(|one| one.seat).ok_or_else(|| {
-        let all = Vec::from_iter(
-            standing
-                .iter()
-                .map(|one| format!("{} ({})", one.seat, one.name)),
-        );
+        let all: Vec<_> = standing
+            .iter()
+            .map(|one| format!("{} ({})", one.seat, one.name))
+            .collect();
         CliError::refused(format!(
             "{name:?} is not a candidate: choose from {}",
             all.join(", ")

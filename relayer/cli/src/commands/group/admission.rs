@@ -49,12 +49,13 @@ pub async fn run(args: AdmissionArgs, output: &mut Output) -> Result<(), CliErro
 impl Report for AdmissionReport {
     fn words(&self) -> String {
         let (by, admission) = (display::line(&self.by), display::sanitized(&self.admission));
-        let head = match admission.met {
-            true => format!("{} meets the conditions of {by}", self.candidate),
-            false => format!(
+        let head = if admission.met {
+            format!("{} meets the conditions of {by}", self.candidate)
+        } else {
+            format!(
                 "{} does not meet all the conditions of {by}",
                 self.candidate
-            ),
+            )
         };
         let mut lines = vec![bold(&head)];
         lines.extend(

@@ -206,9 +206,10 @@ async fn found(
     } else {
         None
     };
-    let bylaws = match with_bylaws {
-        true => Some(first_bylaws(session, &founding.group.charter).await?),
-        false => None,
+    let bylaws = if with_bylaws {
+        Some(first_bylaws(session, &founding.group.charter).await?)
+    } else {
+        None
     };
     let to_send = sendable(session, bylaws.as_ref()).await?;
     let batches = match founders {

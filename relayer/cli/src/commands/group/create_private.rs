@@ -203,7 +203,7 @@ fn seat_founder(
     let rows = new.invitees.extract_if(.., |row| {
         is_me(&row.name) || row.email.as_deref().is_some_and(is_me)
     });
-    match Vec::from_iter(rows).as_slice() {
+    match rows.collect::<Vec<_>>().as_slice() {
         [] if is_seated => Ok(me.contains('@').then(|| me.to_owned())),
         [row] if is_seated => Ok(row.email.clone()),
         [row] => {

@@ -117,7 +117,7 @@ impl PresetArgs {
             amount.map_err(|fault| CliError::refused(format!("--budget-above {text:?}: {fault}")))
         };
         let budget_above = self.budget_above.as_deref().map(read).transpose()?;
-        self.charter_with_budget(seats, Vec::from_iter(budget_above))
+        self.charter_with_budget(seats, budget_above.into_iter().collect::<Vec<_>>())
     }
 
     fn charter_with_budget(

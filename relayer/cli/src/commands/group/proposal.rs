@@ -311,9 +311,10 @@ fn ballot(named: &Words, view: &ProposalView, ballot: &BallotView) -> String {
         "" => String::new(),
         reason => format!(": {}", display::inline_text(reason)),
     };
-    let lapsed = match ballot.lapsed {
-        true => " (lapsed: cast in an earlier round)",
-        false => "",
+    let lapsed = if ballot.lapsed {
+        " (lapsed: cast in an earlier round)"
+    } else {
+        ""
     };
     format!(
         "member {}: {}, {}{reason}{lapsed}",

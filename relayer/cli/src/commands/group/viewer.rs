@@ -123,13 +123,13 @@ impl VoterStatus {
             None => None,
         };
         let box_ballot = box_ballot.map(BoxBallotSummary::from);
-        let vote_command = match progress.is_some_and(|found| found.formalities.election.is_some())
-        {
-            true => format!("folkmoot election vote {group} {id} NAME…"),
-            false => format!(
+        let vote_command = if progress.is_some_and(|found| found.formalities.election.is_some()) {
+            format!("folkmoot election vote {group} {id} NAME…")
+        } else {
+            format!(
                 "folkmoot vote {group} {id} {}",
                 display::choices(view.ballot_options)
-            ),
+            )
         };
         let has_voted = box_ballot
             .as_ref()
@@ -197,8 +197,9 @@ pub fn box_choice(named: &Words, ballot: &BoxBallotSummary) -> String {
             named.list(seats.iter().map(|seat| named.seat(*seat)))
         ),
     };
-    match ballot.cast_by == ballot.seat {
-        true => choice,
-        false => format!("{choice}, through delegate {}", named.seat(ballot.cast_by)),
+    if ballot.cast_by == ballot.seat {
+        choice
+    } else {
+        format!("{choice}, through delegate {}", named.seat(ballot.cast_by))
     }
 }

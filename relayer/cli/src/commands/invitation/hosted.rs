@@ -118,15 +118,17 @@ pub async fn upload(
             review::apply(file, &found, include, &mut rows)?;
             reviewed = found.people;
         }
-        match session.dry_run {
-            true => Ok(None),
-            false => store(app, group, &list_of(&rows)).await.map(Some),
+        if session.dry_run {
+            Ok(None)
+        } else {
+            store(app, group, &list_of(&rows)).await.map(Some)
         }
     };
     // A dry run needs no site.
-    let stored = match session.dry_run && sign.relayer.is_none() {
-        true => None,
-        false => Box::pin(WebApp::with(&SignInArgs::from(sign), work)).await?,
+    let stored = if session.dry_run && sign.relayer.is_none() {
+        None
+    } else {
+        Box::pin(WebApp::with(&SignInArgs::from(sign), work)).await?
     };
     warn_of_paper(file, on_paper, &rows);
     let mut spec = BatchSpec {

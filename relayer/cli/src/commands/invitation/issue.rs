@@ -87,9 +87,10 @@ pub async fn run(args: ListArgs, change: Change, output: &mut Output) -> Result<
         }
         _ => ("issued", make_links(&list, &mut state, &places)),
     };
-    let transaction = match places.is_empty() {
-        true => None,
-        false => Some(send_root(&session, &mut list, &state).await?),
+    let transaction = if places.is_empty() {
+        None
+    } else {
+        Some(send_root(&session, &mut list, &state).await?)
     };
     let mut report = Changed {
         batch: state.batch.batch,

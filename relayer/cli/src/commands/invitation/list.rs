@@ -71,7 +71,7 @@ impl Invitee {
 
 impl Revision {
     pub fn tree(&self) -> Tree {
-        Tree::new(&Vec::from_iter(self.issued.values().cloned()))
+        Tree::new(&self.issued.values().cloned().collect::<Vec<_>>())
     }
 }
 
@@ -82,7 +82,9 @@ impl InvitationList {
         let folder = file.with_extension("invitations");
         if !folder.join(FILE).exists() {
             let rows = (0..).zip(people);
-            let mut invitees = Vec::from_iter(rows.map(|(row, person)| Invitee::new(row, person)));
+            let mut invitees: Vec<_> = rows
+                .map(|(row, person)| Invitee::new(row, person))
+                .collect();
             invitees.shuffle(&mut rand::thread_rng());
             return Ok(Self {
                 folder,
@@ -168,7 +170,7 @@ impl InvitationList {
 
     /// Returns each person with their place, in the spreadsheet's order.
     pub(super) fn rows(&self) -> impl Iterator<Item = (u32, &Invitee)> {
-        let mut rows = Vec::from_iter(self.places());
+        let mut rows: Vec<_> = self.places().collect();
         rows.sort_by_key(|(place, invitee)| invitee.row.unwrap_or(*place));
         rows.into_iter()
     }
@@ -191,7 +193,7 @@ impl InvitationList {
                 ]
                 .contains(&sought)
             });
-        match Vec::from_iter(found).as_slice() {
+        match found.collect::<Vec<_>>().as_slice() {
             [(place, _)] => Ok(*place),
             found => Err(CliError::refused(format!(
                 "{text:?} matches {} people on the list, but must match one: use a number from `folkmoot invitation status`",

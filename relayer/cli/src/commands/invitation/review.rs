@@ -47,7 +47,10 @@ pub fn apply(
             .filter(move |person| person.finding == finding)
     };
     let describe = |person: &ReviewedPerson| words.list_row(person.row, &person.name, &person.note);
-    let invalid = Vec::from_iter(with(Finding::InvalidEmail).take(MAX_NAMES).map(describe));
+    let invalid: Vec<_> = with(Finding::InvalidEmail)
+        .take(MAX_NAMES)
+        .map(describe)
+        .collect();
     if !invalid.is_empty() {
         return Err(CliError::Content {
             path: file.to_owned(),
@@ -60,7 +63,9 @@ pub fn apply(
             || person.finding.needs_answer() && include.contains(&person.row)
     };
     let names = |finding| {
-        Vec::from_iter(with(finding).map(|one| format!("{} (row {})", one.name, one.row)))
+        with(finding)
+            .map(|one| format!("{} (row {})", one.name, one.row))
+            .collect::<Vec<_>>()
     };
     if with(Finding::New).count() < review.people.len() {
         warn_names(file, "New", names(Finding::New));
@@ -86,10 +91,10 @@ pub fn apply(
     }
     let mut reviewed = review.people.iter();
     rows.retain(|_| reviewed.next().is_some_and(is_kept));
-    match rows.is_empty() {
-        true => Err(CliError::refused("nobody on this list is left to invite")),
-        false => Ok(()),
+    if rows.is_empty() {
+        return Err(CliError::refused("nobody on this list is left to invite"));
     }
+    Ok(())
 }
 
 fn warn_names(file: &Path, label: &str, mut names: Vec<String>) {

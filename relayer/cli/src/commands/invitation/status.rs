@@ -144,6 +144,6 @@ impl Report for StatusReport<'_> {
                     person.name, person.email
                 ))
             });
-        Vec::from_iter(lines).join("\n")
+        lines.collect::<Vec<_>>().join("\n")
     }
 }

@@ -44,9 +44,10 @@ pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     parse::check_prefix(&address, &sign.chain.prefix)?;
     let client = Client::connect(&sign.chain.node).await?;
     let is_unnamed = sign.signer.key.as_ref().is_none_or(|payer| payer.is(&name));
-    let tester = match is_unnamed && client.codes().await?.iter().any(is_native) {
-        true => test_account::session(client, &sign).await?,
-        false => None,
+    let tester = if is_unnamed && client.codes().await?.iter().any(is_native) {
+        test_account::session(client, &sign).await?
+    } else {
+        None
     };
     let session = match tester {
         Some(session) => session,

@@ -102,9 +102,10 @@ impl RulesArgs {
             Seconds(self.notice.as_secs()),
             Seconds(self.voting.as_secs()),
         );
-        let (title, rules) = match self.off {
-            true => ("Keep voting open after meetings", None),
-            false => ("Let voting close with the meeting", Some(rules)),
+        let (title, rules) = if self.off {
+            ("Keep voting open after meetings", None)
+        } else {
+            ("Let voting close with the meeting", Some(rules))
         };
         (title.to_owned(), Action::SetMeetingRules(rules))
     }
@@ -134,12 +135,12 @@ pub async fn for_motions(
 /// The site applies a change at once unless it needs a signature, so it can't be tried first.
 async fn open_session(acting: &Acting) -> Result<Session, CliError> {
     let session = Session::acting(&acting.sign).await?;
-    match session.dry_run {
-        true => Err(CliError::refused(
+    if session.dry_run {
+        return Err(CliError::refused(
             "--dry-run can't try a change to a meeting",
-        )),
-        false => Ok(session),
+        ));
     }
+    Ok(session)
 }
 
 /// Returns the meeting, unless a signature completed the change and its outcome has been printed.

@@ -38,7 +38,7 @@ async fn predict(
     let roles = reader.roles().await.ok()?;
     let voters = reader.group().await.ok()?.electorate;
     let holders = roles.iter().flat_map(|role| &role.holders);
-    let holders = Vec::from_iter(holders.map(|holder| holder.seat));
+    let holders: Vec<_> = holders.map(|holder| holder.seat).collect();
     let mut applied = rules.for_members(procedure.round()?, actions, &holders, None);
     rules.cap_quorum(&mut applied.round, &voters);
     Some(applied)

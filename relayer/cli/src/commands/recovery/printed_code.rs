@@ -62,7 +62,12 @@ pub async fn recover(
 
 fn find_seat(all: &[KeysView], code: &Wallet) -> Result<SeatId, CliError> {
     let has_code = |plan: &RecoveryPlan| plan.code.as_ref() == Some(code);
-    match Vec::from_iter(all.iter().filter(|keys| has_code(&keys.plan))).as_slice() {
+    match all
+        .iter()
+        .filter(|keys| has_code(&keys.plan))
+        .collect::<Vec<_>>()
+        .as_slice()
+    {
         [] => {}
         [keys] => return Ok(keys.seat),
         // A code's public key is on the chain, so another member can copy it into their own plan.

@@ -51,9 +51,10 @@ pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), 
     let mut due = seen.due.iter();
     let is_due = due.any(|duty| duty.key(&seen.view.chain) == key);
     let client = Client::connect_any(&config.nodes).await?;
-    let why_not = match is_due {
-        true => None,
-        false => Some(why_not(&client, &seen, &key, entry.as_ref()).await),
+    let why_not = if is_due {
+        None
+    } else {
+        Some(why_not(&client, &seen, &key, entry.as_ref()).await)
     };
     output.print(&Explained {
         next: is_due.then(|| next(entry.as_ref(), is_skipped, SystemClock.now())),

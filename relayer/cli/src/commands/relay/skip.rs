@@ -36,14 +36,13 @@ pub async fn run(
         )));
     }
     let mut repository = store.begin().await?;
-    let changed = match undo {
-        true => repository.skips().take_up(&key.to_string()).await?,
-        false => {
-            repository
-                .skips()
-                .skip(&key.to_string(), SystemClock.now())
-                .await?
-        }
+    let changed = if undo {
+        repository.skips().take_up(&key.to_string()).await?
+    } else {
+        repository
+            .skips()
+            .skip(&key.to_string(), SystemClock.now())
+            .await?
     };
     repository.save().await?;
     output.print(&Skipped {

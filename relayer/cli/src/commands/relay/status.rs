@@ -143,9 +143,10 @@ fn plain_detail(detail: &str) -> String {
 
 impl Report for Progress {
     fn words(&self) -> String {
-        let running = match self.running {
-            true => good("running"),
-            false => bad("not running"),
+        let running = if self.running {
+            good("running")
+        } else {
+            bad("not running")
         };
         let height = self.height.unwrap_or(u64::MAX);
         let read = match (self.next_height, self.behind) {

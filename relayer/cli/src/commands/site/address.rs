@@ -89,9 +89,10 @@ pub async fn run(args: AddressArgs, output: &mut Output) -> Result<(), CliError>
         settings.write(&home)?;
         wait_until_applied(&home, &settings).await?;
     }
-    let host_link = match needs_passkeys || must_undo {
-        true => Some(new_host_link(&site, settings.pending_url.as_ref().unwrap_or(&url)).await?),
-        false => None,
+    let host_link = if needs_passkeys || must_undo {
+        Some(new_host_link(&site, settings.pending_url.as_ref().unwrap_or(&url)).await?)
+    } else {
+        None
     };
     output.print(&Address {
         url: settings.public_url,
@@ -118,12 +119,12 @@ async fn check_unused(site: &LocalSite, settings: &Settings) -> Result<(), CliEr
         || has_anybody_moved(&site.db, &url)
             .await
             .map_err(database_failed)?;
-    match may_be_used {
-        true => Err(CliError::refused(format!(
+    if may_be_used {
+        return Err(CliError::refused(format!(
             "members may have passkeys for {url}: leave out --mistyped, so that they can move them"
-        ))),
-        false => Ok(()),
+        )));
     }
+    Ok(())
 }
 
 fn check_everybody_moved(not_moved: &[NotMoved], is_forced: bool) -> Result<(), CliError> {
@@ -132,7 +133,11 @@ fn check_everybody_moved(not_moved: &[NotMoved], is_forced: bool) -> Result<(), 
     }
     Err(CliError::refused(format!(
         "the former address is still needed: wait for these members, or add --force\n{}",
-        Vec::from_iter(not_moved.iter().map(describe)).join("\n")
+        not_moved
+            .iter()
+            .map(describe)
+            .collect::<Vec<_>>()
+            .join("\n")
     )))
 }
 
@@ -180,7 +185,7 @@ fn describe(late: &NotMoved) -> String {
         group = display::line(&late.name),
         count = late.seats.len()
     );
-    let numbers = Vec::from_iter(late.seats.iter().map(ToString::to_string));
+    let numbers: Vec<_> = late.seats.iter().map(ToString::to_string).collect();
     format!("{heading} (member numbers: {})", numbers.join(", "))
 }
 

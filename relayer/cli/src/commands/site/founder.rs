@@ -62,9 +62,10 @@ async fn change(target: Target, revoked: bool) -> Result<Changed, CliError> {
         Ok(wallet) => wallet.key().to_owned(),
         Err(_) => target.founder,
     };
-    let changed = match revoked {
-        true => admin.revoke_founder(&site.founders, &key).await,
-        false => admin.restore_founder(&key).await,
+    let changed = if revoked {
+        admin.revoke_founder(&site.founders, &key).await
+    } else {
+        admin.restore_founder(&key).await
     };
     changed.map_err(refused)?;
     site.notify().await;
@@ -86,7 +87,11 @@ impl Report for Founders {
             let groups = display::line(&founder.groups.join(", "));
             format!("{}  {state}  {groups}", founder.key)
         };
-        Vec::from_iter(self.founders.iter().map(line)).join("\n")
+        self.founders
+            .iter()
+            .map(line)
+            .collect::<Vec<_>>()
+            .join("\n")
     }
 }
 
@@ -98,9 +103,10 @@ struct Changed {
 
 impl Report for Changed {
     fn words(&self) -> String {
-        match self.revoked {
-            true => format!("{} now needs a founder's link to create a group.", self.key),
-            false => format!("{} is no longer revoked.", self.key),
+        if self.revoked {
+            format!("{} now needs a founder's link to create a group.", self.key)
+        } else {
+            format!("{} is no longer revoked.", self.key)
         }
     }
 }

@@ -125,15 +125,15 @@ impl FounderLinks {
                 "there is no link with the ID {id:?}: see `folkmoot site founder-link list`"
             ))
         })?;
-        match links::withdraw(&self.db, &link.hash)
+        if !links::withdraw(&self.db, &link.hash)
             .await
             .map_err(database_failed)?
         {
-            true => Ok(()),
-            false => Err(CliError::refused(format!(
+            return Err(CliError::refused(format!(
                 "link {id} has already been used"
-            ))),
+            )));
         }
+        Ok(())
     }
 }
 

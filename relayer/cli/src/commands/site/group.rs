@@ -127,9 +127,10 @@ pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
 async fn find(admin: Admin<'_>, wanted: &str) -> Result<HostedGroup, CliError> {
     let mut found = admin.groups().await.map_err(refused)?;
     // A group could take another's address as its name.
-    match found.iter().any(|group| group.address == wanted) {
-        true => found.retain(|group| group.address == wanted),
-        false => found.retain(|group| group.name == wanted),
+    if found.iter().any(|group| group.address == wanted) {
+        found.retain(|group| group.address == wanted);
+    } else {
+        found.retain(|group| group.name == wanted);
     }
     if found.is_empty() {
         return Err(CliError::refused(format!(
@@ -188,9 +189,14 @@ struct Groups {
 
 impl Report for Groups {
     fn words(&self) -> String {
-        match self.groups.is_empty() {
-            true => "The site has no groups.".to_owned(),
-            false => Vec::from_iter(self.groups.iter().map(describe)).join("\n"),
+        if self.groups.is_empty() {
+            "The site has no groups.".to_owned()
+        } else {
+            self.groups
+                .iter()
+                .map(describe)
+                .collect::<Vec<_>>()
+                .join("\n")
         }
     }
 }

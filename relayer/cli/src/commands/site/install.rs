@@ -65,9 +65,12 @@ pub fn run(args: &InstallArgs, output: &mut Output) -> Result<(), CliError> {
     let new_files = configuration(args, host);
     for (path, content) in &new_files {
         let is_proxy = path.extension().is_some_and(|kind| kind == "caddy");
-        let is_replaceable = |present: &str| match is_proxy {
-            true => is_part_of(present, content),
-            false => present == content,
+        let is_replaceable = |present: &str| {
+            if is_proxy {
+                is_part_of(present, content)
+            } else {
+                present == content
+            }
         };
         if read(path)?.is_some_and(|present| !is_replaceable(&present)) {
             return Err(CliError::refused(format!(
@@ -150,11 +153,11 @@ fn is_part_of(part: &str, whole: &str) -> bool {
 
 impl Report for Installed {
     fn words(&self) -> String {
-        let mut lines = Vec::from_iter(
-            self.files
-                .iter()
-                .map(|file| format!("Wrote {}", file.display())),
-        );
+        let mut lines: Vec<_> = self
+            .files
+            .iter()
+            .map(|file| format!("Wrote {}", file.display()))
+            .collect();
         lines.push(format!(
             "To start a new site at {}, run:\n  \
              systemd-sysusers\n  \

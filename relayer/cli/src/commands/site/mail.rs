@@ -250,7 +250,7 @@ impl Report for Shown {
             self.state.clone(),
             self.advice.clone(),
         ];
-        Vec::from_iter(lines.into_iter().flatten()).join("\n")
+        lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
     }
 }
 

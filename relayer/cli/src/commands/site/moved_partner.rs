@@ -54,7 +54,7 @@ pub(super) async fn run(args: &MoveArgs, output: &mut Output) -> Result<(), CliE
     if links.is_empty() {
         return Err(CliError::refused(format!(
             "this site has no connection with {former}. Its partners' sites are {:?}",
-            Vec::from_iter(others)
+            others.into_iter().collect::<Vec<_>>()
         )));
     }
     output.print(&Moved { url, links })

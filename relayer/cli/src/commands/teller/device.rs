@@ -41,15 +41,14 @@ impl DeviceArgs {
     /// Fails for a damaged file, because starting afresh would switch off the checks that rely on it.
     pub fn memory(&self) -> Result<Memory, CliError> {
         let path = self.folder()?.join(MEMORY_FILE);
-        match path.try_exists().map_err(CliError::file(&path))? {
-            true => serde_json::from_str(&input::read_exact(&path)?).map_err(|error| {
-                CliError::Content {
-                    path,
-                    what: "teller's history",
-                    reason: error.to_string(),
-                }
-            }),
-            false => Ok(Memory::default()),
+        if path.try_exists().map_err(CliError::file(&path))? {
+            serde_json::from_str(&input::read_exact(&path)?).map_err(|error| CliError::Content {
+                path,
+                what: "teller's history",
+                reason: error.to_string(),
+            })
+        } else {
+            Ok(Memory::default())
         }
     }
 

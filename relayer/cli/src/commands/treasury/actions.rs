@@ -343,13 +343,12 @@ impl ActionReport {
 impl Report for ActionReport {
     fn words(&self) -> String {
         let what = self.what();
-        let head = match self.transaction.is_dry_run() {
-            true => format!("If you sent this, {what}."),
-            false => {
-                let mut letters = what.chars();
-                let first = letters.next().map(|letter| letter.to_ascii_uppercase());
-                format!("{}{}.", first.unwrap_or_default(), letters.as_str())
-            }
+        let head = if self.transaction.is_dry_run() {
+            format!("If you sent this, {what}.")
+        } else {
+            let mut letters = what.chars();
+            let first = letters.next().map(|letter| letter.to_ascii_uppercase());
+            format!("{}{}.", first.unwrap_or_default(), letters.as_str())
         };
         format!("{head}\n{}", self.transaction.words())
     }

@@ -139,9 +139,10 @@ impl Report for DuesReport<'_> {
         lines.extend(self.missing_to.map(|height| warn(&missing(height))));
         lines.extend(dues.seats.iter().map(|due| {
             let paid = format!("  member {}: paid {}", words.seat(due.seat), coin(due.paid));
-            match due.short.is_zero() {
-                true => paid,
-                false => format!("{paid}, {}", warn(&format!("{} short", coin(due.short)))),
+            if due.short.is_zero() {
+                paid
+            } else {
+                format!("{paid}, {}", warn(&format!("{} short", coin(due.short))))
             }
         }));
         lines.push(say!(

@@ -100,10 +100,13 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
             words.instant(one.at),
             words.address(&one.other),
             proposal.map_or_else(
-                || match args.csv {
-                    // Spreadsheets may filter on these values.
-                    true => display::line(&one.cause.replace('_', " ")),
-                    false => display::term("cause", &one.cause),
+                || {
+                    if args.csv {
+                        // Spreadsheets may filter on these values.
+                        display::line(&one.cause.replace('_', " "))
+                    } else {
+                        display::term("cause", &one.cause)
+                    }
                 },
                 |proposal| display::proposal_title(&proposal.view),
             ),

@@ -294,10 +294,7 @@ fn stake(stake: &StakeView) -> String {
 impl Report for Cycles {
     fn words(&self) -> String {
         let line = |cycle: &CycleView| {
-            let ends = match cycle.ended {
-                true => "ended",
-                false => "runs until",
-            };
+            let ends = if cycle.ended { "ended" } else { "runs until" };
             format!(
                 "{} {ends} {}: {} of {} are left",
                 cycle.cycle,

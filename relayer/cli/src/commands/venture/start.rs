@@ -122,11 +122,10 @@ fn account_holder(name: Option<&str>, partners: &[NewPartner]) -> Result<usize, 
     let Some(name) = name else {
         return Ok(0);
     };
-    let named = Vec::from_iter(
-        (1..)
-            .zip(partners)
-            .filter(|(_, partner)| partner.name == name),
-    );
+    let named: Vec<_> = (1..)
+        .zip(partners)
+        .filter(|(_, partner)| partner.name == name)
+        .collect();
     match named.as_slice() {
         [(number, _)] => Ok(*number),
         _ => Err(CliError::refused(format!(

@@ -139,11 +139,12 @@ fn check_signature(
         ));
     }
     let signed = format!("Signed by {account} for group {group}.");
-    Ok(match trusted.account.is_some() || trusted.chain.is_some() {
-        true => signed,
-        false => format!(
+    Ok(if trusted.account.is_some() || trusted.chain.is_some() {
+        signed
+    } else {
+        format!(
             "{signed} Anyone can claim to sign for a group: check that version {} of its rules names this account.",
             signature.charter_version
-        ),
+        )
     })
 }

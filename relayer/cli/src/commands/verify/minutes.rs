@@ -55,7 +55,11 @@ impl Minutes {
                 .to_owned(),
         ];
         lines.extend(self.text.lines().map(|line| format!("> {line}")));
-        Ok(Vec::from_iter(lines.iter().map(|line| display::line(line))).join("\n"))
+        Ok(lines
+            .iter()
+            .map(|line| display::line(line))
+            .collect::<Vec<_>>()
+            .join("\n"))
     }
 
     /// Each signature covers the signer's own group. In a joint meeting, that can be a partner, and `group` could then

@@ -128,13 +128,13 @@ fn ask_node(file: &PartnerVote, node: &str) -> Result<String, Failure> {
         client.smart::<_, Vec<Sent>>(proxy, &query).await
     });
     let stored = stored.map_err(node_failed)?;
-    match stored
+    if !stored
         .iter()
         .any(|sent| sent.statement == file.vote.statement)
     {
-        true => Ok("The node confirms that the group's proxy stored this vote.".to_owned()),
-        false => Err(Failure::Invalid(
+        return Err(Failure::Invalid(
             "its chain has no such vote. Its site forged the vote".to_owned(),
-        )),
+        ));
     }
+    Ok("The node confirms that the group's proxy stored this vote.".to_owned())
 }

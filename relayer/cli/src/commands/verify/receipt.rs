@@ -167,10 +167,10 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
             hex::encode_upper(block.hash)
         ));
     }
-    match block.events.iter().any(|event| records(event, receipt)) {
-        true => Ok(format!("{claim}, and it is.")),
-        false => Err(format!("{claim}, but that block does not contain it")),
+    if !block.events.iter().any(|event| records(event, receipt)) {
+        return Err(format!("{claim}, but that block does not contain it"));
     }
+    Ok(format!("{claim}, and it is."))
 }
 
 fn records(event: &Event, receipt: &SignedReceipt) -> bool {

@@ -107,15 +107,14 @@ fn check_tally(view: &ProposalView, record: &Record, verified: &Verified) -> Res
         // The first counting rules, and a ranked run-off, count every ballot as a Yes.
         (Some(_), _) if view.tally.seats.no == 0 => [ballots, 0, 0],
         (Some(count), _) => {
-            let marked = match record.vote.formalities.secret {
-                true => ballots.min(count.result.support.iter().sum()),
-                false => {
-                    let open = record
-                        .ballots
-                        .iter()
-                        .filter_map(|ballot| results::open_marks(&ballot.content));
-                    ballots - blank_ballots(&record.vote, open)
-                }
+            let marked = if record.vote.formalities.secret {
+                ballots.min(count.result.support.iter().sum())
+            } else {
+                let open = record
+                    .ballots
+                    .iter()
+                    .filter_map(|ballot| results::open_marks(&ballot.content));
+                ballots - blank_ballots(&record.vote, open)
             };
             [marked, ballots - marked, 0]
         }
@@ -124,12 +123,12 @@ fn check_tally(view: &ProposalView, record: &Record, verified: &Verified) -> Res
     };
     let tally = view.tally.seats;
     let stated = [tally.yes, tally.no, tally.abstain];
-    match stated == counted.map(u128::from) {
-        true => Ok(()),
-        false => Err(CliError::refused(format!(
+    if stated != counted.map(u128::from) {
+        return Err(CliError::refused(format!(
             "the group's tally of yes, no and abstain is {stated:?}, but the recount gives {counted:?}"
-        ))),
+        )));
     }
+    Ok(())
 }
 
 impl Recount {

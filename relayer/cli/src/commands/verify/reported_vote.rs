@@ -100,8 +100,9 @@ fn ask_node(vote: &ReportedVote, node: &str) -> Result<String, Failure> {
         Origin::Mirror { group, proposal, .. } if *group == vote.joint && *proposal == vote.proposal
     );
     let cast = view.roll_up.filter(|cast| cast.verdict == Verdict::Counted);
-    match is_asked && cast.is_some_and(|cast| cast.ballot == vote.ballot) {
-        true => Ok("The node confirms that the group cast this vote.".to_owned()),
-        false => Err(Failure::missing_vote(vote.height)),
+    if is_asked && cast.is_some_and(|cast| cast.ballot == vote.ballot) {
+        Ok("The node confirms that the group cast this vote.".to_owned())
+    } else {
+        Err(Failure::missing_vote(vote.height))
     }
 }

@@ -69,9 +69,9 @@ impl Coop {
         let members = [3, 4, 5, 6, 10, 8, 9]
             .into_iter()
             .zip(["Cy", "Di", "Eve", "Flo", "Gus", "Hal", "Ida"]);
-        let members = Vec::from_iter(
-            members.map(|(account, name)| format!("--member={name}={}", net.address(account))),
-        );
+        let members: Vec<_> = members
+            .map(|(account, name)| format!("--member={name}={}", net.address(account)))
+            .collect();
         let mut options = vec!["--preset=consumer-cooperative", "--period=7d"];
         options.extend(members.iter().map(String::as_str));
         Self {

@@ -269,7 +269,9 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
     // Only the keys of this chain's accounts are used.
     let (keys, (home, _)) = (Net::start(), stopped_site());
     let site = home.serve();
-    let members = Vec::from_iter((1..=5).map(|seat| format!("M{seat}={}", keys.address(seat))));
+    let members: Vec<_> = (1..=5)
+        .map(|seat| format!("M{seat}={}", keys.address(seat)))
+        .collect();
     let group = home.create_group("Bakery", "majority", &members);
     // Only the operator can deploy the ballot box.
     home.operator(&[
@@ -282,7 +284,7 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
     ]);
     let run = |seat: usize, line: &str| {
         let line = line.replace('G', &group);
-        let mut command = home.command(&Vec::from_iter(line.split(' ')));
+        let mut command = home.command(&line.split(' ').collect::<Vec<_>>());
         let account = &keys.started["accounts"][seat];
         command
             .env("FOLKMOOT_MNEMONIC", account["mnemonic"].as_str().unwrap())

@@ -70,7 +70,7 @@ fn move_to_network(site: &Site) -> Network {
     .unwrap();
     std::fs::copy(node.home.join("config/genesis.json"), path("template.json")).unwrap();
     let export = "site genesis genesis.json --validators validators.toml --template template.json";
-    site.text(&Vec::from_iter(export.split(' ')));
+    site.text(&export.split(' ').collect::<Vec<_>>());
     network.install_genesis(&path("genesis.json")).unwrap();
     network.restart(0).unwrap();
     eventually("the network makes blocks", || {

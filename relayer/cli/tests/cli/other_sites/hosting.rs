@@ -97,7 +97,7 @@ fn a_linked_site_is_restored_verified_and_exported() {
     std::fs::write(path("validators.toml"), VALIDATORS).unwrap();
     let export = "site genesis genesis.json --validators validators.toml --template template.json";
     assert_eq!(
-        country.json(&Vec::from_iter(export.split(' ')))["groups"],
+        country.json(&export.split(' ').collect::<Vec<_>>())["groups"],
         1
     );
     let genesis = std::fs::read(path("genesis.json")).unwrap();

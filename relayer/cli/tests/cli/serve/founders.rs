@@ -8,7 +8,7 @@ use crate::cli::harness::{CommandOutput, assert_has};
 const LIST: &str = "Name;E-mail\r\nAnn Quill;ann@example.org\r\nBo Marsh;home@example.org\r\nCy Núñez;home@example.org\r\n";
 
 fn run(site: &Site, line: &str) -> CommandOutput {
-    site.run(&Vec::from_iter(line.split(' ')))
+    site.run(&line.split(' ').collect::<Vec<_>>())
 }
 
 fn create(site: &Site, list: &str, options: &str) -> CommandOutput {
@@ -47,7 +47,7 @@ fn the_host_creates_lists_and_revokes_links() {
     // Rules that the contract refuses don't use the link up, and a long list fits.
     create(&site, LIST, &format!("{} --period 900d", with(&used))).error();
     let rows = (0..2_000).map(|row| format!("Person {row};person{row}@example.org\r\n"));
-    let long = LIST.to_owned() + &String::from_iter(rows);
+    let long = LIST.to_owned() + &rows.collect::<String>();
     assert_has(&create(&site, &long, &with(&used)).text(), &["was created"]);
     assert_has(
         &create(&site, &long, &with(&used)).text(),

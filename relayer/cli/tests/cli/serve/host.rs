@@ -12,7 +12,7 @@ use super::{club, text};
 use crate::cli::harness::{CommandOutput, assert_has};
 
 fn run(site: &Site, line: &str) -> CommandOutput {
-    site.run(&Vec::from_iter(line.split(' ')))
+    site.run(&line.split(' ').collect::<Vec<_>>())
 }
 
 pub(super) fn path_of(link: &str) -> String {

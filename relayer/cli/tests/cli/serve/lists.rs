@@ -9,7 +9,7 @@ fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
     site.new_key(&["ann"]);
     let run = |list: &str, line: &str| {
         std::fs::write(site.folder.path().join("list.csv"), list).unwrap();
-        site.run(&Vec::from_iter(line.split(' ')))
+        site.run(&line.split(' ').collect::<Vec<_>>())
     };
     let founders = "Name,Email\nAnn Quill,ann@example.org\nCy Núñez,cy@example.org";
     let create =
@@ -33,11 +33,10 @@ fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
         &upload,
     )
     .error();
-    let lines = Vec::from_iter(
-        typos
-            .lines()
-            .filter(|line| line.contains("full email address")),
-    );
+    let lines: Vec<_> = typos
+        .lines()
+        .filter(|line| line.contains("full email address"))
+        .collect();
     assert_eq!(lines.len(), 2, "{typos}");
 
     site.new_key(&["cy"]);
@@ -74,7 +73,7 @@ fn an_open_question_stops_an_upload_only_if_the_file_contradicts_the_default() {
     site.new_key(&["ann"]);
     let run = |list: &[u8], line: &str| {
         std::fs::write(site.folder.path().join("list"), list).unwrap();
-        site.run(&Vec::from_iter(line.split(' ')))
+        site.run(&line.split(' ').collect::<Vec<_>>())
     };
     let founders = b"Name,Email\nAnn Quill,ann@example.org";
     let create =

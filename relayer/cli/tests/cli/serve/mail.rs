@@ -25,7 +25,7 @@ fn set(site: &Site, server: &str, password: &str) -> CommandOutput {
     let line = format!(
         "site mail set --server {server} --user club@example.org --password-file password --from club@example.org"
     );
-    site.run(&Vec::from_iter(line.split(' ')))
+    site.run(&line.split(' ').collect::<Vec<_>>())
 }
 
 fn wait_for_level(site: &Site, level: u8) {

@@ -175,8 +175,9 @@ async fn check_free_account(
 }
 
 pub async fn how_to_open_account(client: &Client, address: &str) -> Result<String, ChainError> {
-    Ok(match client.status().await?.is_embedded {
-        true => format!("ask the chain's host to run `folkmoot keys fund {address} 1ustake`"),
-        false => format!("send coins to {address}"),
+    Ok(if client.status().await?.is_embedded {
+        format!("ask the chain's host to run `folkmoot keys fund {address} 1ustake`")
+    } else {
+        format!("send coins to {address}")
     })
 }

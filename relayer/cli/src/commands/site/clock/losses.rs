@@ -98,7 +98,7 @@ impl GroupLosses {
 
     fn items(&self) -> Vec<String> {
         let proposals = self.proposals.iter();
-        let mut items = Vec::from_iter(proposals.map(|(number, lost)| lost.line(*number)));
+        let mut items: Vec<_> = proposals.map(|(number, lost)| lost.line(*number)).collect();
         for (step, amounts) in [
             ("recorded", &self.recorded_entries),
             ("confirmed", &self.confirmed_entries),
@@ -135,7 +135,7 @@ impl ProposalLosses {
             (self.votes > 0).then(|| counted(self.votes, "vote")),
             self.is_executed.then(|| "carried out".to_owned()),
         ];
-        let steps = Vec::from_iter(steps.into_iter().flatten()).join(", ");
+        let steps = steps.into_iter().flatten().collect::<Vec<_>>().join(", ");
         format!("#{number}{}: {steps}", title.unwrap_or_default())
     }
 }

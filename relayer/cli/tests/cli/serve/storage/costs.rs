@@ -114,7 +114,7 @@ fn a_vote_and_an_idle_site_stay_within_their_budgets() {
     wait_for_journal(&site);
 
     let votes = (1..=VOTES).map(|proposal| cost_of_vote(&site, &recorder, &club, proposal));
-    let votes = Vec::from_iter(votes);
+    let votes: Vec<_> = votes.collect();
     let least = |count: fn(&Cost) -> usize| votes.iter().map(count).min().unwrap();
     let statements = least(|cost| cost.statements.len());
     let commits = least(|cost| cost.commits.len());

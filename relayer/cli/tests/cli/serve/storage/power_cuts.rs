@@ -219,9 +219,10 @@ impl Recording {
         let mut member = self.club.member(site, vote.voter);
         let id = &vote.receipt["receipt"];
         let Some(receipt) = settled_receipt(&member, &text(id)) else {
-            return match self.has_shown(cut, id) {
-                true => Err(Loss::Ballot),
-                false => Ok(false),
+            return if self.has_shown(cut, id) {
+                Err(Loss::Ballot)
+            } else {
+                Ok(false)
             };
         };
         assert_eq!(receipt["state"], "carried", "{receipt}");
@@ -234,10 +235,10 @@ impl Recording {
             return Err(Loss::Block);
         }
         member.waits_for(&self.club.proposal_page(1), "You voted");
-        match vote.route == Route::Rest || member.html.contains(&reason_of(vote.voter)) {
-            true => Ok(true),
-            false => Err(Loss::Reason),
+        if vote.route != Route::Rest && !member.html.contains(&reason_of(vote.voter)) {
+            return Err(Loss::Reason);
         }
+        Ok(true)
     }
 
     /// Checks that the chain and the journal have exactly this many ballots.

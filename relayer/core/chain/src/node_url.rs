@@ -47,13 +47,12 @@ fn host_and_port(rest: &str) -> &str {
 pub(crate) fn redact_urls(text: &str) -> String {
     let mut output = String::with_capacity(text.len());
     for word in text.split_inclusive(URL_TERMINATORS) {
-        match word.contains("://") {
-            true => {
-                let bare = word.trim_end_matches(URL_TERMINATORS).trim_end_matches(':');
-                output.push_str(&redacted(bare));
-                output.push_str(word.get(bare.len()..).unwrap_or_default());
-            }
-            false => output.push_str(word),
+        if word.contains("://") {
+            let bare = word.trim_end_matches(URL_TERMINATORS).trim_end_matches(':');
+            output.push_str(&redacted(bare));
+            output.push_str(word.get(bare.len()..).unwrap_or_default());
+        } else {
+            output.push_str(word);
         }
     }
     output

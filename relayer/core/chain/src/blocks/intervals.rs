@@ -33,9 +33,10 @@ impl BlockIntervals {
             HISTORY => self.intervals.iter().copied().min().unwrap_or(0),
             _ => 0,
         };
-        let until = match is_subscribed {
-            true => shortest.saturating_mul(2),
-            false => shortest.saturating_sub(1),
+        let until = if is_subscribed {
+            shortest.saturating_mul(2)
+        } else {
+            shortest.saturating_sub(1)
         };
         let passed = now.saturating_sub(self.last.unwrap_or(now));
         Duration::from_secs(until.saturating_sub(passed).min(MAX_IDLE))

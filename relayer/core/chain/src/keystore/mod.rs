@@ -202,9 +202,10 @@ impl Keystore {
     fn path(&self, name: &KeyName, ending: &str) -> PathBuf {
         let [composed, decomposed] = [name.to_string(), name.decomposed()]
             .map(|stem| self.folder.join(format!("{stem}.{ending}")));
-        match !composed.exists() && decomposed.exists() {
-            true => decomposed,
-            false => composed,
+        if !composed.exists() && decomposed.exists() {
+            decomposed
+        } else {
+            composed
         }
     }
 }

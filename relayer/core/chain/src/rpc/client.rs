@@ -102,9 +102,10 @@ impl Client {
         }
         Err(ChainError::NoNode {
             count: urls.len(),
-            reason: match reasons.is_empty() {
-                true => "there is none".to_owned(),
-                false => reasons.join("; "),
+            reason: if reasons.is_empty() {
+                "there is none".to_owned()
+            } else {
+                reasons.join("; ")
             },
         })
     }
@@ -266,9 +267,10 @@ impl Client {
             }
             let request = abci_query::Request::new(Some(path.to_owned()), request, None, false);
             let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
-            let timeout = match self.shared.nodes.are_several() {
-                true => LAG_TIMEOUTS.1,
-                false => LAG_TIMEOUTS.0,
+            let timeout = if self.shared.nodes.are_several() {
+                LAG_TIMEOUTS.1
+            } else {
+                LAG_TIMEOUTS.0
             };
             let ask = |node: Arc<Endpoint>| {
                 let request = request.clone();
@@ -426,16 +428,19 @@ impl Node for Client {
         let results = match ask().await {
             // Results are written before the application applies the block, so if they are still missing they won't
             // appear.
-            Err(error) if error.is_without_results() && self.has_applied(height).await? => ask()
-                .await
-                .map_err(|error| match error.is_without_results() {
-                    true => ChainError::Pruned {
-                        node: self.node_host().to_owned(),
-                        height,
-                        reason: error.to_string(),
-                    },
-                    false => error,
-                }),
+            Err(error) if error.is_without_results() && self.has_applied(height).await? => {
+                ask().await.map_err(|error| {
+                    if error.is_without_results() {
+                        ChainError::Pruned {
+                            node: self.node_host().to_owned(),
+                            height,
+                            reason: error.to_string(),
+                        }
+                    } else {
+                        error
+                    }
+                })
+            }
             results => results,
         };
         let results = match results {

@@ -321,9 +321,10 @@ fn price_in(prices: &str, denom: &str) -> Option<GasPrice> {
             .ends_with(|c: char| c.is_ascii_digit())
             .then_some(number)
     })?;
-    let short = match number.contains('.') {
-        true => number.trim_end_matches('0').trim_end_matches('.'),
-        false => number,
+    let short = if number.contains('.') {
+        number.trim_end_matches('0').trim_end_matches('.')
+    } else {
+        number
     };
     let is_free = short.chars().all(|c| c == '0');
     (!is_free).then(|| format!("{short}{denom}").parse().ok())?

@@ -240,10 +240,10 @@ impl<N: Node> Actor<N> {
             1 => self.config.max_gas,
             _ => self.config.max_gas.min(self.config.joined_gas),
         };
-        match gas > max {
-            true => Err(WriteError::TooMuchGas { gas, max }.into()),
-            false => Ok(gas),
+        if gas > max {
+            return Err(WriteError::TooMuchGas { gas, max }.into());
         }
+        Ok(gas)
     }
 
     async fn simulated(

@@ -30,9 +30,10 @@ impl Progress {
     }
 
     pub(super) fn jobs_blocked_after(&self, height: u64) -> usize {
-        match self.next_block.load(Ordering::SeqCst) > height {
-            true => Arc::strong_count(&self.jobs).saturating_sub(1),
-            false => 0,
+        if self.next_block.load(Ordering::SeqCst) > height {
+            Arc::strong_count(&self.jobs).saturating_sub(1)
+        } else {
+            0
         }
     }
 }

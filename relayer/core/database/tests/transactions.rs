@@ -36,7 +36,7 @@ async fn a_poll_queries_twice_after_a_write_and_otherwise_rarely() {
     let mut detector = ChangeDetector::new(database.source().clone());
     for _ in 0..2 {
         let calls = 0..=2 * ChangeDetector::FALLBACK_CALLS;
-        let queries = Vec::from_iter(calls.filter(|_| detector.may_have_changed()));
+        let queries: Vec<_> = calls.filter(|_| detector.may_have_changed()).collect();
         assert_eq!(queries, [0, 1, 15, 30]);
         // The file grows, so the test doesn't depend on the resolution of its modification time.
         let insert = sqlx::query("INSERT INTO notes VALUES (zeroblob(10000))");
@@ -80,9 +80,10 @@ async fn dropping_a_transaction_rolls_it_back() {
         let mut transaction = database.begin_write().await.unwrap();
         let insert = "INSERT INTO notes VALUES ('a')";
         execute(transaction.connection(), insert).await.unwrap();
-        match commits {
-            true => transaction.commit().await.unwrap(),
-            false => drop(transaction),
+        if commits {
+            transaction.commit().await.unwrap();
+        } else {
+            drop(transaction);
         }
         assert_eq!(notes(&database).await, expected);
     }

@@ -117,9 +117,10 @@ impl Handle {
 
     /// Makes the carrier serve a group that it created, unless the group is dropped or already has an account.
     pub async fn host(&self, group: &str) -> Result<(), EngineError> {
-        match !self.is_dropped(group) && self.context.accounts.host(group) {
-            true => self.send(Command::Follow(group.to_owned())).await,
-            false => Ok(()),
+        if !self.is_dropped(group) && self.context.accounts.host(group) {
+            self.send(Command::Follow(group.to_owned())).await
+        } else {
+            Ok(())
         }
     }
 

@@ -83,9 +83,10 @@ pub async fn examine(context: &Context) -> Health {
         Err(error) => (Part::failed(error.to_string()), None),
     };
     let database = database(context).await;
-    let chain = match now.started {
-        true => chain(status.as_ref(), &now, clock),
-        false => Part::failed("the groups are still being read".to_owned()),
+    let chain = if now.started {
+        chain(status.as_ref(), &now, clock)
+    } else {
+        Part::failed("the groups are still being read".to_owned())
     };
     let groups = groups(&now);
     let fees = fees(&context.accounts);
@@ -127,11 +128,12 @@ fn node(context: &Context, status: &Status) -> Part {
         detail.push_str("; passed over: ");
         detail.push_str(&node);
     }
-    match status.catching_up {
-        true => Part::failed(format!(
+    if status.catching_up {
+        Part::failed(format!(
             "{detail}, and the node is catching up: wait for it, or add another one to `nodes`"
-        )),
-        false => Part::passed(detail),
+        ))
+    } else {
+        Part::passed(detail)
     }
 }
 

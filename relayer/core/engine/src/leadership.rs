@@ -23,12 +23,13 @@ pub(crate) struct Leadership {
 }
 
 fn log_role(is_leader: bool) {
-    match is_leader {
-        true => info!(is_leader, "leading: this process sends the transactions"),
-        false => info!(
+    if is_leader {
+        info!(is_leader, "leading: this process sends the transactions");
+    } else {
+        info!(
             is_leader,
             "standing by: another process sends the transactions"
-        ),
+        );
     }
 }
 

@@ -99,8 +99,5 @@ impl Fees {
 fn default_max_price(price: &GasPrice) -> GasPrice {
     let busy = GasPrice::of_atomics(250_000_000_000_000_000, price.denom());
     let most = price.percent(1_000);
-    match most.is_above(&busy) {
-        true => most,
-        false => busy,
-    }
+    if most.is_above(&busy) { most } else { busy }
 }

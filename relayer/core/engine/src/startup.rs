@@ -121,11 +121,12 @@ pub(crate) fn reader(settings: &Settings, context: &Context, from: u64) -> Block
     };
     let reader = BlockReader::new(client.clone(), Arc::clone(clock), from, pace);
     let reader = reader.telling(context.accounts.blocks().clone());
-    match settings.websocket {
-        true => reader.woken_by(BlockSubscription::subscribe(
+    if settings.websocket {
+        reader.woken_by(BlockSubscription::subscribe(
             client.clone(),
             Arc::clone(clock),
-        )),
-        false => reader,
+        ))
+    } else {
+        reader
     }
 }

@@ -25,7 +25,12 @@ fn is_held(seat: &&SeatView) -> bool {
 }
 
 fn write_seats<S: Serializer>(seats: &SeatTable, serializer: S) -> Result<S::Ok, S::Error> {
-    Vec::from_iter(seats.map().iter().filter(is_held)).serialize(serializer)
+    seats
+        .map()
+        .iter()
+        .filter(is_held)
+        .collect::<Vec<_>>()
+        .serialize(serializer)
 }
 
 fn read_seats<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SeatTable, D::Error> {

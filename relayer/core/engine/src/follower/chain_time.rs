@@ -31,9 +31,10 @@ impl ChainTime {
         // If the local clock was set back, count from its new time.
         self.seen_at = self.seen_at.min(clock);
         let idle = clock.saturating_sub(self.seen_at);
-        match idle > IDLE_SECONDS {
-            true => (self.last.saturating_add(idle), true),
-            false => (self.last, false),
+        if idle > IDLE_SECONDS {
+            (self.last.saturating_add(idle), true)
+        } else {
+            (self.last, false)
         }
     }
 }

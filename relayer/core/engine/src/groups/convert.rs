@@ -321,11 +321,12 @@ async fn absent(
     let id = view.proposal;
     // An amended proposal or a mirror uses an electorate from before it was opened. So does a run-off, but a vote in the
     // ballot box waits for nobody.
-    let oldest = match view.version > 1 || view.origin.is_mirror() {
-        true => view.opened_at.saturating_sub(LONGEST_COURSE.0),
-        false => view.opened_at,
+    let oldest = if view.version > 1 || view.origin.is_mirror() {
+        view.opened_at.saturating_sub(LONGEST_COURSE.0)
+    } else {
+        view.opened_at
     };
-    let mut left = Vec::from_iter(group_facts.seats.ended_since(oldest));
+    let mut left: Vec<_> = group_facts.seats.ended_since(oldest).collect();
     group_facts.former.retain_possible_voters(id, &mut left);
     left.sort_by_key(|seat| seat.seat);
     for seat in left {

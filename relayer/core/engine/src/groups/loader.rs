@@ -298,9 +298,10 @@ impl List {
         reviewed: &[String],
         since: Moment,
     ) -> Result<(), ChainError> {
-        let listed = match newest > Some(self.finished_through) {
-            true => contract.proposals(self.finished_through).await?,
-            false => Vec::new(),
+        let listed = if newest > Some(self.finished_through) {
+            contract.proposals(self.finished_through).await?
+        } else {
+            Vec::new()
         };
         for listed in listed {
             let number = listed.proposal();
@@ -344,15 +345,16 @@ impl Found {
                 continue;
             }
             let view = listed.remove(&number);
-            let error = match is_gone {
-                false => match one(contract, number, view, group_facts).await {
+            let error = if is_gone {
+                None
+            } else {
+                match one(contract, number, view, group_facts).await {
                     Ok(found) => {
                         self.proposals.insert(number, found);
                         continue;
                     }
                     Err(error) => Some(error),
-                },
-                true => None,
+                }
             };
             is_gone |= error.as_ref().is_some_and(is_node_error);
             if let Some(error) = error

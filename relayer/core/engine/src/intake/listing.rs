@@ -94,7 +94,7 @@ async fn chunk(
         let known = values
             .into_iter()
             .flat_map(from_value_lenient::<ProposalView>);
-        Ok(Arc::new(Vec::from_iter(known)))
+        Ok(Arc::new(known.collect::<Vec<_>>()))
     };
     let cache_key = format!("proposals {group}/{start_after}");
     intake.cached(cache_key, views).await

@@ -70,9 +70,10 @@ impl TxRecorder {
         };
         let now = self.context.clock.now();
         // Receipts must survive any crash, so they need a durable transaction.
-        let mut store = match self.receipts.is_empty() {
-            true => self.context.store.begin_light().await?,
-            false => self.context.store.begin().await?,
+        let mut store = if self.receipts.is_empty() {
+            self.context.store.begin_light().await?
+        } else {
+            self.context.store.begin().await?
         };
         let allowed = self
             .context

@@ -51,9 +51,10 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
         Ok(TxOutcome::Included(found)) => {
             context.mark_paid(&tx.hash).await;
             let has_ballot_results = duty.kind == Kind::CarryBallots.as_str() && found.code == 0;
-            match has_ballot_results {
-                true => write_results(context, duty, tx, &found).await,
-                false => Ok(()),
+            if has_ballot_results {
+                write_results(context, duty, tx, &found).await
+            } else {
+                Ok(())
             }
         }
         Ok(TxOutcome::Pending | TxOutcome::Lost) => Ok(()),

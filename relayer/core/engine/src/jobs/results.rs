@@ -71,13 +71,11 @@ pub(super) fn decode_results(
             serde_json::from_slice(&answer.data).map_err(|error| unreadable(error.to_string()))?;
         results.extend(batch);
     }
-    match results.len() == ballots {
-        true => Ok(results),
-        false => {
-            let detail = format!("it reports {} ballots instead of {ballots}", results.len());
-            Err(unreadable(detail).into())
-        }
+    if results.len() != ballots {
+        let detail = format!("it reports {} ballots instead of {ballots}", results.len());
+        return Err(unreadable(detail).into());
     }
+    Ok(results)
 }
 
 /// Pairs a batch with its results. A rejected ballot may be on chain anyway because it was submitted twice, so the
@@ -121,9 +119,10 @@ pub(crate) async fn recorded_if_sent(
     contract: Contract<'_>,
     ballot: &Ballot,
 ) -> Result<Option<ReceiptResult>, JobError> {
-    match ballot.tx.is_some() || ballot.result.is_some() || context.peers.has_any() {
-        true => recorded_result(contract, ballot).await,
-        false => Ok(None),
+    if ballot.tx.is_some() || ballot.result.is_some() || context.peers.has_any() {
+        recorded_result(contract, ballot).await
+    } else {
+        Ok(None)
     }
 }
 
@@ -193,9 +192,10 @@ pub(super) async fn settle_and_finish(
     is_database_shared: bool,
 ) -> Result<(), JobError> {
     let is_cast = |(_, result): &(_, ReceiptResult)| matches!(result, ReceiptResult::Cast { .. });
-    let store = match !is_database_shared && results.iter().all(is_cast) {
-        true => context.store.begin_light().await?,
-        false => context.store.begin().await?,
+    let store = if !is_database_shared && results.iter().all(is_cast) {
+        context.store.begin_light().await?
+    } else {
+        context.store.begin().await?
     };
     commit_results(context, store, results, Some(record)).await?;
     record.mark_finished();

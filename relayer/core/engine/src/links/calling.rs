@@ -36,9 +36,8 @@ impl Link {
         loop {
             changed.mark_unchanged();
             let mut last = None;
-            let delay = match self.shared.engine.is_leader() {
-                false => BACKOFF.0,
-                true => match self.converse().await {
+            let delay = if self.shared.engine.is_leader() {
+                match self.converse().await {
                     Ok(unsent) => {
                         let delay = self.delay_after(&unsent, &mut backoff);
                         last = Some(unsent);
@@ -48,7 +47,9 @@ impl Link {
                         last = self.compose().await.ok();
                         backoff.step()
                     }
-                },
+                }
+            } else {
+                BACKOFF.0
             };
             let mut due = self.context().clock.sleep(delay);
             loop {
@@ -66,9 +67,10 @@ impl Link {
 
     fn delay_after(&self, unsent: &SyncMessage, backoff: &mut Backoff) -> Duration {
         let now = self.now();
-        let interval = match self.with(|state| state.is_active(now)) {
-            true => INTERVAL,
-            false => INACTIVE_INTERVAL,
+        let interval = if self.with(|state| state.is_active(now)) {
+            INTERVAL
+        } else {
+            INACTIVE_INTERVAL
         };
         if has_cargo(unsent) {
             return backoff.step().min(interval);
@@ -84,9 +86,10 @@ impl Link {
         let Some(last) = last else {
             return true;
         };
-        match self.with(|state| state.partner.is_some()) {
-            true => has_new_cargo(last, &next),
-            false => last.sent != next.sent,
+        if self.with(|state| state.partner.is_some()) {
+            has_new_cargo(last, &next)
+        } else {
+            last.sent != next.sent
         }
     }
 

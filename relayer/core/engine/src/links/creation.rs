@@ -92,10 +92,10 @@ impl ProxyCode {
         let own = own.ok_or_else(|| invalid("they don't name this site's proxy"))?;
         let keys = own.accounts.iter();
         let keys = keys.filter_map(|account| context.accounts.key_of(account));
-        match keys.count() >= usize::from(own.threshold) {
-            true => Ok(own),
-            false => Err(no_account(&own.group)),
+        if keys.count() < usize::from(own.threshold) {
+            return Err(no_account(&own.group));
         }
+        Ok(own)
     }
 
     /// Creates the proxy unless it exists. If this is interrupted, running it again resumes it.
@@ -125,10 +125,10 @@ impl ProxyCode {
             *known_id = Some(id);
         }
         let view = proxy.link().await.map_err(local)?;
-        match view.terms == *terms {
-            true => Ok(view),
-            false => Err(invalid("this pairing already has a proxy with other terms")),
+        if view.terms != *terms {
+            return Err(invalid("this pairing already has a proxy with other terms"));
         }
+        Ok(view)
     }
 
     async fn ensure_stored(&self, context: &Context, writer: &Writer) -> Result<u64, LinkError> {

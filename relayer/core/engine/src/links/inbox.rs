@@ -353,9 +353,10 @@ impl Link {
                 None => count += 1,
             }
         }
-        let kind = match used < USUAL_STATEMENTS {
-            true => LINK_FEES,
-            false => LINK_EXCESS,
+        let kind = if used < USUAL_STATEMENTS {
+            LINK_FEES
+        } else {
+            LINK_EXCESS
         };
         Ok((count, kind))
     }

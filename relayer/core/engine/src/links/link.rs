@@ -143,12 +143,12 @@ impl Link {
         if !self.shared.is_on_time() {
             return Err(local("the site is paused or catching up"));
         }
-        match self.needs_epoch() {
-            true => Err(local(
+        if self.needs_epoch() {
+            return Err(local(
                 "the link is waiting for its new epoch after a restore",
-            )),
-            false => Ok(()),
+            ));
         }
+        Ok(())
     }
 
     pub(super) fn status(&self) -> LinkStatus {
@@ -185,14 +185,12 @@ impl Link {
 
     /// Like [`Self::read_chain`], but only if a block has touched the proxy since the last read.
     pub(super) async fn read_changes(&self) -> Result<(), LinkError> {
-        match self.with(|state| state.is_stale) {
-            true => self.read_chain().await,
-            // Another task may still be reading them.
-            false => {
-                drop(self.reading.lock().await);
-                Ok(())
-            }
+        if self.with(|state| state.is_stale) {
+            return self.read_chain().await;
         }
+        // Another task may still be reading them.
+        drop(self.reading.lock().await);
+        Ok(())
     }
 
     /// Updates the state from the proxy.

@@ -82,12 +82,12 @@ impl Link {
         let text = envelope.signed_text(&self.id, &self.own().proxy);
         let accounts = &self.context().accounts;
         envelope.signatures = keys::sign(accounts, &self.signers(), MAX_SIGNERS, &text).await?;
-        match envelope.signatures.is_empty() {
-            true => Err(LinkError::NoAccount {
+        if envelope.signatures.is_empty() {
+            return Err(LinkError::NoAccount {
                 group: self.own().group.clone(),
-            }),
-            false => Ok(envelope),
+            });
         }
+        Ok(envelope)
     }
 
     /// Returns the accounts that sign for the group now, or may have done so.
@@ -120,9 +120,10 @@ impl Link {
             state.faults.has_two_histories = has_two_histories;
             state.faults.missing_keys = None;
         });
-        let resume = match is_in_step {
-            true => Resume::After(accepted.number.min(sent.number)),
-            false => self.read_probe_results(&sent, partner).await?,
+        let resume = if is_in_step {
+            Resume::After(accepted.number.min(sent.number))
+        } else {
+            self.read_probe_results(&sent, partner).await?
         };
         match resume {
             Resume::After(number) => {

@@ -27,9 +27,10 @@ impl Links for Transport {
     async fn create(&self, terms: &Terms, salt: &[u8]) -> Result<LinkStatus, LinkError> {
         let context = self.shared.context();
         let own = self.code.own_party(context, terms, salt)?;
-        let partner = match own.proxy == terms.upper.proxy {
-            true => &terms.lower,
-            false => &terms.upper,
+        let partner = if own.proxy == terms.upper.proxy {
+            &terms.lower
+        } else {
+            &terms.upper
         };
         self.shared.sites.check(&partner.url)?;
         let view = self.code.create(context, terms, own, salt).await?;

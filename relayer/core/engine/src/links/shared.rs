@@ -111,8 +111,9 @@ fn failed(url: &str, error: &folkmoot_outbound::Error) -> LinkError {
         folkmoot_outbound::Error::Unreachable { reason, .. } => reason.clone(),
         _ => error.to_string(),
     };
-    match error.is_refusal() {
-        true => LinkError::Address { site, reason },
-        false => LinkError::Unreachable { site, reason },
+    if error.is_refusal() {
+        LinkError::Address { site, reason }
+    } else {
+        LinkError::Unreachable { site, reason }
     }
 }

@@ -59,10 +59,10 @@ impl Sites {
             let rest = site.strip_prefix(blocked.as_str());
             rest.is_some_and(|port| port.is_empty() || port.starts_with(':'))
         };
-        match policy.blocked.iter().any(covers) {
-            true => Err(LinkError::Blocked { site }),
-            false => Ok(()),
+        if policy.blocked.iter().any(covers) {
+            return Err(LinkError::Blocked { site });
         }
+        Ok(())
     }
 }
 
@@ -70,9 +70,10 @@ impl Sites {
 #[doc(hidden)]
 pub fn site_name(text: &str) -> Result<String, LinkError> {
     let text = text.trim();
-    let url = match text.contains("://") {
-        true => Url::parse(text),
-        false => Url::parse(&format!("https://{text}")),
+    let url = if text.contains("://") {
+        Url::parse(text)
+    } else {
+        Url::parse(&format!("https://{text}"))
     };
     let name = url.ok().and_then(|url| {
         let host = url.host_str()?.trim_end_matches('.').to_lowercase();

@@ -226,9 +226,10 @@ impl Transport {
         followed: BTreeSet<String>,
         is_shared: bool,
     ) -> Result<(), LinkError> {
-        match is_shared {
-            true => self.reload().await?,
-            false => self.reload_sites().await?,
+        if is_shared {
+            self.reload().await?;
+        } else {
+            self.reload_sites().await?;
         }
         let client = &self.shared.context().client;
         for address in followed {

@@ -78,9 +78,11 @@ fn used(mirror: &Proposal, now: u64) -> f64 {
         None => return 0.0,
     };
     let seconds = |from: u64, to: u64| Duration::from_secs(to.saturating_sub(from)).as_secs_f64();
-    match ends > begins {
-        true => (seconds(begins, now) / seconds(begins, ends)).min(1.0),
-        false if now < ends => 0.0,
-        false => 1.0,
+    if ends > begins {
+        (seconds(begins, now) / seconds(begins, ends)).min(1.0)
+    } else if now < ends {
+        0.0
+    } else {
+        1.0
     }
 }

@@ -384,9 +384,10 @@ impl Scheduler {
         if self.cache.are_being_read() || !self.idle.are_all_blocked(self.pool.len(), read) {
             return Ok(());
         }
-        match self.follower.is_complete().await? {
-            true => self.idle.notify(),
-            false => self.follower.look_now(),
+        if self.follower.is_complete().await? {
+            self.idle.notify();
+        } else {
+            self.follower.look_now();
         }
         Ok(())
     }

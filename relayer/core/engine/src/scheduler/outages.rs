@@ -42,9 +42,10 @@ fn next_change(proposal: &Proposal, now: u64, limit: u64) -> u64 {
     let mut changed = limit;
     while changed.saturating_sub(unchanged) > 1 {
         let middle = unchanged.midpoint(changed);
-        match state_at(middle) == present {
-            true => unchanged = middle,
-            false => changed = middle,
+        if state_at(middle) == present {
+            unchanged = middle;
+        } else {
+            changed = middle;
         }
     }
     changed

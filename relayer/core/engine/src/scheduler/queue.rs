@@ -56,13 +56,14 @@ pub(super) async fn open(
     for duty in waiting {
         if let Ok(key) = duty.key.parse() {
             let until = duty.not_before;
-            let progress = match duty.foreseen || duty.failures > 0 {
-                true => Progress::Stuck {
+            let progress = if duty.foreseen || duty.failures > 0 {
+                Progress::Stuck {
                     since,
                     until,
                     foreseen: duty.foreseen,
-                },
-                false => Progress::BackingOff { since, until },
+                }
+            } else {
+                Progress::BackingOff { since, until }
             };
             tracker.note(key, progress);
         }
@@ -117,7 +118,7 @@ pub(super) async fn claim_jobs(
         job.duty.kind() == Kind::CarryBallots && !tracker.is_backing_off(&job.record.key)
     };
     let unclaimed = jobs.iter().filter(|job| !claims_itself(job));
-    let records = Vec::from_iter(unclaimed.map(|job| job.record.as_ref()));
+    let records: Vec<_> = unclaimed.map(|job| job.record.as_ref()).collect();
     if let Err(error) = claim_all(context, &records).await {
         jobs.retain(|job| job.duty.needs_no_note());
         if jobs.is_empty() {

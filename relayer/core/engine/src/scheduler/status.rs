@@ -26,10 +26,11 @@ impl Scheduler {
                 now.block_time = each.clamp(1, MAX_BLOCK_TIME);
             }
             now.next_height = next_height;
-            now.chain_time = match now.set_back == rollback {
-                true => now.chain_time.max(chain_time),
+            now.chain_time = if now.set_back == rollback {
+                now.chain_time.max(chain_time)
+            } else {
                 // After a rollback, the chain's time can go backwards.
-                false => chain_time,
+                chain_time
             };
             now.trail = history;
             now.set_back = rollback;

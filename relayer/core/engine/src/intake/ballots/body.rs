@@ -201,10 +201,12 @@ fn from_base64(text: &str) -> Result<Vec<u8>, Problem> {
 /// The Ethereum address is malformed or mistyped, or the passkey's key is invalid.
 pub(in crate::intake) fn wallet_of(text: String) -> Result<Wallet, Problem> {
     let is_key = text.len() == PASSKEY_DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    match text.starts_with("0x") || text.starts_with("0X") {
-        true => checked(Wallet::Ethereum(text)),
-        false if is_key => checked(Wallet::Passkey(text)),
-        false => Ok(Wallet::Cosmos(text)),
+    if text.starts_with("0x") || text.starts_with("0X") {
+        checked(Wallet::Ethereum(text))
+    } else if is_key {
+        checked(Wallet::Passkey(text))
+    } else {
+        Ok(Wallet::Cosmos(text))
     }
 }
 

@@ -53,20 +53,19 @@ async fn accept_and_forward(
     headers: &HeaderMap,
 ) -> Result<Results, Problem> {
     let ballots = batch.entries;
-    let results = match ballots.iter().all(Result::is_err) {
+    let results = if ballots.iter().all(Result::is_err) {
         // Don't query the chain if no ballot can be parsed.
-        true => ballots
+        ballots
             .into_iter()
             .filter_map(Result::err)
             .map(Err)
-            .collect(),
-        false => {
-            let validator = BallotValidator::open(intake, group, proposal).await?;
-            let span = info_span!("ballots", otel.name = Empty, %group, %proposal);
-            let span = traces::about(&format!("{group}/{proposal}"), "take_in", span);
-            let taking = accept(intake, &validator, group, ballots, peers::is_late(headers));
-            taking.instrument(span).await?
-        }
+            .collect()
+    } else {
+        let validator = BallotValidator::open(intake, group, proposal).await?;
+        let span = info_span!("ballots", otel.name = Empty, %group, %proposal);
+        let span = traces::about(&format!("{group}/{proposal}"), "take_in", span);
+        let taking = accept(intake, &validator, group, ballots, peers::is_late(headers));
+        taking.instrument(span).await?
     };
     count(intake, &results);
     if results.iter().any(Result::is_ok) {
@@ -140,13 +139,13 @@ async fn validate(
         Ok(checked) => return Ok(Validated::New(Box::new(checked))),
         Err(problem) => problem,
     };
-    match is_stored(&intake.context, &receipt)
+    if !is_stored(&intake.context, &receipt)
         .await
         .map_err(problems::store_error)?
     {
-        true => Ok(Validated::Known(receipt)),
-        false => Err(problem),
+        return Err(problem);
     }
+    Ok(Validated::Known(receipt))
 }
 
 async fn is_stored(context: &Context, receipt: &ReceiptId) -> Result<bool, StoreError> {

@@ -177,12 +177,18 @@ impl<'a> OrderValidator<'a> {
             return Ok(None);
         };
         let allowed = match act.base() {
-            Some(ExecuteMsg::RecoverWithCode { .. }) => {
-                Vec::from_iter(self.keys(seat).await?.and_then(|keys| keys.plan.code))
-            }
+            Some(ExecuteMsg::RecoverWithCode { .. }) => self
+                .keys(seat)
+                .await?
+                .and_then(|keys| keys.plan.code)
+                .into_iter()
+                .collect::<Vec<_>>(),
             Some(ExecuteMsg::CompleteRecovery { .. }) => {
                 let recovery = self.keys(seat).await?.and_then(|keys| keys.recovery);
-                Vec::from_iter(recovery.map(|recovery| recovery.wallet))
+                recovery
+                    .map(|recovery| recovery.wallet)
+                    .into_iter()
+                    .collect::<Vec<_>>()
             }
             _ => view.offered.clone(),
         };

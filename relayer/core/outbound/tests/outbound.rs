@@ -90,9 +90,10 @@ async fn private_addresses_get_no_connection_by_name_or_as_literals() {
     ];
     for address in private {
         let (client, stub) = stubbed(public_site(), &[&[address], &[PUBLIC, address]]);
-        let literal = match address.contains(':') {
-            true => format!("https://[{address}]/"),
-            false => format!("https://{address}/"),
+        let literal = if address.contains(':') {
+            format!("https://[{address}]/")
+        } else {
+            format!("https://{address}/")
         };
         for url in ["https://farm.example", "https://farm.example", &literal] {
             let error = client.get(url).await.unwrap_err();

@@ -37,9 +37,10 @@ fn facts() -> impl Strategy<Value = Facts> {
             execution_window: Seconds(30),
             moved: moved.map(|(at, passed)| Moved {
                 at,
-                outcome: match passed {
-                    true => Outcome::Passed,
-                    false => Outcome::Rejected,
+                outcome: if passed {
+                    Outcome::Passed
+                } else {
+                    Outcome::Rejected
                 },
             }),
             ended,
@@ -93,9 +94,10 @@ prop_compose! {
             as_of: 0,
             rounds,
             facts,
-            translation: mirror.map(|_| match split {
-                true => Translation::Split {},
-                false => Translation::default(),
+            translation: mirror.map(|_| if split {
+                Translation::Split {}
+            } else {
+                Translation::default()
             }),
             mirror: mirror.map(|(deadline, rolled_up)| Mirror {
                 group: "joint".into(),

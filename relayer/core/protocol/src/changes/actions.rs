@@ -31,12 +31,13 @@ pub fn charter_action(group: &GroupView, current: &CharterView, next: CharterSpe
     let version = current.version;
     let changes = rule_changes(&current.charter, &next);
     let is_exact = apply_rules(&current.charter, &changes).is_ok_and(|changed| changed == next);
-    match is_exact && accepts(group, changes.len()) {
-        true => Action::ChangeRules { version, changes },
-        false => Action::AmendCharter {
+    if is_exact && accepts(group, changes.len()) {
+        Action::ChangeRules { version, changes }
+    } else {
+        Action::AmendCharter {
             version,
             charter: Box::new(next),
-        },
+        }
     }
 }
 
@@ -45,9 +46,10 @@ pub fn charter_action(group: &GroupView, current: &CharterView, next: CharterSpe
 #[must_use]
 pub fn bylaws_action(group: &GroupView, current: Option<&Bylaws>, next: Bylaws) -> Action {
     let changes = current.map_or_else(Vec::new, |current| bylaw_changes(current, &next));
-    match accepts(group, changes.len()) {
-        true => Action::ChangeBylaws(changes),
-        false => Action::AdoptBylaws(Box::new(next)),
+    if accepts(group, changes.len()) {
+        Action::ChangeBylaws(changes)
+    } else {
+        Action::AdoptBylaws(Box::new(next))
     }
 }
 
@@ -77,7 +79,7 @@ fn bylaw_changes(old: &Bylaws, new: &Bylaws) -> Vec<BylawChange> {
         Bylaw::Recusal(recusal),
     ];
     let lists = [&old.notice_for, &old.secret_for, &notice_for, &secret_for];
-    for kind in BTreeSet::from_iter(lists.into_iter().flatten()) {
+    for kind in lists.into_iter().flatten().collect::<BTreeSet<_>>() {
         values.push(Bylaw::NoticeFor(*kind, notice_for.contains(kind)));
         values.push(Bylaw::SecretFor(*kind, secret_for.contains(kind)));
     }

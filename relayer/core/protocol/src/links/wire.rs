@@ -197,8 +197,9 @@ impl AttachmentPage {
 }
 
 fn check_limit(what: &str, found: usize, limit: usize) -> Result<(), String> {
-    match found <= limit {
-        true => Ok(()),
-        false => Err(format!("at most {limit} {what} are allowed, not {found}")),
+    if found <= limit {
+        Ok(())
+    } else {
+        Err(format!("at most {limit} {what} are allowed, not {found}"))
     }
 }

@@ -320,9 +320,10 @@ impl<E: QueryError> GroupReader<'_, E> {
     ) -> Result<(Vec<TreasurySum>, bool), E> {
         let query = |limit| {
             let (start_after, limit) = (start_after.clone(), Some(limit));
-            match gifts {
-                true => QueryMsg::Gifts { start_after, limit },
-                false => QueryMsg::Sums { start_after, limit },
+            if gifts {
+                QueryMsg::Gifts { start_after, limit }
+            } else {
+                QueryMsg::Sums { start_after, limit }
             }
         };
         let page = self.client.page(self.address, query).await;

@@ -38,7 +38,7 @@ fn a_changed_copy_shares_its_other_chunks_and_equals_a_new_table() {
     assert_eq!(after.map().changed_chunks(before.map()), [1, 3, 15]);
     let is_copied =
         |chunk: &u32| !std::ptr::eq(after.map().chunk(*chunk), before.map().chunk(*chunk));
-    assert_eq!(Vec::from_iter((0..=15).filter(is_copied)), [1, 3, 15]);
+    assert_eq!((0..=15).filter(is_copied).collect::<Vec<_>>(), [1, 3, 15]);
     assert_eq!(after, after.map().as_slice().iter().cloned().collect());
     assert_eq!(numbers(after.with_key("WALLET70")), [70, 1_001]);
     assert_eq!(numbers(after.with_key("replacement")), [200]);
@@ -69,7 +69,7 @@ fn an_event_names_one_seat_unless_it_can_reweigh_all_or_is_unknown() {
             let found = attributes.iter().find(|(key, _)| *key == wanted);
             found.map(|(_, value)| *value)
         });
-        (changes.all, Vec::from_iter(changes.named))
+        (changes.all, changes.named.into_iter().collect::<Vec<_>>())
     };
     let only_seven = (false, vec![SeatId(7)]);
     assert_eq!(changes("seat_left", &[("seat", "7")]), only_seven);

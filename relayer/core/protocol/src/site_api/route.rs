@@ -88,9 +88,12 @@ impl RouteInfo {
     /// Returns the path's segments, unescaped, with `values` in place of its parameters.
     pub fn segments<'a>(&self, values: &[&'a str]) -> Vec<&'a str> {
         let mut values = values.iter().copied();
-        let fill = |segment: &'static str| match segment.starts_with('{') {
-            true => values.next().unwrap_or_default(),
-            false => segment,
+        let fill = |segment: &'static str| {
+            if segment.starts_with('{') {
+                values.next().unwrap_or_default()
+            } else {
+                segment
+            }
         };
         self.path.split('/').skip(1).map(fill).collect()
     }

@@ -44,9 +44,10 @@ impl Lock {
                 let _ = file.take(MAX_HOLDER).read_to_string(&mut holder);
                 return Err(StoreError::InUse {
                     path: database.to_owned(),
-                    holder: match holder.is_empty() {
-                        true => "another process".to_owned(),
-                        false => holder,
+                    holder: if holder.is_empty() {
+                        "another process".to_owned()
+                    } else {
+                        holder
                     },
                 });
             }

@@ -163,9 +163,10 @@ impl LinkStore {
     }
 
     pub async fn set_blocked(&self, site: &str, is_blocked: bool) -> Result<(), StoreError> {
-        let statement = match is_blocked {
-            true => "INSERT INTO blocked_sites (site) VALUES ($1) ON CONFLICT DO NOTHING",
-            false => "DELETE FROM blocked_sites WHERE site = $1",
+        let statement = if is_blocked {
+            "INSERT INTO blocked_sites (site) VALUES ($1) ON CONFLICT DO NOTHING"
+        } else {
+            "DELETE FROM blocked_sites WHERE site = $1"
         };
         let query = sqlx::query(statement).bind(site);
         self.write(query).await?;

@@ -44,12 +44,13 @@ impl Account {
                 let address = address.to_ascii_lowercase();
                 let (_, bytes) =
                     bech32::decode(&address).map_err(|error| wrong(error.to_string()))?;
-                match bytes.len() == ACCOUNT {
-                    true => Ok(Self::Cosmos(address, bytes)),
-                    false => Err(wrong(format!(
+                if bytes.len() == ACCOUNT {
+                    Ok(Self::Cosmos(address, bytes))
+                } else {
+                    Err(wrong(format!(
                         "it has {} bytes, an account has {ACCOUNT}",
                         bytes.len()
-                    ))),
+                    )))
                 }
             }
             Wallet::Ethereum(address) => {

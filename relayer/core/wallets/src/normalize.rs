@@ -242,9 +242,10 @@ fn of_passkey(answer: &Value, text: Option<&str>) -> Result<Vec<u8>, NormalizeEr
         part: "client_data",
     })?;
     let authenticator = bytes_of("authenticator_data", authenticator)?;
-    let client_data = match client_data.starts_with('{') {
-        true => client_data.as_bytes().to_vec(),
-        false => bytes_of("client_data", client_data)?,
+    let client_data = if client_data.starts_with('{') {
+        client_data.as_bytes().to_vec()
+    } else {
+        bytes_of("client_data", client_data)?
     };
     if let Some(text) = text {
         check_challenge(&client_data, text)?;

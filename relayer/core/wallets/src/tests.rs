@@ -131,9 +131,10 @@ impl Passkey {
         let signature: Signature = self.0.sign_prehash(&digest).unwrap();
         let low = signature.normalize_s().unwrap_or(signature);
         let (r, s) = low.split_scalars();
-        let signature = match high {
-            true => Signature::from_scalars(r.to_bytes(), (-*s).to_bytes()).unwrap(),
-            false => low,
+        let signature = if high {
+            Signature::from_scalars(r.to_bytes(), (-*s).to_bytes()).unwrap()
+        } else {
+            low
         };
         json!({ "id": "AAAA", "type": "public-key", "response": {
             "authenticatorData": URL_SAFE_NO_PAD.encode(authenticator),

@@ -106,9 +106,10 @@ fn read_entries(
     if !is_compressed && !start.starts_with(MANIFEST.as_bytes()) {
         return Err(BackupError::NotABackup(file.to_owned()));
     }
-    let unpacked: Box<dyn Read + '_> = match is_compressed {
-        true => Box::new(GzDecoder::new(plain)),
-        false => Box::new(plain),
+    let unpacked: Box<dyn Read + '_> = if is_compressed {
+        Box::new(GzDecoder::new(plain))
+    } else {
+        Box::new(plain)
     };
     let mut tar = tar::Archive::new(unpacked);
     let mut entries = tar.entries().map_err(BackupError::damaged)?;

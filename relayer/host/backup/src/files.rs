@@ -42,9 +42,10 @@ pub(crate) fn copy(from: &Path, to: &Path) -> Result<(), BackupError> {
 
 /// Removes a file, or a folder with its contents.
 pub(crate) fn remove(path: &Path) -> io::Result<()> {
-    match path.is_dir() {
-        true => fs::remove_dir_all(path),
-        false => fs::remove_file(path),
+    if path.is_dir() {
+        fs::remove_dir_all(path)
+    } else {
+        fs::remove_file(path)
     }
 }
 

@@ -92,10 +92,10 @@ pub(crate) fn open(folder: &Path, passphrase: &SecretString) -> Result<Keys, Bac
             Err(error) => return Err(error.into()),
         }
     }
-    match is_right {
-        true => Ok(Keys::Opened { except }),
-        false => Err(BackupError::WrongPassphrase),
+    if !is_right {
+        return Err(BackupError::WrongPassphrase);
     }
+    Ok(Keys::Opened { except })
 }
 
 /// Renames the unpacked keystore, keeping any that earlier restores set aside.

@@ -57,9 +57,10 @@ impl Layout {
     /// The file can't be read, or is not TOML.
     pub fn read(home: &Home, config: Option<&Path>) -> Result<Self, ConfigError> {
         let path = config.map_or_else(|| home.config(), Path::to_owned);
-        let file: Settings = match config.is_some() || path.exists() {
-            true => ConfigFile::read(&path)?.settings()?,
-            false => Settings::default(),
+        let file: Settings = if config.is_some() || path.exists() {
+            ConfigFile::read(&path)?.settings()?
+        } else {
+            Settings::default()
         };
         let env: Settings = Figment::from(Env::prefixed(PREFIX))
             .extract()

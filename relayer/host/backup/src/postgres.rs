@@ -28,9 +28,10 @@ pub(crate) fn file_name(table: &str) -> String {
 }
 
 pub(crate) fn file_of(table: &Table) -> String {
-    match table.is_binary {
-        true => format!("{POSTGRES}/{}.bin", table.name),
-        false => file_name(&table.name),
+    if table.is_binary {
+        format!("{POSTGRES}/{}.bin", table.name)
+    } else {
+        file_name(&table.name)
     }
 }
 

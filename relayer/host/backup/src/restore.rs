@@ -238,12 +238,12 @@ fn check_databases(manifest: &Manifest, folder: &Path) -> Result<(), BackupError
     let height = manifest
         .has(Part::Chain)
         .then(|| sqlite::chain_height(&folder.join(CHAIN)));
-    match height.transpose()? == manifest.chain_height {
-        true => Ok(()),
-        false => Err(BackupError::damaged(
+    if height.transpose()? != manifest.chain_height {
+        return Err(BackupError::damaged(
             "the chain does not have the height that the manifest states",
-        )),
+        ));
     }
+    Ok(())
 }
 
 fn check_keys(

@@ -210,9 +210,10 @@ async fn read_migrations(
     seen: &mut Seen,
 ) -> Result<&'static [&'static str], Failure> {
     let schema = (component.schema)();
-    let migrator = match seen.is_in_postgres {
-        true => schema.postgres,
-        false => schema.sqlite,
+    let migrator = if seen.is_in_postgres {
+        schema.postgres
+    } else {
+        schema.sqlite
     };
     let latest = migrator.iter().map(|migration| migration.version).max();
     let table = migrator.table_name.into_owned();

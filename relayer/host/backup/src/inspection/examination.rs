@@ -42,9 +42,10 @@ impl Inspection {
 
     fn report(&mut self, layout: &Layout, item: Item, fault: Fault) {
         let is_in_postgres = databases::is_in_postgres(layout, item);
-        let place = match is_in_postgres {
-            true => format!("PostgreSQL ({})", item.name()),
-            false => databases::path(layout, item).display().to_string(),
+        let place = if is_in_postgres {
+            format!("PostgreSQL ({})", item.name())
+        } else {
+            databases::path(layout, item).display().to_string()
         };
         if let Fault::Damaged(_) = fault {
             self.record.items.entry(item).or_default().is_suspect = true;

@@ -128,9 +128,10 @@ impl Problem {
         let (for_found, for_remedy) = (self.clone(), self.clone());
         let found = move |words: &Words| for_found.found(words);
         let remedy = move |words: &Words| for_remedy.remedy(words);
-        match self.prevents_start() {
-            true => Check::failing("databases", found, remedy),
-            false => Check::warning("databases", found, remedy),
+        if self.prevents_start() {
+            Check::failing("databases", found, remedy)
+        } else {
+            Check::warning("databases", found, remedy)
         }
     }
 }

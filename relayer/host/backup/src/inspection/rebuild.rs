@@ -63,9 +63,10 @@ pub async fn rebuild(layout: &Layout, item: Item, now: u64) -> Result<Rebuilt, B
         Item::Journal => None,
         _ => stored::keep_last_daily(layout)?,
     };
-    let set_aside = match is_kept {
-        true => Vec::new(),
-        false => clear(layout, item, now).await?,
+    let set_aside = if is_kept {
+        Vec::new()
+    } else {
+        clear(layout, item, now).await?
     };
     let earlier = inspection.record.items.remove(&item);
     if item == Item::Settings && !is_kept {

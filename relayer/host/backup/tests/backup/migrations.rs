@@ -8,7 +8,8 @@ use sqlx::migrate::Migrator;
 async fn every_migration_is_embedded_as_sqlx_would_read_it() {
     let summary = |migrator: &Migrator| {
         let all = migrator.iter();
-        Vec::from_iter(all.map(|one| (one.version, one.description.clone(), one.checksum.clone())))
+        all.map(|one| (one.version, one.description.clone(), one.checksum.clone()))
+            .collect::<Vec<_>>()
     };
     for (schema, name, sqlite_folder) in [
         (folkmoot_pages::schema(), "app/services", ""),

@@ -259,9 +259,12 @@ impl Config {
             .merge(&environment)
             .merge(above);
         let mut config = Self::of(&layers)?;
-        let place = |key: &str, path: &Path| match environment.contains(key) {
-            true => Ok(path.to_owned()),
-            false => home.place(path),
+        let place = |key: &str, path: &Path| {
+            if environment.contains(key) {
+                Ok(path.to_owned())
+            } else {
+                home.place(path)
+            }
         };
         config.keystore = place("keystore", &config.keystore)?;
         config.database = place("database", &config.database)?;

@@ -38,9 +38,10 @@ fn is_served_at_any_address(request: &Request) -> bool {
 
 fn site_moved(request: &Request, origin: &str) -> Response {
     // Clients drop their token when they follow a redirect to another host, and would silently get a visitor's view.
-    let status = match request.headers().contains_key(header::AUTHORIZATION) {
-        true => StatusCode::MISDIRECTED_REQUEST,
-        false => StatusCode::TEMPORARY_REDIRECT,
+    let status = if request.headers().contains_key(header::AUTHORIZATION) {
+        StatusCode::MISDIRECTED_REQUEST
+    } else {
+        StatusCode::TEMPORARY_REDIRECT
     };
     let detail = format!("use the site's new address, {origin}");
     let problem = Problem::from_parts("/problems/site-moved".to_owned(), status.as_u16(), detail)

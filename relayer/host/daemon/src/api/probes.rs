@@ -108,9 +108,10 @@ fn answer(health: Health) -> (StatusCode, Json<Health>) {
 }
 
 fn status_of(health: &Health) -> StatusCode {
-    match health.ready {
-        true => StatusCode::OK,
-        false => StatusCode::SERVICE_UNAVAILABLE,
+    if health.ready {
+        StatusCode::OK
+    } else {
+        StatusCode::SERVICE_UNAVAILABLE
     }
 }
 

@@ -131,9 +131,12 @@ fn check_nodes(nodes: Vec<String>) -> Result<Vec<String>, ConfigError> {
 
 /// Strips trailing slashes, so that all relayers hash the same URLs.
 fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses, ConfigError> {
-    let address = |key: String, url: String| match is_http(&url) {
-        true => Ok(url.trim_end_matches('/').to_owned()),
-        false => Err(invalid(key, url, HTTP)),
+    let address = |key: String, url: String| {
+        if is_http(&url) {
+            Ok(url.trim_end_matches('/').to_owned())
+        } else {
+            Err(invalid(key, url, HTTP))
+        }
     };
     let peers = peers.into_iter().enumerate();
     let others = peers.map(|(nth, url)| address(format!("peers[{nth}]"), url));

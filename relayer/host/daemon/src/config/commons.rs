@@ -176,10 +176,12 @@ impl Commons {
             };
         };
         check_address("commons", &network, &config.prefix)?;
-        let secure = |key: &str, url: &String| match url.starts_with("https://") || is_loopback(url)
-        {
-            true => Ok(url.trim_end_matches('/').to_owned()),
-            false => Err(invalid(key, url, "an address that starts with https://")),
+        let secure = |key: &str, url: &String| {
+            if url.starts_with("https://") || is_loopback(url) {
+                Ok(url.trim_end_matches('/').to_owned())
+            } else {
+                Err(invalid(key, url, "an address that starts with https://"))
+            }
         };
         let wallets = |key: &str, all: &[String]| -> Result<Vec<String>, ConfigError> {
             all.iter()

@@ -95,13 +95,14 @@ fn dropped(config: &UncheckedConfig) -> Result<BTreeSet<String>, ConfigError> {
     let checked = |(nth, address): (usize, &String)| {
         let key = format!("dropped_groups[{nth}]");
         check_address(&key, address, &config.prefix)?;
-        match config.groups.iter().any(|group| group.address == *address) {
-            true => Err(invalid(
+        if config.groups.iter().any(|group| group.address == *address) {
+            Err(invalid(
                 key,
                 address,
                 "a group that is not also listed in groups",
-            )),
-            false => Ok(address.to_ascii_lowercase()),
+            ))
+        } else {
+            Ok(address.to_ascii_lowercase())
         }
     };
     config

@@ -516,9 +516,10 @@ fn verdict_of_chain(digest: &[u8; 32], signature: &[u8], signer: &str) -> &'stat
     }
     let key = MockApi::default().secp256k1_recover_pubkey(digest, rs, v[0] - 27);
     let found = key.ok().and_then(|key| ethereum_address(&key).ok());
-    match found.is_some_and(|found| hex::encode(found) == signer) {
-        true => "accepted",
-        false => "other_signer",
+    if found.is_some_and(|found| hex::encode(found) == signer) {
+        "accepted"
+    } else {
+        "other_signer"
     }
 }
 

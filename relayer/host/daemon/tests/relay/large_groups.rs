@@ -117,5 +117,9 @@ async fn votes_and_a_new_member_leave_the_other_seats_alone_even_across_a_restar
     let mut transaction = store.read().await.unwrap();
     let chunks = transaction.groups().seats(&group).await.unwrap();
     let written = (0..chunks.len()).filter(|number| !chunks[*number].ends_with(' '));
-    assert_eq!(Vec::from_iter(written), [0, 45], "the chunks of Cy and Dee");
+    assert_eq!(
+        written.collect::<Vec<_>>(),
+        [0, 45],
+        "the chunks of Cy and Dee"
+    );
 }

@@ -19,7 +19,10 @@ async fn page(world: &World, relay: &Relay, group: &str, query: &str) -> Value {
 
 fn numbers(page: &Value) -> Vec<u64> {
     let items = page["items"].as_array().expect("a page");
-    Vec::from_iter(items.iter().map(|item| item["proposal"].as_u64().unwrap()))
+    items
+        .iter()
+        .map(|item| item["proposal"].as_u64().unwrap())
+        .collect()
 }
 
 #[tokio::test]
@@ -80,7 +83,7 @@ async fn pages_neither_skip_nor_repeat_a_proposal() {
     assert_eq!(numbers(&first), [32, 31]);
     assert_eq!(first["next"], "31");
     let last = page(&world, &relay, &north, "?limit=30&cursor=31").await;
-    assert_eq!(numbers(&last), Vec::from_iter((1..=30).rev()));
+    assert_eq!(numbers(&last), (1..=30).rev().collect::<Vec<_>>());
     assert_eq!(last.get("next"), None);
     let passed = page(&world, &relay, &north, "?state=passed").await;
     assert_eq!(numbers(&passed), [2]);

@@ -151,9 +151,10 @@ async fn a_wallets_raw_response_is_accepted() {
         let digest = hex::decode(form["digest"].as_str().unwrap()).unwrap();
         let text = form["text"].as_str().unwrap();
         let answer = double.answers(&digest.try_into().unwrap(), text).await;
-        let mut body = match nth < KINDS.len() {
-            true => json!({ "wallet": wallet.key(), "signature": answer }),
-            false => json!({ "signatures": [{ "wallet": wallet, "signature": answer }] }),
+        let mut body = if nth < KINDS.len() {
+            json!({ "wallet": wallet.key(), "signature": answer })
+        } else {
+            json!({ "signatures": [{ "wallet": wallet, "signature": answer }] })
         };
         for field in ["choice", "revision", "expires"] {
             body[field] = form[field].clone();

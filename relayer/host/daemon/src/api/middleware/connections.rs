@@ -63,9 +63,10 @@ pub(super) async fn serve(
         let Some((stream, from)) = stop.run_until_cancelled(next).await else {
             break;
         };
-        let most = match limits.is_proxy(from) {
-            true => limits.max_connections,
-            false => limits.max_connections.div_ceil(ADDRESS_SHARE),
+        let most = if limits.is_proxy(from) {
+            limits.max_connections
+        } else {
+            limits.max_connections.div_ceil(ADDRESS_SHARE)
         };
         let Some(token) = counts.take(client_network(from), most) else {
             metrics.refused("connections");

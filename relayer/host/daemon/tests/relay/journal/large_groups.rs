@@ -60,7 +60,7 @@ impl Watched {
         );
         let mut changed = self.rows().await;
         changed.retain(|row| !rows_before.contains(row) && !row.part.starts_with("stamp"));
-        let mut parts = Vec::from_iter(changed.into_iter().map(|row| row.part));
+        let mut parts: Vec<_> = changed.into_iter().map(|row| row.part).collect();
         parts.sort();
         (queries, parts)
     }
@@ -72,7 +72,7 @@ impl Watched {
         let view = world.proposal(group, proposal).await;
         let sign =
             |number| world.ballot_on(&view, &voter(number), group, Choice::No, 1, view.deadline);
-        for ballots in Vec::from_iter((0..VOTERS - 1).map(sign)).chunks(50) {
+        for ballots in (0..VOTERS - 1).map(sign).collect::<Vec<_>>().chunks(50) {
             let ballots = ballots.to_vec();
             self.send("founder", ExecuteMsg::CastBallots { proposal, ballots })
                 .await;
@@ -213,9 +213,10 @@ struct Register {
 
 impl PrivateTexts for Register {
     fn text(&self, on_chain: &str) -> Option<String> {
-        Some(match self.is_missing(on_chain) {
-            true => "(private)".to_owned(),
-            false => on_chain.to_uppercase(),
+        Some(if self.is_missing(on_chain) {
+            "(private)".to_owned()
+        } else {
+            on_chain.to_uppercase()
         })
     }
 

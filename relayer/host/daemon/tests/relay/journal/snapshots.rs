@@ -78,7 +78,7 @@ async fn indexes_follow_a_proposal_that_ends_by_its_deadline() {
     let height = group.timeline(recent).unwrap().steps[0].height;
     assert_eq!(ids(group.changed_from_height(height)), [recent]);
     let last = group.history.movements.last().unwrap();
-    assert_eq!(Vec::from_iter(group.history.latest_movements()), [last]);
+    assert_eq!(group.history.latest_movements().collect::<Vec<_>>(), [last]);
 
     let deadline = group.proposal(open).unwrap().view.deadline;
     club.world.advance(deadline - since).await;

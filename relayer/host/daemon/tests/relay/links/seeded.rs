@@ -59,9 +59,10 @@ impl Run<'_> {
                 self.amounts.push(amount);
                 let is_farm = self.dice.below(2) == 0;
                 self.log += &format!("\n{amount} is proposed, by the farm: {is_farm}");
-                match is_farm {
-                    true => self.venture.farm_proposes(amount).await,
-                    false => self.venture.bakery_proposes(amount).await,
+                if is_farm {
+                    self.venture.farm_proposes(amount).await;
+                } else {
+                    self.venture.bakery_proposes(amount).await;
                 }
             }
             Step::BakeryVotes => self.bakery_votes().await,

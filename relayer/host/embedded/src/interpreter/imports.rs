@@ -70,9 +70,10 @@ impl<'a> Host<'a> {
     }
 
     pub fn answer(&mut self, wasm: &mut Instance, import: &Import) -> StdResult<Option<Val>> {
-        match import.name.starts_with("db_") {
-            true => Ok(self.storage_call(wasm, import)?.map(Val::I32)),
-            false => api_call(self.access.deps(), wasm, import).map(Some),
+        if import.name.starts_with("db_") {
+            Ok(self.storage_call(wasm, import)?.map(Val::I32))
+        } else {
+            api_call(self.access.deps(), wasm, import).map(Some)
         }
     }
 

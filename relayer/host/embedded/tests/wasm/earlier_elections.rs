@@ -34,10 +34,12 @@ impl Club {
         let role =
             |name| json!({"name": name, "duties": "Meet", "commitment": "Monthly", "places": 3});
         charter["roles"] = json!(["board", "auditors"].map(role));
-        let seats = Vec::from_iter((1..=5).map(|seat| {
-            let keys = json!({"wallets": [{"cosmos": account(seat)}], "signatures": 1});
-            json!({"name": "Member", "holder": {"keys": keys}})
-        }));
+        let seats: Vec<_> = (1..=5)
+            .map(|seat| {
+                let keys = json!({"wallets": [{"cosmos": account(seat)}], "signatures": 1});
+                json!({"name": "Member", "holder": {"keys": keys}})
+            })
+            .collect();
         let founding =
             json!({"name": "Club", "charter": charter, "seats": seats, "founded": false});
         let group = app.instantiate_contract(1, account(1), &founding, &[], "club", None);

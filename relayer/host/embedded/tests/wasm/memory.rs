@@ -153,7 +153,7 @@ impl Scene {
 fn the_largest_decisions_about_members_fit_in_memory() {
     let mut scene = Scene::new();
     let members = MAX_REWEIGHED_SEATS as usize;
-    scene.found(&Vec::from_iter((1..members).map(person)));
+    scene.found(&(1..members).map(person).collect::<Vec<_>>());
     let seats = 2..2 + MAX_ACTIONS;
     let appoint = |seat| json!({"appoint": {"seat": seat, "role": padded(0, MAX_NAME)}});
     scene.decide("appoint 20 members", seats.clone().map(appoint));
@@ -183,7 +183,7 @@ fn merging_the_most_rule_changes_fits_in_memory() {
     let mut scene = Scene::new();
     scene.found(&[]);
     let role = |number| json!({"role": {"name": padded(number, MAX_NAME), "duties": padded(1, MAX_DUTIES)}});
-    let mut changes = Vec::from_iter((0..MAX_ROLES).map(role));
+    let mut changes: Vec<_> = (0..MAX_ROLES).map(role).collect();
     for set in [
         json!({"period": 100}),
         json!({"early_finish": false}),
@@ -204,7 +204,9 @@ fn merging_the_most_rule_changes_fits_in_memory() {
 #[test]
 fn filling_the_largest_federation_fits_in_memory() {
     let mut scene = Scene::new();
-    let seats = Vec::from_iter((0..MAX_GROUP_SEATS).map(|_| club_seat(&scene.club())));
+    let seats: Vec<_> = (0..MAX_GROUP_SEATS)
+        .map(|_| club_seat(&scene.club()))
+        .collect();
     let (last, first) = seats.split_at(MAX_ACTIONS);
     scene.found(first);
     scene.decide(
@@ -217,8 +219,8 @@ fn filling_the_largest_federation_fits_in_memory() {
 #[test]
 fn ending_a_venture_with_a_long_history_fits_in_memory() {
     let mut scene = Scene::new();
-    let clubs = Vec::from_iter((0..MAX_PARTNERS_AT_ONCE).map(|_| scene.club()));
-    scene.found(&Vec::from_iter(clubs.iter().map(club_seat)));
+    let clubs: Vec<_> = (0..MAX_PARTNERS_AT_ONCE).map(|_| scene.club()).collect();
+    scene.found(&clubs.iter().map(club_seat).collect::<Vec<_>>());
     for club in &clubs {
         scene.decide_in(
             club,

@@ -64,7 +64,7 @@ impl Settings {
         let unreached = self
             .addresses_in_use()
             .filter(|url| self.unreached_urls.contains(url));
-        let unreached = Vec::from_iter(unreached.cloned());
+        let unreached: Vec<_> = unreached.cloned().collect();
         if !unreached.is_empty() {
             checks.push(Check::warning(
                 CHECK,

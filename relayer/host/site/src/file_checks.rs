@@ -40,10 +40,10 @@ pub(crate) async fn check_before_start(layout: &Layout) -> Result<(), SiteError>
             warn!(journal = %problem.place, "the journal is missing: rebuilding it from the chain");
         }
     }
-    match refusals.is_empty() {
-        true => Ok(()),
-        false => Err(SiteError::DamagedFiles(refusals.join("\n"))),
+    if !refusals.is_empty() {
+        return Err(SiteError::DamagedFiles(refusals.join("\n")));
     }
+    Ok(())
 }
 
 /// Feeds the health check `databases`.

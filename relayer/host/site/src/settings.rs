@@ -188,9 +188,10 @@ pub(crate) fn parse_toml<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 /// Normalises an address as browsers do. A bare host name means HTTPS.
 pub fn public_url(given: &str) -> Result<String, SiteError> {
     let given = given.trim();
-    let url = match given.contains("://") {
-        true => Url::parse(given),
-        false => Url::parse(&format!("https://{given}")),
+    let url = if given.contains("://") {
+        Url::parse(given)
+    } else {
+        Url::parse(&format!("https://{given}"))
     };
     let is_usable = |url: &Url| {
         let is_bare = url.as_str() == format!("{}/", url.origin().ascii_serialization());

@@ -198,12 +198,11 @@ impl SiteClock {
             return;
         };
         let before = guard.doubt();
-        match self.is_trusted {
-            true => {
-                state.is_shifted |= now.wall > guard.expected(now).saturating_add(MAX_JUMP);
-                guard.believe(now);
-            }
-            false => guard.observe(now, state.last_block),
+        if self.is_trusted {
+            state.is_shifted |= now.wall > guard.expected(now).saturating_add(MAX_JUMP);
+            guard.believe(now);
+        } else {
+            guard.observe(now, state.last_block);
         }
         state.now = guard.expected(now);
         if guard.doubt() != before {

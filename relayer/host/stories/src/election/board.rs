@@ -125,7 +125,7 @@ async fn report_result(
 ) -> StoryResult<()> {
     let vote = coop.ballot_box.vote(election.id).await?;
     expect("the candidates' votes", &vote.totals, &TOTALS.to_vec())?;
-    let counted_by = Vec::from_iter(vote.shares.iter().map(|share| share.teller));
+    let counted_by: Vec<_> = vote.shares.iter().map(|share| share.teller).collect();
     expect("the tellers who counted", &counted_by, &vec![1, 2, 3])?;
     let totals = coop
         .members
@@ -135,7 +135,7 @@ async fn report_result(
     let told = format!(
         "Hugo, one of the five tellers, is away, but three are enough. Ines, Jon and Kiri each check every ballot, and \
          together decrypt only the sum: {}.",
-        Vec::from_iter(totals).join(", ")
+        totals.collect::<Vec<_>>().join(", ")
     );
     tell(
         narrator,
@@ -152,7 +152,7 @@ async fn report_result(
         .iter()
         .filter(|view| view.role.name == BOARD)
         .flat_map(|view| &view.holders);
-    let board = Vec::from_iter(holders.map(|holder| holder.seat));
+    let board: Vec<_> = holders.map(|holder| holder.seat).collect();
     expect("the board", &board, &WINNERS.to_vec())?;
     let told = "Cleo, Elif and Greta are now the board. The result itself puts them in office.";
     tell(

@@ -95,7 +95,7 @@ impl<'h> Coop<'h> {
     /// Passes and executes a proposal by an open vote.
     pub async fn pass(&self, title: &str, actions: Vec<Action>) -> StoryResult<()> {
         self.group
-            .pass_and_execute(&Vec::from_iter(&self.members), title, actions)
+            .pass_and_execute(&self.members.iter().collect::<Vec<_>>(), title, actions)
             .await?;
         self.group.host.next_block().await.context(title)
     }

@@ -110,7 +110,9 @@ async fn open(coop: &Coop<'_>) -> StoryResult<ProposalId> {
     let vote = coop.ballot_box.vote(election).await?;
     coop.wait_until(vote.formalities.opens_at).await?;
     let seats = (1..).take(STATEMENTS.len()).map(SeatId);
-    let ballots = Vec::from_iter(seats.map(|seat| Selection::Candidates(vec![seat])));
+    let ballots: Vec<_> = seats
+        .map(|seat| Selection::Candidates(vec![seat]))
+        .collect();
     coop.vote(election, &ballots).await?;
     coop.group
         .host

@@ -38,14 +38,17 @@ impl<'h> Coop<'h> {
         charter: CharterSpec,
         members: &[&str],
     ) -> StoryResult<Self> {
-        let person = |(place, name): (usize, &&str)| match place < WITH_ACCOUNTS {
-            true => Person::cosmos(name, host.setting()),
-            false => Person::ethereum(name, host.setting()),
+        let person = |(place, name): (usize, &&str)| {
+            if place < WITH_ACCOUNTS {
+                Person::cosmos(name, host.setting())
+            } else {
+                Person::ethereum(name, host.setting())
+            }
         };
         let people: Result<Vec<_>, _> = members.iter().enumerate().map(person).collect();
         let people = people.context(format!("creating the members of {name}"))?;
         fund_accounts(host, &people).await?;
-        let mut seats = Vec::from_iter(people.iter().map(Person::seat));
+        let mut seats: Vec<_> = people.iter().map(Person::seat).collect();
         let mut names = Vec::new();
         for (number, seat) in (1..).zip(&mut seats) {
             let name = PrivateText::new(TextKind::Name, seat.name.clone()).of_seat(number);

@@ -25,9 +25,10 @@ pub(super) async fn pay_in(venture: &Venture<'_, '_>) -> StoryResult<()> {
     let there = (venture.swimmers, &venture.committee_proxy);
     for due in venture.books().await?.due {
         let [(payer, payers_joint), (other, others_joint)] =
-            match due.group == venture.outdoors.group().address {
-                true => [here, there],
-                false => [there, here],
+            if due.group == venture.outdoors.group().address {
+                [here, there]
+            } else {
+                [there, here]
             };
         let entry = due.entry;
         let recording = (payer.coop).enter_in(payers_joint, EntryStep::Record, entry.clone());
